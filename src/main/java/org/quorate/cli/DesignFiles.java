@@ -16,6 +16,7 @@ import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.designfile.yaml.Place;
 import org.quorate.finding.FileProblem;
+import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.ChangedSecrets;
 import org.quorate.importing.Clusters;
@@ -168,7 +169,7 @@ final class DesignFiles {
 
     /// Says what has to be known about a file.
     void tell(String name, List<FileProblem> problems) {
-        problems.forEach(problem -> streams.err().println(Commands.line(name, problem)));
+        problems.forEach(problem -> (problem.severity() == Severity.ERROR ? streams.err() : streams.notes()).println(Commands.line(name, problem)));
     }
 
     private List<NamedText> texts(String name) throws IOException, UnusableFileException {
