@@ -26,7 +26,7 @@ final class Addresses {
 
     private static final Pattern IPV4 = Pattern.compile("((?:\\d{1,3}\\.){3})(\\d{1,3})");
     private static final int LAST_HOST = 254;
-    private static final List<String> ADDRESS_PARAMETERS = List.of("ip", "ipaddr", "ipaddress", "server", "addr");
+    static final List<String> ADDRESS_PARAMETERS = List.of("ip", "ipaddr", "ipaddress", "server", "addr");
 
     private Addresses() {
     }

@@ -120,7 +120,7 @@ final class Transcript {
 
     private Primitive renumbered(Primitive primitive) {
         Primitive result = primitive;
-        for (String parameter : List.of("server", "ip", "ipaddr")) {
+        for (String parameter : Addresses.ADDRESS_PARAMETERS) {
             Optional<Value> address = next(primitive.parameter(parameter)).map(Value::of);
             if (primitive.parameter(parameter).isPresent()) {
                 result = result.withInstanceAttributes(NvSet.with(result.instanceAttributes(), parameter, address));
@@ -135,7 +135,7 @@ final class Transcript {
 
     /// a libvirt definition that is named after a machine is named after its copy
     private Primitive withOwnDomain(Primitive primitive) {
-        return primitive.parameter("config")
+        return primitive.parameter("config").filter(_ -> primitive.machine().isPresent() || primitive.agent().type().equals("VirtualDomain"))
                 .map(file -> DOMAIN_FILE.matcher(file).replaceFirst(name -> Matcher.quoteReplacement(names.getOrDefault(name.group(), name.group()))))
                 .map(file -> primitive.withInstanceAttributes(NvSet.with(primitive.instanceAttributes(), "config", Optional.of(Value.of(file)))))
                 .orElse(primitive);

@@ -179,4 +179,14 @@ class CopyingTest {
         assertThat(offer.shows()).hasSize(1);
         assertThat(offer.edit().label()).startsWith("Copy ");
     }
+
+    @Test
+    void aCopyGetsTheNextAddressWhateverItsParameterIsCalledAndKeepsOtherFiles() {
+        Design design = Designs.cluster().nodes(2).resource("shop", "ocf:heartbeat:anything").param("shop", "addr", "10.0.5.1")
+                .param("shop", "config", "/etc/shop.xml").design();
+        assertThat(duplicated(design, "shop").topology().all(Primitive.class).toList().getLast()).satisfies(copy -> {
+            assertThat(copy.parameter("addr")).contains("10.0.5.2");
+            assertThat(copy.parameter("config")).contains("/etc/shop.xml");
+        });
+    }
 }
