@@ -29,11 +29,13 @@ public final class Fixer {
         Optional<Fix> on(Finding finding);
     }
 
-    /// Applies the best remedy of each finding, unless only a person knows which one is right.
+    /// Applies the best remedy of each finding, unless only a person knows which one is right. Who names a rule has chosen its
+    /// remedy, if there is just one.
     ///
     /// @param only ids of the rules whose findings are to be fixed; empty: all
     public Fixed fix(Design design, List<String> only) {
-        return fix(design, only, finding -> Optional.of(finding.fixes().getFirst()).filter(fix -> !fix.choice()));
+        return fix(design, only, finding -> Optional.of(finding.fixes().getFirst())
+                .filter(fix -> !fix.choice() || !only.isEmpty() && finding.fixes().size() == 1));
     }
 
     /// Ends when no finding offers a remedy, or only such as were decided on.

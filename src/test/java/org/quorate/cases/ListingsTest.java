@@ -104,6 +104,8 @@ class ListingsTest {
                 fencing_topology pattern:[b] f
                 """);
         assertThat(Answer.to("fix", listing, "FEN-23", "--dry-run").err()).contains("Add g as level 2 of b").doesNotContain("Add f");
+        assertThat(Answer.to("fix", listing, "-o", "-").out()).as("a person chooses it").doesNotContain("index: 2");
+        assertThat(Answer.to("fix", listing, "FEN-23", "-o", "-").out()).as("by naming the rule").contains("index: 2");
     }
 
     @Test

@@ -15,6 +15,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
+import org.quorate.model.Port;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -27,7 +28,23 @@ final class Net16AddressesInTheirNetwork implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return Stream.concat(unread(facts), outside(facts));
+        return Stream.of(unread(facts), outside(facts), portless(facts)).flatMap(problems -> problems);
+    }
+
+    /// An address of a link without a known network, on a machine whose addresses are known.
+    private static Stream<Problem> portless(Facts facts) {
+        return facts.topology().all(ClusterNode.class).flatMap(node -> {
+            List<Port> ports = facts.topology().find(node.machine(), Machine.class).map(Machine::ports).orElse(List.of());
+            List<String> own =
+                    ports.stream().flatMap(port -> port.address().stream()).filter(Addresses::isNumeric).map(Addresses::plain).toList();
+            return own.isEmpty() || own.size() < ports.size() ? Stream.empty()
+                    : IntStream.range(0, node.addresses().size()).filter(link -> facts.links().network(link).isEmpty())
+                            .mapToObj(node.addresses()::get)
+                            .filter(address -> Addresses.isNumeric(address) && !own.contains(Addresses.plain(address)))
+                            .map(address -> Problem.of("corosync uses %s on %s, and no known port of that machine has the address."
+                                    .formatted(address, node.name()), node.id())
+                                    .because("Unless the list of its ports is incomplete, that link is down.").as(Severity.INFO));
+        });
     }
 
     /// A network whose addresses cannot be judged.

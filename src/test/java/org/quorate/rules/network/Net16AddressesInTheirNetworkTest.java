@@ -57,4 +57,10 @@ class Net16AddressesInTheirNetworkTest {
     void nobodyKnowsWhatANameStandsFor() {
         RuleVerdict.of(rule, host("host1.example")).findsNothing();
     }
+
+    @Test
+    void anAddressOfCorosyncThatNoPortHas() {
+        RuleVerdict.of(rule, host("192.0.2.1").link(0, "lan").addresses("node1", "192.0.2.1", "198.51.100.1"))
+                .finds("corosync uses 198.51.100.1 on node1, and no known port of that machine has the address.").as(Severity.INFO);
+    }
 }

@@ -44,7 +44,7 @@ final class Fen23DevicesOutsideLevels implements Rule {
                 .allMatch(other -> other.equals(node) || device.agent() != FenceAgent.OUTLET && !device.sharesPort(other)
                         && device.reach(other) == FenceDevice.Reach.YES);
         return next > 9 || together.isEmpty() || device.sharesPort(node) || !fitsAll ? problem
-                : problem.fix(FenceRemedy.addLevel("Add %s as level %d of %s"
+                : problem.choice(FenceRemedy.addLevel("Add %s as level %d of %s"
                 .formatted(String.join(" and ", together), next, node), node, first.target(), next, together));
     }
 

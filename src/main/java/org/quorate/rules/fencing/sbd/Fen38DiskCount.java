@@ -8,6 +8,7 @@ import org.quorate.analysis.FenceAgent;
 import org.quorate.finding.Severity;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.text.Count;
 
 final class Fen38DiskCount implements Rule {
 
@@ -23,8 +24,20 @@ final class Fen38DiskCount implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        if (!facts.sbd().isRunning()) {
+            return Stream.empty();
+        }
+        int disks = facts.sbd().disks().value().map(List::size).orElse(0);
         boolean byDisk = facts.fencing().devices().stream().anyMatch(device -> device.agent() == FenceAgent.SBD);
-        return facts.sbd().isRunning() ? problem(facts.sbd().disks().value().map(List::size).orElse(0), byDisk).stream() : Stream.empty();
+        return (!byDisk && facts.fencing().isKnown() && disks > 0 && disks <= 3 ? Optional.of(unused(disks)) : problem(disks, byDisk))
+                .stream();
+    }
+
+    private static Problem unused(int disks) {
+        Problem problem = Problem.of("SBD has %s, which no fence device uses.".formatted(Count.of(disks, "disk")))
+                .because("Without a fence_sbd device, sbd fences no node for the others.");
+        return disks == 2 ? problem.because("With such a device, it would stop doing so as soon as one of two disks is lost.")
+                : problem.as(Severity.INFO);
     }
 
     private static Optional<Problem> problem(int disks, boolean byDisk) {
@@ -32,7 +45,7 @@ final class Fen38DiskCount implements Rule {
             case 0 -> byDisk ? Optional.of(Problem.of("A fence_sbd device is configured and SBD has no disk.").as(Severity.ERROR))
                     : Optional.empty();
             case 1, 3 -> Optional.empty();
-            case 2 -> Optional.of(Problem.of("SBD has 2 disks: when one is lost nothing can be fenced."));
+            case 2 -> Optional.of(Problem.of("SBD has 2 disks: when one is lost, no node can be fenced by way of them."));
             default -> Optional.of(Problem.of("SBD has " + disks + " disks, and takes 3 at most.").as(Severity.ERROR));
         };
     }

@@ -20,8 +20,16 @@ class Fen38DiskCountTest {
 
     @Test
     void two() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd("/dev/a", "/dev/b"))
-                .finds("SBD has 2 disks: when one is lost nothing can be fenced.");
+        RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd("/dev/a", "/dev/b").fence("s", "fence_sbd"))
+                .finds("SBD has 2 disks: when one is lost, no node can be fenced by way of them.");
+    }
+
+    @Test
+    void disksThatNoDeviceUses() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(3).fenceEach().sbd("/dev/a", "/dev/b"))
+                .finds("SBD has 2 disks, which no fence device uses.");
+        RuleVerdict.of(rule, Designs.cluster().nodes(3).fenceEach().sbd("/dev/a"))
+                .finds("SBD has 1 disk, which no fence device uses.").as(Severity.INFO);
     }
 
     @Test
@@ -38,8 +46,8 @@ class Fen38DiskCountTest {
 
     @Test
     void oneOrThreeOrWatchdogOnly() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd("/dev/a")).findsNothing();
-        RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd("/dev/a", "/dev/b", "/dev/c")).findsNothing();
+        RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd("/dev/a").fence("s", "fence_sbd")).findsNothing();
+        RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd("/dev/a", "/dev/b", "/dev/c").fence("s", "fence_sbd")).findsNothing();
         RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd()).findsNothing();
     }
 
