@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
@@ -134,9 +135,20 @@ final class Directory {
     /// The rings that a machine is connected to, by number.
     List<Integer> rings(ElementId machineOrNode) {
         Stream<Integer> numbers = topology.find(machineOrNode, Machine.class)
-                .map(machine -> machine.ports().stream().map(port -> rings.indexOf(port.network())))
+                .map(machine -> networks(machine).map(rings::indexOf))
                 .orElseGet(Stream::empty);
         return numbers.filter(ring -> ring >= 0).distinct().sorted().toList();
+    }
+
+    /// A machine of which no port is known is in the networks in which corosync has its addresses.
+    private Stream<ElementId> networks(Machine machine) {
+        if (!machine.ports().isEmpty()) {
+            return machine.ports().stream().map(Port::network);
+        }
+        List<String> addresses = node(machine.id()).flatMap(node -> topology.find(node.element(), ClusterNode.class))
+                .map(ClusterNode::addresses).orElse(List.of());
+        return rings.stream().filter(ring -> topology.find(ring, Network.class).flatMap(Network::subnet)
+                .filter(subnet -> addresses.stream().anyMatch(address -> Addresses.isIn(address, subnet).orElse(false))).isPresent());
     }
 
     /// The number of a network among corosync's rings.

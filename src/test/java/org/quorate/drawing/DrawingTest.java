@@ -20,12 +20,14 @@ import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Containment;
 import org.quorate.layout.Packing;
+import org.quorate.model.Components;
 import org.quorate.model.Design;
+import org.quorate.model.Diagram;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.Diagram.Spot;
-import org.quorate.model.Diagram;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
+import org.quorate.model.Network;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
 import org.quorate.simulate.Placement;
@@ -251,5 +253,15 @@ class DrawingTest {
 
     private static boolean between(double at, double one, double other) {
         return at > Math.min(one, other) && at < Math.max(one, other);
+    }
+
+    @Test
+    void aHostWithoutKnownPortsIsInTheNetworkOfItsAddress() {
+        Designs lan = Designs.cluster().hosts(2).network("lan", Network.Purpose.CLUSTER).link(0, "lan")
+                .change(Network.class, "lan", network -> Components.with(network, "subnet", Optional.of("192.0.2.0/24")))
+                .addresses("node1", "192.0.2.1").addresses("node2", "198.51.100.2");
+        Directory directory = new Directory(Facts.of(lan.design().topology()));
+        assertThat(directory.rings(Designs.id("host1"))).containsExactly(0);
+        assertThat(directory.rings(Designs.id("host2"))).isEmpty();
     }
 }
