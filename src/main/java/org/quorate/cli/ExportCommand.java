@@ -151,6 +151,9 @@ final class ExportCommand implements Callable<Integer> {
         if (since != null) {
             Design earlier = inputs.size() == 1 ? files.readPair(since, inputs.getFirst()).getFirst() : files.readOne(List.of(since)).design();
             review = review.since(earlier, fileName(since), checker);
+        } else if (!isImported && named.design().topology().cluster().validateWith().isPresent()) {
+            streams.notes().println("The design began as a cluster. With --since and that cluster's files, the report also says what was found"
+                    + " and what has to be applied.");
         }
         Path file = Path.of(output == null ? "-" : output);
         ReportText.missing(named.design(), file).ifPresent(missing -> streams.err().println(Terminal.line(missing)));

@@ -90,14 +90,15 @@ public final class AcceptanceTests {
                 .map(FencingMatrix.ByDevice::node)
                 .forEach(node -> time(node).ifPresent(times -> alike.computeIfAbsent(times, _ -> new ArrayList<>()).add(node.name())));
         List<Line> lines = alike.entrySet().stream().flatMap(entry -> (entry.getValue().size() > MOST_LINES
-                ? Stream.of(Ranges.of(entry.getValue()) + ", one after the other: each loses power and starts again.")
-                : entry.getValue().stream().map(node -> node + " loses power and starts again."))
+                ? Stream.of(Ranges.of(entry.getValue()) + ", one after the other: each is fenced, and the command ends without an error.")
+                : entry.getValue().stream().map(node -> node + " is fenced, and the command ends without an error."))
                 .map(text -> new Line(text, entry.getKey().typical(), entry.getKey().bound()))).toList();
         return lines.isEmpty() ? Optional.empty()
                 : Optional.of(new AcceptanceTest("Every node can be fenced", List.of(new Stage(
                         List.of(),
                         List.of(Deed.command(commands.fence("NODE")),
-                                Deed.byHand("From another cluster node, one after the other; wait until each is back.")),
+                                Deed.byHand("From another cluster node. See that it hits the named machine and no other, "
+                                        + "and bring that back before the next.")),
                         lines)), ""));
     }
 
@@ -134,9 +135,11 @@ public final class AcceptanceTests {
                     .map(fencing -> Stream.concat(Stream.of(fencing.node()), fencing.devices().stream()).toList()).toList();
         }
 
-        List<String> sentences() {
-            return outcomes.stream().flatMap(outcome -> outcome.timeline().stream()).filter(step -> SHOWN.contains(step.kind()))
-                    .map(TimelineStep::text).toList();
+        /// what happens; where nothing does, what fails
+        List<?> essence() {
+            List<String> sentences = outcomes.stream().flatMap(outcome -> outcome.timeline().stream())
+                    .filter(step -> SHOWN.contains(step.kind())).map(TimelineStep::text).toList();
+            return sentences.isEmpty() ? events() : sentences;
         }
     }
 
@@ -144,8 +147,8 @@ public final class AcceptanceTests {
         List<Trial> scenarios = review.design().scenarios().stream().flatMap(scenario -> scenario(scenario).stream()).toList();
         List<Trial> all =
                 new ArrayList<>(scenarios.stream().filter(one -> scenarios.stream().noneMatch(other -> isBegun(one, other))).toList());
-        Set<List<String>> seen = new HashSet<>(scenarios.stream().map(Trial::sentences).toList());
-        ofEachKind().stream().filter(trial -> seen.add(trial.sentences())).forEach(all::add);
+        Set<List<?>> seen = new HashSet<>(scenarios.stream().map(Trial::essence).toList());
+        ofEachKind().stream().filter(trial -> seen.add(trial.essence())).forEach(all::add);
         firstWayFails().filter(trial -> all.stream().noneMatch(other -> other.ways().containsAll(trial.ways()))).ifPresent(all::add);
         return all;
     }
@@ -181,10 +184,13 @@ public final class AcceptanceTests {
         members.stream().findFirst().ifPresent(node -> {
             trials.add(trial("A cluster node dies", new Event.Fail(Part.of(node.machine().orElse(node.element())))));
             if (members.size() > 1) {
+                eachLink(node).ifPresent(trials::add);
                 Set<String> others = members.stream().skip(1).map(Node::name).collect(Collectors.toCollection(LinkedHashSet::new));
                 trials.add(trial("A cluster node is cut off from the others", new Event.Split(List.of(Set.of(node.name()), others))));
             }
         });
+        review.design().topology().quorumDevice()
+                .ifPresent(device -> trials.add(trial("The quorum device fails", new Event.Fail(Part.of(device.id())))));
         review.facts().nodes().of(Node.Kind.REMOTE).findFirst()
                 .ifPresent(node -> trials.add(trial("A remote node dies", new Event.Fail(Part.of(node.machine().orElse(node.element()))))));
         Stream.of(PowerFeed.class, Rack.class, Site.class).flatMap(kind -> review.design().topology().all(kind).findFirst().stream())
@@ -194,6 +200,15 @@ public final class AcceptanceTests {
                 .forEach(place -> trials.add(trial(place instanceof PowerFeed ? "A power feed fails" : "A whole place loses its power",
                         new Event.Fail(Part.of(place.id())))));
         return trials;
+    }
+
+    /// Only the loss of one link shows that the other one works.
+    private Optional<Trial> eachLink(Node node) {
+        Part first = Part.link(node.element(), 0);
+        return Math.min(review.facts().links().count(), review.facts().links().most()) < 2 ? Optional.empty()
+                : Optional.of(new Trial("One of corosync's links fails, and later another", review.whatIf().play(Stream
+                        .of(new Event.Fail(first), new Event.Return(first), new Event.Fail(Part.link(node.element(), 1)))
+                        .map(List::<Event>of).toList())));
     }
 
     private static Event crash(Primitive service) {
@@ -234,7 +249,8 @@ public final class AcceptanceTests {
                         .filter(step -> !isOnTheWay(step, outcome.timeline()) && !isOfDevices(step))
                         .map(step -> step.kind() == Kind.LOSS ? afterFencing(step, outcome) : step).toList();
         if (steps.isEmpty()) {
-            return List.of(new Line("Nothing stops, and nothing moves.", 0, 0));
+            return List.of(new Line(
+                    outcome.isQuorate() ? "Quorum holds; nothing stops, and nothing moves." : "Quorum is lost.", 0, 0));
         }
         Optional<List<Line>> chance = chance(outcome, steps);
         if (chance.isPresent()) {

@@ -1,24 +1,29 @@
 package org.quorate.report;
 
+import static org.quorate.export.pcs.ShellQuoting.word;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.Consequence;
 import org.quorate.diff.Reasons;
+import org.quorate.diff.ResourceMove;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
+import org.quorate.model.Design;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
-import org.quorate.rules.RulePage;
 import org.quorate.rules.Rules;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
 /// What has changed since an earlier design, by consequence: for those who have read its report.
 ///
@@ -32,14 +37,28 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, String
     private static final int MOST_REASONS = 3;
 
     static Changes of(Comparison comparison, Checker checker, String source) {
-        return new Changes(comparison, comparison.reasons(() -> false), checker.check(comparison.before()), source);
+        // what was accepted later was found all the same
+        Design before = comparison.before();
+        return new Changes(comparison, comparison.reasons(() -> false),
+                checker.check(before.withSettings(before.settings().withWaivers(List.of()))), source);
     }
 
-    /// What a cluster has until the changes are applied to it; empty: the earlier design is not that of a cluster, or is the same.
+    private boolean isOfCluster() {
+        return comparison.before().topology().cluster().validateWith().isPresent();
+    }
+
+    /// Whether the earlier design is that of a cluster, and differs.
+    boolean arePending() {
+        return isOfCluster() && !comparison.isSame();
+    }
+
+    /// What a cluster has until the changes are applied to it; empty: the earlier design is not that of a cluster.
     Optional<String> asFound() {
-        return comparison.isSame() || comparison.before().topology().cluster().validateWith().isEmpty() ? Optional.empty()
-                : Optional.of("As found%s, the cluster has %s and %s.".formatted(source.isEmpty() ? "" : " in " + source,
-                        Count.of(found.count(Severity.ERROR), "error"), Count.of(found.count(Severity.WARNING), "warning")));
+        return !isOfCluster() ? Optional.empty()
+                : Optional.of("As found%s, the cluster has %s and %s. %s".formatted(source.isEmpty() ? "" : " in " + source,
+                        Count.of(found.count(Severity.ERROR), "error"), Count.of(found.count(Severity.WARNING), "warning"),
+                        comparison.isSame() ? "The design changes nothing of it."
+                                : "All that follows is of the changed design, which the cluster does not have yet."));
     }
 
     /// of what came or went
@@ -50,8 +69,11 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, String
 
     List<Html> section(Rules rules) {
         String revision = comparison.before().info().revision();
-        List<Html> section = new ArrayList<>(
-                List.of(Html.of("h2", "Changed since " + (revision.isBlank() ? "the earlier design" : "revision " + revision))));
+        if (isOfCluster() && comparison.isSame()) {
+            return List.of();
+        }
+        List<Html> section = new ArrayList<>(List.of(Html.of("h2", isOfCluster() ? "What the changes do"
+                : "Changed since " + (revision.isBlank() ? "the earlier design" : "revision " + revision))));
         List<Consequence> all = comparison.consequences().stream()
                 .sorted(Comparator.comparing((Consequence each) -> each.isGain() || weight(each) == Severity.INFO)
                         .thenComparing(this::weight))
@@ -68,7 +90,7 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, String
             section.add(Html.of("p", "Nothing that this report judges has become better or worse."));
             return section;
         }
-        Table table = new Table().column("What", 30).column("Then", 35).column("Now", 35);
+        Table table = new Table().column("What", 30).column(then(), 35).column(now(), 35);
         all.stream().limit(MOST).forEach(consequence -> table.row(
                 List.of(sign(consequence).html(), Html.of("span", topic(consequence, rules))), said(consequence.before()),
                 List.of(consequence.isGain() && consequence.now().isEmpty() ? "settled" : said(consequence.now()), because(consequence))));
@@ -87,9 +109,18 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, String
         return section;
     }
 
+    private String then() {
+        return isOfCluster() ? "As found" : "Then";
+    }
+
+    private String now() {
+        return isOfCluster() ? "With the changes" : "Now";
+    }
+
     /// a rule by its title
     private static String topic(Consequence consequence, Rules rules) {
-        return rules.page(consequence.topic()).map(RulePage::title).orElse(consequence.topic().replaceAll("(?<=[a-z]):/?(?=\\w)", " "));
+        return rules.page(consequence.topic()).map(page -> page.id() + ": " + page.title())
+                .orElse(consequence.topic().replaceAll("(?<=[a-z]):/?(?=\\w)", " ").replace(", ", ", or ").replace(" + ", " and "));
     }
 
     private List<Html> because(Consequence consequence) {
@@ -99,7 +130,7 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, String
 
     /// Old and new values, for those who check the work.
     List<Html> values() {
-        Table table = new Table().column("Object", 26).column("Setting", 30).column("Then", 22).column("Now", 22);
+        Table table = new Table().column("Object", 26).column("Setting", 30).column(then(), 22).column(now(), 22);
         List<List<String>> rows = comparison.changes().stream().flatMap(change -> switch (change.kind()) {
             case REMOVED -> Stream.of(List.of(change.title(), "", "", "removed"));
             case ADDED -> Stream.of(List.of(change.title(), change.values().stream()
@@ -112,6 +143,28 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, String
             table.row("and %d more".formatted(rows.size() - MOST_VALUES), "", "", "");
         }
         return rows.isEmpty() ? List.of() : List.of(Html.of("h2", "The changes, value by value"), table.html("changes"));
+    }
+
+    /// How the changes get into the cluster, and what that does to it.
+    List<Html> applying() {
+        if (!arePending()) {
+            return List.of();
+        }
+        List<Html> lines = new ArrayList<>();
+        comparison.hazards().forEach(hazard -> lines.add(Html.of("li", (hazard.what() + " " + hazard.instead()).strip())));
+        comparison.moves().stream().collect(Collectors.groupingBy(ResourceMove::kind, TreeMap::new,
+                Collectors.mapping(ResourceMove::resource, Collectors.toList())))
+                .forEach((kind, names) -> lines.add(Html.of("li", "Pacemaker will %s %s.".formatted(kind.word().toLowerCase(Locale.ROOT),
+                        Ranges.of(names.stream().distinct().toList())))));
+        if (lines.isEmpty()) {
+            lines.add(Html.of("li", "By the prediction, no resource stops or moves."));
+        }
+        comparison.script(Optional.empty()).leftOut().forEach(work -> lines.add(Html.of("li", "By hand: " + work.message())));
+        String command = "quorate diff %s DESIGN --format pcs".formatted(source.isEmpty() ? "CLUSTER" : word(source));
+        return List.of(Html.of("h2", "Apply the changes"),
+                Html.of("p", Html.of("code", command),
+                        " writes a script that applies them with pcs. They come before the acceptance tests."),
+                Html.of("ul", lines));
     }
 
     /// Which objects differ, by what has happened to them.

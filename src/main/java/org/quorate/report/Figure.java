@@ -4,10 +4,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.quorate.analysis.Links;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportOptions.Look;
 import org.quorate.export.svg.SvgExporter;
 import org.quorate.model.Design;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 /// The drawing on a page that it fits, across it where that makes its text larger. A large design is drawn as the window shows it from
 /// afar, so that what is there can be read.
@@ -45,14 +49,25 @@ final class Figure {
         }
     }
 
-    static Html of(Design design) {
+    static Html of(Review review) {
+        Design design = review.design();
         Picture whole = Picture.of(design, 1);
         boolean isAcross = UPRIGHT.scale(whole) < LEGIBLE && ACROSS.scale(whole) > UPRIGHT.scale(whole);
         Room room = isAcross ? ACROSS : UPRIGHT;
         Picture shown = room.scale(whole) < LEGIBLE ? Picture.of(design, room.scale(whole)) : whole;
         String width = String.format(Locale.ROOT, "%.1fmm", shown.width() * Math.min(1, room.scale(shown)) / PIXELS_PER_MM);
         String sized = shown.svg().replaceFirst("<svg ", "<svg class=\"drawing\" style=\"width:" + width + "\" ");
-        return Html.of("section", List.of(Html.of("h2", "The design"), Html.of("figure", new Html.Made(sized))))
+        return Html.of("section", List.of(Html.of("h2", "The design"), Html.of("figure", new Html.Made(sized))), undrawn(review))
                 .styled(isAcross ? "figure keep wide new" : "figure keep");
+    }
+
+    /// Where one link is drawn, people take it for the only one.
+    private static List<Html> undrawn(Review review) {
+        Links links = review.facts().links();
+        List<String> numbers =
+                IntStream.range(0, links.count()).filter(link -> links.network(link).isEmpty()).mapToObj(Integer::toString).toList();
+        return numbers.isEmpty() || numbers.size() == links.count() ? List.of()
+                : List.of(Html.of("p", "Not drawn: corosync's %s %s, whose network is not known."
+                        .formatted(Count.form(numbers.size(), "link", "links"), Names.listed(numbers))).styled("small"));
     }
 }

@@ -11,7 +11,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.Preparation;
 import org.quorate.analysis.Verdict;
 import org.quorate.finding.Finding;
 import org.quorate.model.Host;
@@ -50,7 +49,7 @@ final class Foundations {
         var votes = review.facts().votes();
         String device = votes.device() > 0 ? " and %d of the quorum device".formatted(votes.device()) : "";
         String text = "The cluster nodes have %d votes%s, and %d of %d are needed: %s.".formatted(
-                votes.nodeVotes(), device, votes.quorum(), votes.expected(), review.quorum().allowance());
+                votes.nodeVotes(), device, votes.quorum(), votes.expected(), review.allowance());
         Table table = new Table().column("Lost", 28).column("Votes left", 53).column("Result", 19);
         for (QuorumTable.Row row : telling(review.quorum().byCount())) {
             table.row(
@@ -164,6 +163,12 @@ final class Foundations {
             if (way.verdict().kind() != Verdict.Kind.WORKS) {
                 cell.add(Html.of("small", way.verdict().text()));
             }
+            Verdict conditions =
+                    new Verdict(
+                            way.verdict().reasons().stream().filter(reason -> reason.cause().kind() == Verdict.Kind.CONDITIONAL).toList());
+            if (way.verdict().kind() == Verdict.Kind.UNKNOWN && !conditions.reasons().isEmpty()) {
+                cell.add(Html.of("small", conditions.text()));
+            }
             cells.add(Html.of("td", cell));
         }
         return cells.toArray();
@@ -193,7 +198,9 @@ final class Foundations {
         accepted.forEach(muted -> {
             Optional<Settings.Waiver> waiver = muted.waiver();
             table.row(
-                    List.of(Html.of("span", muted.finding().message() + " "), Html.of("span", muted.finding().rule()).styled("rule")),
+                    List.of(Sign.of(muted.finding().severity()).map(Sign::html).stream().toList(),
+                            Html.of("span", muted.finding().message()),
+                            Html.of("small", told(muted.finding().because()), Html.of("span", muted.finding().rule()).styled("rule"))),
                     muted.reason(),
                     waiver.map(Settings.Waiver::by).orElse(""),
                     waiver.flatMap(Settings.Waiver::until).map(Object::toString).orElse("–"));
@@ -208,9 +215,14 @@ final class Foundations {
         review.result().findings().stream().filter(finding -> !told.contains(finding))
                 .collect(Collectors.groupingBy(Finding::rule, LinkedHashMap::new, Collectors.toList()))
                 .forEach((rule, alike) -> lines.add(Html.of("li",
-                        alike.getFirst().message() + (alike.size() == 1 ? " " : " And %d more like it. ".formatted(alike.size() - 1)),
+                        alike.getFirst().message() + " " + told(alike.getFirst().because())
+                                + (alike.size() == 1 ? "" : "And %d more like it. ".formatted(alike.size() - 1)),
                         Html.of("span", rule).styled("rule"))));
         return lines.isEmpty() ? List.of() : List.of(Html.of("h2", "Worth knowing"), Html.of("ul", lines));
+    }
+
+    private static String told(List<String> sentences) {
+        return sentences.stream().map(sentence -> sentence + " ").collect(Collectors.joining());
     }
 
     List<Html> unknown() {
@@ -254,24 +266,5 @@ final class Foundations {
         lines.add("No rule sees the services themselves, their data and backups, whether a password is right, "
                 + "and the network beyond what is drawn.");
         return List.of(Html.of("h2", "What this rests on"), Html.of("ul", lines.stream().map(line -> (Html) Html.of("li", line)).toList()));
-    }
-
-    // ---- what the machines need
-
-    List<Html> preparation() {
-        List<Preparation> all = Preparation.of(review.facts());
-        if (all.isEmpty()) {
-            return List.of();
-        }
-        Table table = new Table().column("Done", 7).column("What", 15).column("On each of them", 78);
-        for (Preparation machines : all) {
-            table.group("%s, %s".formatted(Ranges.of(machines.machines()),
-                    machines.machines().size() == 1 ? machines.needs().kind().one() : machines.needs().kind().many()));
-            machines.items().forEach(item -> table.row(Html.of("td", Table.box()).styled("tick"), item.title(), item.text()));
-        }
-        table.group("all of them").row(Html.of("td", Table.box()).styled("tick"), "Names", "they resolve " + new Inventory(review).names())
-                .row(Html.of("td", Table.box()).styled("tick"), "Time", "synchronised");
-        return List.of(Html.of("h2", "Prepare the machines"),
-                table.html("prepare"));
     }
 }

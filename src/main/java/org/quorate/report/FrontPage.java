@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Verdict;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
@@ -25,6 +26,7 @@ import org.quorate.simulate.prevention.Prevention;
 import org.quorate.simulate.whatif.Event;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
 /// What most people read: the verdict, what to correct, what to decide.
 final class FrontPage {
@@ -33,6 +35,7 @@ final class FrontPage {
     private static final int MOST_CHOICES = 3;
     /// elements times risks for which changes are tried out; a large design gets no advice, so that its report stays quick
     private static final int EFFORT = 300;
+    private static final int MOST_LETTERS = 220;
     private static final String OTHER = "Other things";
 
     private final Review review;
@@ -45,7 +48,8 @@ final class FrontPage {
         this.review = review;
         Risks all = new Risks(review);
         recoveries = review.isRefused() ? List.of() : all.survived();
-        risks = review.isRefused() ? List.of() : Stream.concat(all.open().stream(), slow().stream()).toList();
+        risks = review.isRefused() ? List.of()
+                : Stream.of(all.open().stream(), all.dark().stream(), slow().stream()).flatMap(each -> each).toList();
         room = all.room();
         corrections = review.corrections();
     }
@@ -65,9 +69,6 @@ final class FrontPage {
 
     private String facts() {
         String revision = review.design().info().revision();
-        long services = review.design().topology().all(Primitive.class)
-                .filter(primitive -> !primitive.isFenceDevice() && !primitive.isRemoteConnection() && primitive.guestNode().isEmpty())
-                .count();
         List<String> counts = new ArrayList<>();
         for (Node.Kind kind : Node.Kind.values()) {
             long number = review.facts().nodes().of(kind).count();
@@ -75,7 +76,7 @@ final class FrontPage {
                 counts.add(Count.of(number, kind.term()));
             }
         }
-        counts.add(Count.of(services, "service"));
+        counts.add(Count.of(review.services().size(), "service"));
         return (revision.isBlank() ? "" : "Revision " + revision + " · ") + String.join(", ", counts) + origin();
     }
 
@@ -87,6 +88,7 @@ final class FrontPage {
             return " · Imported from " + Names.listed(review.files(), 4) + epoch;
         }
         return cluster.validateWith().isEmpty() ? ""
+                : review.changes().flatMap(Changes::asFound).isPresent() ? " · Imported from a cluster" + epoch
                 : " · Imported from a cluster%s. This report judges the design: its changes since then count once they are applied."
                         .formatted(epoch);
     }
@@ -99,17 +101,17 @@ final class FrontPage {
                     .formatted(review.facts().origins().cib() ? "There are no cluster nodes."
                             : "Nothing is known of resources, constraints and fencing."));
         }
+        String found = review.changes().flatMap(Changes::asFound).map(text -> text + " ").orElse("");
         if (review.isRefused()) {
-            return verdict(Sign.ERROR, "Not ready: %s first".formatted(Count.of(corrections.size(), "correction")), wrong());
+            return verdict(Sign.ERROR, "Not ready: %s first".formatted(Count.of(corrections.size(), "correction")), found + wrong());
         }
-        Optional<String> found = review.changes().flatMap(Changes::asFound);
-        List<String> open = Stream.of(found.isEmpty() ? "" : "the changes are applied",
+        List<String> open = Stream.of(review.isAheadOfCluster() ? "the changes are applied" : "",
                 corrections.isEmpty() ? "" : Count.of(corrections.size(), "warning is", "warnings are") + " settled",
                 risks.isEmpty() ? "" : Count.of(risks.size(), "risk is", "risks are") + " decided").filter(text -> !text.isEmpty())
                 .toList();
         return verdict(open.isEmpty() ? Sign.OK : Sign.ONLY,
                 "Ready for acceptance tests" + (open.isEmpty() ? "" : ", once " + Names.listed(open)),
-                found.map(text -> text + " All that follows is of the changed design. ").orElse("") + right());
+                found + right());
     }
 
     private static Html verdict(Sign sign, String headline, String text) {
@@ -142,8 +144,11 @@ final class FrontPage {
                 : Count.of(corrections.size(), "warning is", "warnings are") + " left")
                 + (accepted == 0 ? "" : "; " + Count.of(accepted, "finding is", "findings are") + " accepted")
                 + (silent == 0 ? "" : "; " + Count.of(silent, "rule") + " could not judge") + ".");
-        String allowance = review.quorum().allowance();
-        sentences.add(allowance.substring(0, 1).toUpperCase(java.util.Locale.ROOT) + allowance.substring(1) + ".");
+        sentences.add("By the votes, %s.".formatted(review.allowance()));
+        unproven().ifPresent(nodes -> sentences.add("That %s can be fenced is taken for granted until it is tested.".formatted(nodes)));
+        if (review.facts().topology().all(Primitive.class).allMatch(Primitive::isFenceDevice)) {
+            sentences.add("The cluster has no services, so no failure can be seen to stop one.");
+        }
         Optional<Recovery> slowest = recoveries.stream().findFirst().filter(recovery -> recovery.typical() > 0);
         slowest.ifPresent(recovery -> {
             Optional<Integer> asked = review.design().topology().intentions().failOver();
@@ -159,6 +164,13 @@ final class FrontPage {
             sentences.add("Everything stops when this fails: %s.".formatted(Names.listed(worst, 4)));
         }
         return String.join(" ", sentences);
+    }
+
+    /// The nodes of which the design does not show that fencing works.
+    private Optional<String> unproven() {
+        return Optional.of(review.facts().fencingMatrix().byDevice()
+                .filter(row -> row.verdict().isPossible() && row.verdict().kind() != Verdict.Kind.WORKS).map(row -> row.node().name())
+                .toList()).filter(nodes -> !nodes.isEmpty()).map(Ranges::of);
     }
 
     // ---- corrections
@@ -210,12 +222,12 @@ final class FrontPage {
         Finding finding = cause.finding();
         List<Object> small = new ArrayList<>();
         small.add(String.join(" ",
-                finding.because().isEmpty() ? page(finding).map(RulePage::summary).map(FrontPage::firstParagraph).stream().toList()
+                finding.because().isEmpty() ? page(finding).map(RulePage::why).map(FrontPage::beginning).stream().toList()
                         : finding.because())
                 + " ");
         cause.consequences().forEach(other -> small.addAll(List.of(Html.of("br"), "Hence also: " + other.message() + " ")));
         small.add(Html.of("span", String.join(", ", cause.findings().map(Finding::rule).distinct().toList())).styled("rule"));
-        return List.of((finding.severity() == Severity.ERROR ? Sign.ERROR : Sign.WARNING).html(), Html.of("b", finding.message()),
+        return List.of(Sign.of(finding.severity()).orElse(Sign.WARNING).html(), Html.of("b", finding.message()),
                 Html.of("small", small));
     }
 
@@ -225,6 +237,18 @@ final class FrontPage {
                 .or(() -> page(finding).map(RulePage::fix).map(FrontPage::firstParagraph))
                 .map(text -> text + (text.endsWith(".") ? "" : "."))
                 .orElse("");
+    }
+
+    /// whole sentences, as many as are short together
+    private static String beginning(String markdown) {
+        String text = "";
+        for (String sentence : firstParagraph(markdown).split("(?<=\\.) (?=[A-Z])")) {
+            if (!text.isEmpty() && text.length() + sentence.length() > MOST_LETTERS) {
+                break;
+            }
+            text = (text + " " + sentence).strip();
+        }
+        return text;
     }
 
     private static String firstParagraph(String markdown) {
@@ -237,6 +261,10 @@ final class FrontPage {
     }
 
     // ---- risks
+
+    boolean hasRisks() {
+        return !risks.isEmpty();
+    }
 
     List<Html> decisions() {
         if (risks.isEmpty()) {
@@ -275,7 +303,12 @@ final class FrontPage {
         recoveries.forEach(recovery -> table.row(
                 List.of(Sign.OK.html(), Html.of("span", recovery.what())), recovery.happens(), Table.number(time(recovery.typical())),
                 Table.number(time(recovery.bound()))));
-        List<Html> section = new ArrayList<>(List.of(Html.of("h2", "What it survives"), table.html("survive")));
+        List<Html> section = new ArrayList<>(List.of(Html.of("h2", "What it survives")));
+        if (Risks.isPowerUnknown(review)) {
+            section.add(Html.of("p", "A host that fails here keeps its power, as in a crash. "
+                    + "Power, switches and places that the design does not have were not tried."));
+        }
+        section.add(table.html("survive"));
         room.ifPresent(text -> section.add(Html.of("p", text)));
         return section;
     }

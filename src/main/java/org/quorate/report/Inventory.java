@@ -82,7 +82,7 @@ final class Inventory {
                     row.add(what.place());
                 }
                 if (isSized) {
-                    row.add(what.size());
+                    row.add(what.size().isEmpty() ? Html.of("td", "not known").styled("none") : what.size());
                 }
                 row.add(Html.of("td", isOne ? ends(same.stream().flatMap(each -> each.addresses().stream()).toList())
                         : listed(line.addresses(), twice, isNarrow ? Html.of("br") : new Html.Text("\u00a0 \u00a0"))).styled("m"));

@@ -64,13 +64,14 @@ public final class ReportText {
         body.addAll(List.of(foundations.quorum(), foundations.fencing(), foundations.accepted(), foundations.notes(),
                 foundations.unknown(),
                 foundations.ground(), review.changes().map(Changes::values).orElse(List.of()),
-                new Inventory(review).section(), Figure.of(review.design())));
+                review.changes().filter(_ -> !review.isRefused()).map(Changes::applying).orElse(List.of()),
+                new Inventory(review).section(), Software.of(review), Figure.of(review)));
         if (!review.isRefused()) {
-            body.add(foundations.preparation());
+            body.add(Checklist.of(review));
             body.add(TestSheet.of(AcceptanceTests.of(review), ClusterCommands.of(review.facts())));
             body.add(new Upkeep(review).section());
         }
-        body.add(signatures(review));
+        body.add(signatures(review, front.hasRisks()));
         StringBuilder out = new StringBuilder();
         Html.of("html",
                 Html.of("head",
@@ -85,9 +86,11 @@ public final class ReportText {
         return out.toString();
     }
 
-    private static Html signatures(Review review) {
+    private static Html signatures(Review review, boolean hasRisks) {
         List<String> who =
-                review.isRefused() ? List.of("Reviewed", "Corrections taken on") : List.of("Design accepted", "Tests passed", "Taken over");
+                review.isRefused() ? List.of("Reviewed", "Corrections taken on")
+                        : review.isAheadOfCluster() ? List.of("Design accepted", "Changes applied", "Tests passed", "Taken over")
+                        : List.of("Design accepted", "Tests passed", "Taken over");
         Table table = new Table().column("", 25).column("Name", 27).column("Date", 14).column("Signature", 34);
         who.forEach(each -> table.row(Table.rowHead(each), "", "", ""));
         return Html.of("section",
@@ -96,7 +99,8 @@ public final class ReportText {
                         ? "This review does not accept the design. "
                                 + "Acceptance tests come with the report of the corrected one, "
                                 + "since the corrections change what must happen in them."
-                        : "They hold for this design only, and for the risks as they are decided on the first page."),
+                        : "They hold for this design only%s. Each line is signed when its step is done."
+                                .formatted(hasRisks ? ", and for the risks as they are decided above" : "")),
                 table.html("sign-off"),
                 Html.of("p", review.files().isEmpty() ? "SHA-256 of the design: " : "SHA-256 of what quorate import makes of these files: ",
                         Html.of("code", review.hash()).styled("sha")).styled("small"))

@@ -10,10 +10,12 @@ import org.quorate.analysis.Facts;
 import org.quorate.diff.Comparison;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
+import org.quorate.model.Primitive;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult;
@@ -100,6 +102,28 @@ public record Review(
     /// Whether nothing can be accepted or predicted: there are errors, or nothing is known of resources and fencing.
     boolean isRefused() {
         return result.count(Severity.ERROR) > 0 || !facts.origins().cib() || facts.nodes().clusterNodes().isEmpty();
+    }
+
+    /// What the cluster runs for its users: no fence devices, and no connections to nodes.
+    List<Primitive> services() {
+        return facts.topology().all(Primitive.class)
+                .filter(primitive -> !primitive.isFenceDevice() && !primitive.isRemoteConnection() && primitive.guestNode().isEmpty())
+                .toList();
+    }
+
+    /// `2 cluster nodes may fail while the quorum device answers, and none without it`
+    String allowance() {
+        if (facts.votes().device() == 0 || quorum.tolerated().orElse(0) == 0) {
+            return quorum.allowance();
+        }
+        int without = QuorumOutlook.of(facts).toleratedWithoutDevice().orElse(0);
+        return "%s while the quorum device answers, and %s without it".formatted(quorum.allowance(),
+                without == 0 ? "none" : without == 1 ? "one" : without);
+    }
+
+    /// Whether there are changes that the cluster does not have yet.
+    boolean isAheadOfCluster() {
+        return changes.filter(Changes::arePending).isPresent();
     }
 
     /// What has to be corrected: notes are no mistakes.

@@ -11,8 +11,12 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.quorate.analysis.Capacity;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.Verdict;
 import org.quorate.model.Element;
+import org.quorate.model.Host;
 import org.quorate.model.Primitive;
 import org.quorate.model.Term;
 import org.quorate.simulate.sweep.SweepResult.Failure;
@@ -26,6 +30,9 @@ import org.quorate.text.Ranges;
 final class Risks {
 
     private static final int MANY = 3;
+    /// why a way may not fence a host that has no power
+    private static final List<Verdict.Cause> DOUBTS =
+            List.of(Verdict.Cause.WRONG_MACHINE, Verdict.Cause.NEEDS_SYSTEM, Verdict.Cause.PRETENCE);
 
     private final Review review;
 
@@ -83,6 +90,31 @@ final class Risks {
             }
         });
         return risks;
+    }
+
+    /// A loss of power that no sweep finds, since the design does not say where power comes from: it takes the management controller
+    /// along, and no other way is sure to be left.
+    Optional<Risk> dark() {
+        List<String> nodes = review.facts().fencingMatrix().byDevice()
+                .filter(row -> row.possible().stream().anyMatch(this::isByController)
+                        && row.possible().stream().allMatch(way -> isByController(way) || DOUBTS.stream().anyMatch(way.verdict()::has)))
+                .map(row -> row.node().name()).toList();
+        return nodes.isEmpty() ? Optional.empty()
+                : Optional.of(new Risk("The power of %s%s, if its management controller dies with it"
+                        .formatted(nodes.size() == 1 ? "" : "one of ", Ranges.of(nodes)),
+                        "what ran there, until a person confirms that the node is down: nothing else is known to fence it", false,
+                        Optional.empty()));
+    }
+
+    private boolean isByController(FencingMatrix.Way way) {
+        return way.cells().stream().anyMatch(cell -> cell.verdict().has(Verdict.Cause.POWER_UNKNOWN)
+                && review.facts().fencing().device(cell.device()).filter(device -> device.agent() == FenceAgent.CONTROLLER).isPresent());
+    }
+
+    /// Whether there are hosts, and none says where its power comes from.
+    static boolean isPowerUnknown(Review review) {
+        List<Host> hosts = review.design().topology().all(Host.class).toList();
+        return !hosts.isEmpty() && hosts.stream().allMatch(host -> host.supplies().isEmpty());
     }
 
     private static Part part(Failure failure) {

@@ -1,5 +1,8 @@
 package org.quorate.report;
 
+import java.util.Optional;
+import org.quorate.finding.Severity;
+
 /// The signs beside verdicts: each has a shape of its own and a word for those who do not see it.
 enum Sign {
     OK(
@@ -34,5 +37,10 @@ enum Sign {
         return new Html.Made(
                 "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"sign %s\" viewBox=\"0 0 16 16\" role=\"img\" aria-label=\"%s\">%s</svg>"
                         .formatted(name().toLowerCase(java.util.Locale.ROOT), word, shapes));
+    }
+
+    /// A note has none.
+    static Optional<Sign> of(Severity severity) {
+        return severity == Severity.INFO ? Optional.empty() : Optional.of(severity == Severity.ERROR ? ERROR : WARNING);
     }
 }

@@ -15,14 +15,17 @@ final class TestSheet {
     }
 
     static List<Html> of(List<AcceptanceTest> tests, ClusterCommands commands) {
-        Html head = Html.of("thead", Html.of("tr", Stream.of("", "What must happen", "Expected", "At the latest", "Measured")
-                .map(text -> Html.of("th", text).with("scope", "col")).toList()));
+        Html head = Html.of("thead", Html.of("tr", Stream.of("", "What must happen")
+                .map(text -> Html.of("th", text).with("scope", "col")).toList(),
+                Stream.of("Expected", "At the latest", "Measured").map(text -> Html.of("th", text).with("scope", "col").styled("n"))
+                        .toList()));
         List<Html> columns =
                 Stream.of(5, 59, 11, 13, 12).map(width -> (Html) Html.of("col").with("style", "width:" + width + "%")).toList();
         return List.of(
                 Html.of("h2", "Acceptance tests"),
                 Html.of("p",
-                        "They run on the cluster before it serves anybody. After each test, put everything back, run ",
+                        "They crash machines and cut networks: run them before the cluster serves anybody, or while its services may stop. "
+                                + "After each test, put everything back, run ",
                         Html.of("code", commands.cleanUp()), ", and wait until the cluster is at rest. "
                                 + "A test is passed when every line has happened in time. "
                                 + "Where nodes are equal, Pacemaker may choose another one than the one named here. "

@@ -26,6 +26,7 @@ final class Upkeep {
         }
         Table table = new Table().numbers("No.", 5).column("Node", 12).column("What moves away", 34).column("What stops", 13)
                 .column("Meanwhile", 36);
+        ClusterCommands commands = ClusterCommands.of(review.facts());
         int number = 1;
         for (Step step : steps) {
             table.row(Table.number(Integer.toString(number++)), Table.rowHead(step.node().name()), away(step),
@@ -34,10 +35,13 @@ final class Upkeep {
                             Html.of("span", step.meanwhile())));
         }
         return new ArrayList<>(List.of(Html.of("h2", "Update the nodes one by one"),
-                Html.of("p", "Take a node out, update it, take it back, and wait until the cluster is at rest before the next one. "
-                        + (steps.stream().allMatch(step -> step.unfenceable().isEmpty()) ? "Every node can be fenced meanwhile. " : "")
-                        + (review.facts().nodes().of(Node.Kind.GUEST).findAny().isEmpty() ? ""
-                                : "What runs on a guest node stops while that is updated.")).styled("flow"),
+                Html.of("p", "Take a node out with ", Html.of("code", commands.standby("NODE", true)),
+                        ", stop the cluster's programs on it, and update it. Start them, take it back with ",
+                        Html.of("code", commands.standby("NODE", false)), ", and wait until the cluster is at rest before the next one. "
+                                + (steps.stream().allMatch(step -> step.unfenceable().isEmpty())
+                                        ? "No node loses its fencing meanwhile. " : "")
+                                + (review.facts().nodes().of(Node.Kind.GUEST).findAny().isEmpty() ? ""
+                                        : "What runs on a guest node stops while that is updated.")).styled("flow"),
                 table.html("rolling")));
     }
 

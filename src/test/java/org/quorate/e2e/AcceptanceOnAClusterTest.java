@@ -60,7 +60,7 @@ class AcceptanceOnAClusterTest {
     private static final List<String> NODES = List.of("node1", "node2", "node3", "remote1", "guest1");
     private static final Pattern FENCED = Pattern.compile("(\\S+) is fenced by (\\S+) with (\\S+?)( \\(level \\d+\\))?(, since .*)?\\.");
     private static final Pattern STATE_FILE = Pattern.compile("Make (\\S+) fail on (\\S+): remove its state file\\.");
-    private static final Pattern FENCED_BY_HAND = Pattern.compile("(\\S+) loses power and starts again\\.");
+    private static final Pattern FENCED_BY_HAND = Pattern.compile("(\\S+) is fenced, and the command ends without an error\\.");
     private static final Pattern RUNS = Pattern.compile("(\\S+) runs on (\\S+?)[,.]");
     private static final Pattern STOPPED = Pattern.compile("(\\S+) stays stopped: .*");
     private static final Pattern POWER = Pattern.compile(
@@ -164,7 +164,7 @@ class AcceptanceOnAClusterTest {
     private void fenceByHand(Line line) {
         String node = FENCED_BY_HAND.matcher(line.text()).results().findFirst().orElseThrow().group(1);
         double begin = now();
-        run(node.equals("node3") ? "node2" : "node3", "pcs", "stonith", "fence", node);
+        assertThat(run(node.equals("node3") ? "node2" : "node3", "pcs", "stonith", "fence", node).exit()).isZero();
         inTime("by hand", line,
                 cluster.until(line.text(), () -> fenced(begin, node, _ -> true), Optional::isPresent).orElseThrow() - begin);
         awaitRest();

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
+import org.quorate.model.Corosync;
 import org.quorate.model.Design;
 import org.quorate.report.AcceptanceTest.Line;
 import org.quorate.report.AcceptanceTest.Stage;
@@ -62,7 +64,7 @@ class AcceptanceTestsTest {
         assertThat(lines(test(tests, "A cluster switch fails, then the other").stages().getLast()))
                 .contains("node01 to node16 are fenced.");
         assertThat(lines(test(tests, "Every node can be fenced").stages().getFirst()))
-                .containsExactly("node01 to node16, one after the other: each loses power and starts again.");
+                .containsExactly("node01 to node16, one after the other: each is fenced, and the command ends without an error.");
     }
 
     @Test
@@ -118,5 +120,25 @@ class AcceptanceTestsTest {
         assertThat(tests(odd.design())).flatExtracting(test -> deeds(test).toList()).filteredOn(deed -> deed.contains("reboot"))
                 .isNotEmpty().allMatch(deed -> deed.endsWith("virsh destroy 'shop;reboot'"));
         assertThat(new ClusterCommands(false).standby("a; reboot", true)).isEqualTo("pcs node standby 'a; reboot'");
+    }
+
+    @Test
+    void theQuorumDeviceIsStopped() {
+        Designs two = Designs.cluster().nodes(2).fenceEach().qdevice("ffsplit").qdeviceNet("host", "arbiter");
+        AcceptanceTest test = test(tests(two.design()), "The quorum device fails");
+        assertThat(deeds(test)).containsExactly("arbiter# systemctl stop corosync-qnetd");
+        assertThat(lines(test.stages().getFirst())).containsExactly("Quorum holds; nothing stops, and nothing moves.");
+    }
+
+    @Test
+    void eachLinkIsCutAtItsOwnPortAndInItsOwnProtocol() {
+        Designs six = Designs.cluster().nodes(2).fenceEach().addresses("node1", "2001:db8::1", "2001:db8:1::1")
+                .addresses("node2", "2001:db8::2", "2001:db8:1::2").corosync(corosync -> corosync
+                        .withLinks(List.of(new Corosync.Link(1, Optional.empty(), Map.of("mcastport", "5500")))));
+        List<AcceptanceTest> tests = tests(six.design());
+        assertThat(deeds(test(tests, "One of corosync's links fails, and later another"))).containsSubsequence(
+                "node1# ip6tables -I INPUT -p udp --dport 5405 -j DROP", "node1# ip6tables -D INPUT -p udp --dport 5405 -j DROP",
+                "node1# ip6tables -I INPUT -p udp --dport 5500 -j DROP");
+        assertThat(deeds(test(tests, "A cluster node is cut off from the others"))).allMatch(deed -> deed.contains("--dport 5405:5500"));
     }
 }

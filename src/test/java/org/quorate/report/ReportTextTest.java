@@ -28,6 +28,7 @@ import org.quorate.importing.source.Source;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Info;
+import org.quorate.model.Settings;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
@@ -65,7 +66,7 @@ class ReportTextTest {
                 .contains("Ready for acceptance tests, once 6 risks are decided", "Site hall-1everything; quorum is lost",
                         "What it survives", "Acceptance tests",
                         "virsh destroy guest1", "node1 is fenced by node2 with fence-node1", "Taken over",
-                        "they resolve node1 (10.0.0.11)", "Every node can be fenced meanwhile", "Allow backup-1 and backup-2 on")
+                        "they resolve node1 (10.0.0.11)", "No node loses its fencing meanwhile", "Allow backup-1 and backup-2 on")
                 .doesNotContain("Correct, in this order", "What it does today");
     }
 
@@ -81,9 +82,9 @@ class ReportTextTest {
         assertThat(text(report(design)))
                 .contains("Not ready: 10 corrections first", "10 corrections settle all 13 findings",
                         "Hence also: No enabled fence device covers",
-                        "apache cannot run on any node", "shop4 cannot be fenced", "192.0.2.31 twice",
+                        "apache cannot run on any node", "shop4 cannot be fenced", "192.0.2.31 twice", "postgresocf:heartbeat:pgsql",
                         "This review does not accept the design")
-                .doesNotContain("Acceptance tests come with it", "Decide before signing");
+                .doesNotContain("No address occurs twice", "Acceptance tests come with it", "Decide before signing");
     }
 
     private static NamedText named(Path file) throws IOException {
@@ -127,7 +128,7 @@ class ReportTextTest {
     void thePdfHasNumberedPagesAndHeadsOnEachOfThem() throws IOException {
         try (PDDocument pdf = Loader.loadPDF(ReportText.pdf(review(template("three-node-remotes-guests"))))) {
             String text = new PDFTextStripper().getText(pdf);
-            assertThat(pdf.getNumberOfPages()).isBetween(5, 8);
+            assertThat(pdf.getNumberOfPages()).isBetween(5, 10);
             assertThat(text).contains("Page 2 of " + pdf.getNumberOfPages(), "once 6 risks are decided");
             assertThat(text.split("What must happen", -1)).as("tests stand on several pages").hasSizeGreaterThan(3);
             assertThat(pdf.getPages()).as("the drawing has a page across")
@@ -192,14 +193,49 @@ class ReportTextTest {
 
     @Test
     void aCorrectedDesignIsNotYetACorrectedCluster() throws IOException, UnusableFileException {
-        Design design =
-                Importer.read(Source.read("src/test/resources/forms/archives/sosreport-node1-2026-01-01-example.tar.xz").files(), false)
-                        .design();
+        Design design = sosreport();
         Design found =
                 Importer.into(design, Importer.read(List.of(new NamedText("crm", "property stonith-enabled=false\n")), false)).design();
 
         assertThat(text(ReportText.html(review(design).since(found, "case.tgz", new Checker(Rules.standard())))))
                 .contains("once the changes are applied", "As found in case.tgz, the cluster has 1 error",
                         "network cards of node2 and node3 are not known", "192.0.2.11198.51.100.11");
+    }
+
+    private static Design sosreport() throws IOException, UnusableFileException {
+        return Importer.read(Source.read("src/test/resources/forms/archives/sosreport-node1-2026-01-01-example.tar.xz").files(), false)
+                .design();
+    }
+
+    @Test
+    void whatIsAcceptedLaterWasFoundAllTheSame() throws IOException, UnusableFileException {
+        Design design = sosreport();
+        Design accepted = design.withSettings(Settings.DEFAULT.withWaivers(List.of(new Settings.Waiver("FEN-38", Optional.empty(), "so"))));
+        assertThat(text(ReportText.html(review(accepted).since(accepted, "case.tgz", new Checker(Rules.standard())))))
+                .contains("the cluster has 0 errors and 3 warnings. The design changes nothing of it. 2 warnings are left")
+                .doesNotContain("changes are applied", "Apply the changes");
+    }
+
+    @Test
+    void whatAnArchiveLeavesOpenIsNotTakenForGood() throws IOException, UnusableFileException {
+        assertThat(text(report(sosreport()))).contains("That node1 to node3 can be fenced is taken for granted",
+                "The power of one of node1 to node3, if its management controller dies with it", "A host that fails here keeps its power",
+                "one cluster node may fail while the quorum device answers, and none without it", "The cluster has no services",
+                "only if: node1 is a virtual machine", "Not drawn: corosync's link 1", "The platform of node1 is x86_64, Pacemaker 2.1.7",
+                "for the fence devices: /etc/cluster/ipmi-pw and /root/.ssh/id_rsa", "Certificates");
+        assertThat(text(report(template("three-node-remotes-guests")))).doesNotContain("taken for granted until", "keeps its power");
+    }
+
+    @Test
+    void itSaysWhatApplyingTheChangesDoes() throws UnusableFileException {
+        String cluster = """
+                node 1: a
+                node 2: b
+                node 3: c
+                primitive f stonith:fence_virsh params ip=192.0.2.1 username=u identity_file=/root/key pcmk_host_list="a b c"
+                primitive web ocf:pacemaker:Dummy params fake=%s
+                """;
+        assertThat(text(ReportText.html(review(imported(cluster.formatted("new"))).since(imported(cluster.formatted("old")), "crm.txt",
+                new Checker(Rules.standard()))))).contains("quorate diff crm.txt", "Pacemaker will restart web.", "Changes applied");
     }
 }

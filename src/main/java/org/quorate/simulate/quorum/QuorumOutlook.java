@@ -4,6 +4,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
@@ -46,6 +48,15 @@ public final class QuorumOutlook {
     /// After the quorum device is lost, and nothing else.
     public VoteState afterLossOfDevice() {
         return running.next(Partitioning.of(Partition.of(names().toList(), false)));
+    }
+
+    /// How many cluster nodes may fail at once, whichever they are, after the quorum device is lost; empty: that alone ends quorum.
+    public OptionalInt toleratedWithoutDevice() {
+        VoteState without = afterLossOfDevice();
+        return IntStream.range(0, running.rules().voters().size()).takeWhile(count -> {
+            List<String> lost = worst(count);
+            return without.next(Partitioning.of(Partition.of(names().filter(name -> !lost.contains(name)).toList(), false))).isQuorate();
+        }).max();
     }
 
     /// Which cluster nodes to lose hurts most: those with most votes, or among them the one that breaks ties.
