@@ -1,3 +1,5 @@
+## The new configuration, built on a copy
+
 say() { printf '%s\n' "$*"; printf '%s\n' "$*" >>"$DIR/log"; }
 stop() { progress ''; say "$*" >&2; exit 1; }
 progress() { if [[ -t 2 ]]; then printf '\r\033[K%.100s' "$*" >&2; fi; }

@@ -15,7 +15,8 @@ def start(old_file, new_file, *nodes):
     present = {node.get("uname") for node in config.findall("nodes/node")}
     missing = [name for name in nodes[1::2] if present and name not in present]
     if missing:
-        sys.exit("Not among the nodes of the cluster: %s. A node joins with 'pcs cluster node add', not with a configuration." % ", ".join(missing))
+        sys.exit("Not among the nodes of the cluster: %s. The script of 'quorate diff OLD NEW --format pcs' lets nodes join with their fencing in place.\n"
+                 "After 'pcs cluster node add' alone they take services, and cannot be fenced until this script has run again." % ", ".join(missing))
     config[:] = [ET.Element(tag) for tag in ("crm_config", "nodes", "resources", "constraints")]
     config.find("nodes").extend(ET.Element("node", id=number, uname=name) for number, name in zip(nodes[::2], nodes[1::2]))
     tree.write(new_file)

@@ -1,8 +1,8 @@
 # What differs in corosync.conf, with the command for it and whether the cluster has to be stopped.
 IGNORED = re.compile(r"logging|totem (cluster_uuid|version)$|quorum provider$|node .* (name|nodeid)$")
-# What pcs refuses as an option, and the commands with which it sets that by itself.
-DERIVED = {"quorum device votes": "pcs quorum device ", "quorum two_node": ("pcs cluster node ", "pcs quorum ")}
-COMMANDS = [(r"totem (cluster_name|transport)$", "stop", "by hand: "), (r"quorum (?:device )?(two_node|votes)$", "stop", "by hand: "),
+# What pcs refuses as an option, what its absence means, and the commands with which it sets that by itself.
+DERIVED = [("quorum device votes", "", "pcs quorum device "), ("quorum two_node", "0", ("pcs cluster node ", "pcs quorum "))]
+COMMANDS = [(r"totem (cluster_name|transport)$", "stop", "by hand: "),
             (r"totem knet_compression_(\w+)", "live", "pcs cluster config update compression "),
             (r"totem crypto_(\w+)", "live", "pcs cluster config update crypto "),
             (r"totem (link_mode|knet_pmtud_interval)", "live", "pcs cluster config update transport "),
@@ -12,7 +12,7 @@ COMMANDS = [(r"totem (cluster_name|transport)$", "stop", "by hand: "), (r"quorum
             (r"quorum device net (\w+)", "live", "pcs quorum device update model "),
             (r"quorum device heuristics (\w+)", "live", "pcs quorum device update heuristics "),
             (r"quorum device (\w+)", "live", "pcs quorum device update "),
-            (r"quorum (\w+)", "stop", "pcs quorum update "), (r"(.*)", "stop", "by hand: ")]
+            (r"quorum (wait_for_all|auto_tie_breaker|last_man_standing(?:_window)?)$", "stop", "pcs quorum update "), (r"(.*)", "stop", "by hand: ")]
 
 
 def read_conf(path):
@@ -28,7 +28,7 @@ def read_conf(path):
         elif ":" in line and stack and not line.startswith("#"):
             key, value = line.split(":", 1)
             stack[-1][1][key.strip()] = value.strip()
-    return {key: value for key, value in found.items() if not IGNORED.match(key)}
+    return {key: value for key, value in found.items() if not IGNORED.match(key) and (key, value) != ("quorum two_node", "0")}
 
 
 def links(side):
@@ -44,12 +44,6 @@ def links(side):
 def nodes_and_links(old, new):
     for name in sorted(set(old) - set(new)):
         yield "live", "pcs cluster node remove " + name, "there"
-    for name in sorted(set(new) - set(old)):
-        addresses = [" addr=" + new[name][link] for link in sorted(new[name])]
-        yield "live", "pcs host auth " + name + addresses[0], "not there"
-        yield "live", "pcs cluster node add " + name + "".join(addresses), "not there"
-        yield "live", "pcs cluster enable " + name, "not there"
-        yield "live", "pcs cluster start " + name, "not there"
     both = [name for name in new if name in old]
     for link in sorted({link for nodes in (old, new) for name in both for link in nodes[name]}):
         moved = [name for name in both if old[name].get(link) != new[name].get(link)]
@@ -60,20 +54,25 @@ def nodes_and_links(old, new):
             yield "live", "pcs cluster link remove " + link, "there"
         elif moved:
             yield "stop", "pcs cluster link update %s %s" % (link, wanted), " ".join(old[name].get(link, "not set") for name in moved)
+    for name in sorted(set(new) - set(old)):
+        addresses = [" addr=" + new[name][link] for link in sorted(new[name])]
+        yield "live", "pcs host auth " + name + addresses[0], "not there"
+        yield "live", "pcs cluster node add " + name + "".join(addresses) + " --enable --start", "not there"
 
 
-def corosync(have_file, want_file, *device):
-    """Prints the differences; the last argument is the command that adds the design's quorum device. Ends with 1 if there are any."""
-    have, want = read_conf(have_file), read_conf(want_file)
+def corosync(have_file, want_file, device, *by_hand):
+    """Prints the differences, and ends with 1 if there are any. device adds the design's quorum device; by_hand is what pcs cannot write."""
+    have, written = read_conf(have_file), read_conf(want_file)
+    by_hand = dict(pair.split("=", 1) for pair in by_hand if not IGNORED.match(pair))
+    want = dict(written, **by_hand)
     found = list(nodes_and_links(links(have), links(want)))
     devices = [any(key.startswith("quorum device ") for key in side) for side in (have, want)]
     if devices[0] != devices[1]:
-        found.append(("live", device[0], "not there") if devices[1] else ("live", "pcs quorum device remove", "there"))
-    for key in sorted(set(have) | set(want), key=lambda key: (key in DERIVED, key)):
-        if key in DERIVED and (want.get(key, "0") == "0" or any(line[1].startswith(DERIVED[key]) for line in found)):
-            continue
-        if have.get(key) != want.get(key) and not (devices[0] != devices[1] and key.startswith("quorum device ")):
-            how, command, name = next((how, command, re.match(pattern, key).group(1)) for pattern, how, command in COMMANDS if re.match(pattern, key))
+        found.append(("live", device, "not there") if devices[1] else ("live", "pcs quorum device remove", "there"))
+    for key in sorted((set(have) | set(want)) - {line[0] for line in DERIVED}):
+        if have.get(key) != want.get(key) and not (devices[0] != devices[1] and key.startswith("quorum device ") and key not in by_hand):
+            forms = COMMANDS[-1:] if key in by_hand else COMMANDS
+            how, command, name = next((how, command, re.match(pattern, key).group(1)) for pattern, how, command in forms if re.match(pattern, key))
             command = command % key.split(" ")[2] if "%s" in command else command
             now = have.get(key, "not set")
             # pcs judges the options of a section together
@@ -81,6 +80,11 @@ def corosync(have_file, want_file, *device):
                 _, begun, before = found.pop()
                 command, now = begun + " ", before + ", " + now
             found.append((how, "%s%s=%s" % (command, name, want.get(key, "")), now))
+    for key, none, commands in DERIVED:
+        touched = any(line[1].startswith(commands) for line in found)
+        if (written if touched else have).get(key, none) != want.get(key, none):
+            then = "; pcs makes it %s on the way" % (written.get(key, none) or "not set") if touched else ""
+            found.append(("stop", "by hand: %s=%s" % (key, want.get(key, none)), have.get(key, "not set") + then))
     if found:
         print("corosync.conf differs. This script does not change it; after this run:")
     for line in sorted(found, key=lambda line: line[0]):

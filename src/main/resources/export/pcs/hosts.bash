@@ -1,3 +1,5 @@
+## Hosts: what they need, and how fresh ones become a cluster
+
 COROSYNC=/etc/corosync/corosync.conf
 
 # Whether a corosync.conf is the one that Debian's package installs
@@ -56,7 +58,7 @@ preconditions() {
 form_cluster() {
     local host force=()
     STAGE=auth
-    if [[ -n $AUTH ]]; then auth < <(printf '%s\n' "$HACLUSTER_PASSWORD"); fi
+    if [[ -n $AUTH ]]; then auth < <(printf '%s\n' "$HACLUSTER_PASSWORD") >/dev/null; fi      # pcs would print its question
     if [[ -z $FRESH ]] || ! phase setup; then return; fi
     if [[ -e $COROSYNC ]]; then     # pcs puts another in its place only when it is forced to
         force=(--force)

@@ -1,3 +1,5 @@
+## Remote and guest nodes join
+
 find_joining() {
     if [[ -n $IN_PLACE ]]; then return; fi
     hear cib new_nodes "$DIR/before.xml" "$DIR/new.xml" || stop_heard
@@ -29,7 +31,7 @@ join_node() {
         (( SECONDS < deadline )) || stop "pcsd of $name does not answer at $address, port 2224. Start it there, or bring the key yourself and use --keys-in-place."
         sleep 2
     done
-    if ! known "$name"; then pcs host auth -u hacluster "$name" addr="$address" < <(printf '%s\n' "$HACLUSTER_PASSWORD"); fi
+    if ! known "$name"; then pcs host auth -u hacluster "$name" addr="$address" < <(printf '%s\n' "$HACLUSTER_PASSWORD") >/dev/null; fi
     pcs "${@:3}"
     say "$name has joined and is kept empty."
 }

@@ -1,3 +1,5 @@
+## Options
+
 usage() {
     cat <<TEXT
 usage: ${0##*/} [--plan | --yes[=CODE] | --replace] [--phase NAME]... [--keys-in-place]

@@ -1,3 +1,5 @@
+## The plan and its approval
+
 # The exit status says what is in it: 0 nothing, 3 only new things, 4 changes, 5 something is lost
 show_plan() {
     local status=0
@@ -63,5 +65,5 @@ compare_corosync() {
         form
         [[ -e $DIR/want.conf ]]
     ) >"$DIR/want.log" 2>&1 || { say "corosync.conf was not compared: $(tail -n 1 "$DIR/want.log")"; return; }
-    tell cib corosync "$COROSYNC" "$DIR/want.conf" "$(declare -f form | sed -n 's/^ *\(pcs quorum device add [^;]*\).*/\1/p')"
+    tell cib corosync "$COROSYNC" "$DIR/want.conf" "$(declare -f form | sed -n 's/^ *\(pcs quorum device add [^;]*\).*/\1/p')" ${BY_HAND[@]+"${BY_HAND[@]}"}
 }

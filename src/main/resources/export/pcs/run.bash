@@ -1,3 +1,5 @@
+## The run, and what is said when it stops
+
 at_exit() {
     local status=$?
     trap '' INT TERM HUP PIPE

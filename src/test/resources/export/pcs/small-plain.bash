@@ -52,7 +52,7 @@ build() {
     # Constraints
     new constraint location add loc-web-guest1 web guest1 INFINITY
 
-    crm_verify -V -x new.xml || echo "Read these warnings before the push."
+    crm_verify -VV -x new.xml || echo "Read these warnings before the push."
     echo "new.xml is ready; the cluster is unchanged."
 }
 

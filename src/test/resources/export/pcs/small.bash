@@ -2,6 +2,9 @@
 #
 # The cluster small, for pcs 0.11. --help explains; --plan changes nothing.
 #
+# A review ends at the line of dashes. The last N lines are the same for every cluster with remote or guest nodes.
+# Read them once, and know them again by their checksum:  tail -n N THIS-FILE | sha256sum    (SUM)
+#
 # Before the setup, the machines need:
 #   - node1 and node2: pacemaker corosync pcs resource-agents fence-agents; ports 2224/tcp 5405/udp
 #   - remote1: pacemaker-remote pcs resource-agents; ports 2224/tcp 3121/tcp

@@ -3,49 +3,64 @@ package org.quorate.export.pcs;
 import static org.quorate.export.pcs.ScriptText.INDENTATION;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.export.pcs.PcsPlan.Part;
 
 /// The functions `build`, which works on a copy of the configuration, and `push`, which puts it in place.
-record BuildText(List<Part> parts, Spelling spelling, Secrets secrets) {
+///
+/// @param join what has to come before them, where cluster nodes join
+record BuildText(List<Part> parts, Optional<JoinText> join, Spelling spelling, Secrets secrets) {
 
     BuildText {
         parts = List.copyOf(parts);
     }
 
     void write(ScriptText text) {
+        if (join.isPresent()) {
+            text.line("");
+            helpers(text, "");
+            join.get().write(text);
+        }
         text.lines("""
 
                 build() {
                     if [[ -n ${1-} ]]; then cp "$1" before.xml; else pcs cluster cib before.xml; fi
-                    cp before.xml new.xml
-                    new() { pcs -f new.xml "$@"; }""");
-        helper(text, Step.Insert.class, "new_xml", "--modify --allow-create");
-        helper(text, Step.Replace.class, "replace_xml", "--replace");
-        helper(text, Step.Drop.class, "drop_xml", "--delete");
-        if (steps().stream().anyMatch(this::hasSecretInXml)) {
-            text.line("    in_xml() { sed 's/&/\\&amp;/g; s/</\\&lt;/g; s/\"/\\&quot;/g' <<<\"$1\"; }");
-        }
+                    cp before.xml new.xml""");
+        join.ifPresentOrElse(nodes -> nodes.catchUp(text), () -> helpers(text, INDENTATION));
         text.parts(parts, spelling, INDENTATION);
         text.lines("""
 
-                    crm_verify -V -x new.xml || echo "Read these warnings before the push."
+                    crm_verify -VV -x new.xml || echo "Read these warnings before the push."
                     echo "new.xml is ready; the cluster is unchanged."
                 }
 
-                push() {
+                push() {""");
+        join.ifPresent(nodes -> nodes.refuseEarlyPush(text));
+        text.lines("""
                     pcs cluster cib-push new.xml diff-against=before.xml --wait=600
                     echo "The way back, also for what others change after this: pcs cluster cib-push before.xml --config"
                 }""");
     }
 
     private List<Step> steps() {
-        return parts.stream().flatMap(part -> part.steps().stream()).toList();
+        return Stream.concat(Stream.concat(parts.stream(), join.stream().flatMap(nodes -> nodes.parts().stream()))
+                .flatMap(part -> part.steps().stream()), join.stream().flatMap(nodes -> nodes.entries().stream())).toList();
     }
 
-    private void helper(ScriptText text, Class<? extends Step> kind, String name, String options) {
-        if (steps().stream().anyMatch(kind::isInstance)) {
-            text.line("    %s() { CIB_file=new.xml cibadmin %s -o \"$1\" --xml-text \"$2\"; }".formatted(name, options));
+    private void helpers(ScriptText text, String indentation) {
+        text.line(indentation + "new() { pcs -f new.xml \"$@\"; }");
+        helper(Step.Insert.class, "new_xml", "--modify --allow-create").ifPresent(line -> text.line(indentation + line));
+        helper(Step.Replace.class, "replace_xml", "--replace").ifPresent(line -> text.line(indentation + line));
+        helper(Step.Drop.class, "drop_xml", "--delete").ifPresent(line -> text.line(indentation + line));
+        if (steps().stream().anyMatch(this::hasSecretInXml)) {
+            text.line(indentation + "in_xml() { sed 's/&/\\&amp;/g; s/</\\&lt;/g; s/\"/\\&quot;/g' <<<\"$1\"; }");
         }
+    }
+
+    private Optional<String> helper(Class<? extends Step> kind, String name, String options) {
+        return steps().stream().filter(kind::isInstance).findAny()
+                .map(_ -> "%s() { CIB_file=new.xml cibadmin %s -o \"$1\" --xml-text \"$2\"; }".formatted(name, options));
     }
 
     private boolean hasSecretInXml(Step step) {

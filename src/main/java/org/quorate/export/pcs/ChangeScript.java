@@ -5,8 +5,13 @@ import static org.quorate.export.pcs.ScriptText.INDENTATION;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.cib.XmlElement;
+import org.quorate.cib.XmlText;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.change.CorosyncValues;
@@ -26,6 +31,7 @@ import org.quorate.model.Topology;
 public final class ChangeScript {
     private static final String STOPPED = "outage";
     private static final String LIVE = "corosync";
+    private static final String JOIN = "join";
     private static final String OUTAGE_ENDS = "pcs cluster start --all --wait=180\npcs property set maintenance-mode=";
 
     private final Design after;
@@ -34,6 +40,7 @@ public final class ChangeScript {
     private final PcsVersion version;
     private final PcsPlan whole;
     private final List<Part> parts;
+    private final Optional<JoinText> join;
     private final List<Command> corosync;
     private final Secrets secrets;
     private final Spelling spelling;
@@ -46,11 +53,17 @@ public final class ChangeScript {
         Side old = side(before);
         Side now = side(after);
         whole = now.plan();
-        parts = parts(old, now);
-        secrets = PcsPlanner.secrets(parts);
-        spelling = Spelling.plain(secrets, version);
-        corosync = corosync(before, after,
+        CorosyncCommands commands = corosync(before, after,
                 whole.setup().flatMap(Setup::device).map(Device::command).orElse(List.of("quorum", "device", "add")));
+        corosync = commands.commands();
+        Map<String, List<String>> joining = commands.joining();
+        Side meanwhile = joining.isEmpty() ? old : side(Newcomers.meanwhile(before, after, joining.keySet()));
+        List<Part> first = joining.isEmpty() ? List.of() : parts(old, meanwhile);
+        parts = parts(meanwhile, now);
+        secrets = PcsPlanner.secrets(Stream.concat(first.stream(), parts.stream()).toList());
+        spelling = Spelling.plain(secrets, version);
+        join = joining.isEmpty() ? Optional.empty() : Optional.of(new JoinText(first, joining, entries(old, now, joining.keySet()),
+                whole.setup().flatMap(Setup::sbd).map(PcsPlan.Watchdogs::enable).orElse(List.of()), spelling));
         byHand = new ArrayList<>(
                 changes.stream().filter(change -> change.part() == ObjectChange.Part.MACHINE_ROOM)
                         .map(change -> new LeftOut(change.element(), told(change))).toList());
@@ -76,7 +89,7 @@ public final class ChangeScript {
 
     /// Changes of corosync.conf that a running cluster does not take, in words.
     public static List<String> outages(Design before, Design after) {
-        return corosync(before, after, List.of()).stream().filter(command -> !command.live())
+        return corosync(before, after, List.of()).commands().stream().filter(command -> !command.live())
                 .map(command -> "%s (now %s)".formatted(String.join(" ", command.words()), command.now())).toList();
     }
 
@@ -113,11 +126,22 @@ public final class ChangeScript {
         return all.stream().filter(part -> !part.steps().isEmpty()).toList();
     }
 
-    private static List<Command> corosync(Design before, Design after, List<String> device) {
+    /// with ids that no node of the earlier design has
+    private static List<Step> entries(Side old, Side now, Set<String> names) {
+        Set<String> taken = old.plan().nodes().stream().map(PcsPlan.Member::id).collect(Collectors.toSet());
+        return now.plan().nodes().stream().filter(node -> names.contains(node.name())).<Step>map(node -> {
+            Map<String, String> attributes =
+                    new TreeMap<>(Map.of("id", taken.contains(node.id()) ? node.name() : node.id(), "uname", node.name()));
+            return new Step.Insert("nodes", XmlText.of(new XmlElement("node", attributes, List.of())).strip(),
+                    "a node that has not joined", List.of());
+        }).toList();
+    }
+
+    private static CorosyncCommands corosync(Design before, Design after, List<String> device) {
         Map<String, String> have = CorosyncValues.of(new CorosyncExporter().export(before, ExportOptions.DEFAULT).text());
         Map<String, String> want = CorosyncValues.of(new CorosyncExporter().export(after, ExportOptions.DEFAULT).text());
-        return have.isEmpty() || want.isEmpty() ? List.of()
-                : new CorosyncCommands(have, want, device).commands();
+        return have.isEmpty() || want.isEmpty() ? new CorosyncCommands(Map.of(), Map.of(), device)
+                : new CorosyncCommands(have, want, device);
     }
 
     private static String told(ObjectChange change) {
@@ -135,14 +159,15 @@ public final class ChangeScript {
         List<Command> live = corosync.stream().filter(command -> command.live() && !command.byHand()).toList();
         List<Command> stopped = corosync.stream().filter(command -> !command.live() && !command.byHand()).toList();
         List<String> functions = Stream
-                .of(live.isEmpty() ? "" : LIVE, stopped.isEmpty() ? "" : STOPPED, parts.isEmpty() ? "" : "build",
+                .of(live.isEmpty() ? "" : LIVE, stopped.isEmpty() ? "" : STOPPED, join.isEmpty() ? "" : JOIN,
+                        parts.isEmpty() ? "" : "build",
                         parts.isEmpty() ? "" : "push")
                 .filter(name -> !name.isEmpty()).toList();
         head(functions);
         function(LIVE, live.stream().map(Command::words).toList());
         outage(stopped);
         if (!parts.isEmpty()) {
-            new BuildText(parts, spelling, secrets).write(text);
+            new BuildText(parts, join, spelling, secrets).write(text);
         }
         text.lines("\ncase ${1-} in");
         if (!functions.isEmpty()) {
@@ -155,12 +180,14 @@ public final class ChangeScript {
     private void head(List<String> functions) {
         String variables = secrets.names().stream().map(name -> name + "=... ").collect(Collectors.joining());
         text.title(after.info(),
-                "Changes the cluster " + whole.clusterName() + " with pcs " + version.number() + ". Run as root on a cluster node:");
+                "Changes the cluster " + whole.clusterName() + " with pcs " + version.number() + ". Run as root on a cluster node"
+                        + (functions.size() > 1 ? ", in this order:" : ":"));
         text.line("#");
         text.line("#   " + variables + "bash THIS-FILE " + String.join(" | ", functions).replace("build", "build [CIB]"));
         text.line("#");
         explain(functions, LIVE, "changes corosync.conf while the cluster runs");
         explain(functions, STOPPED, "stops the cluster on all nodes, changes corosync.conf, and starts it again");
+        explain(functions, JOIN, "puts the fencing in place, then adds and starts the new nodes; a rule keeps them empty until the push");
         explain(functions, "build", "builds new.xml from the present configuration, or from a file; changes nothing in the cluster");
         explain(functions, "push", "puts new.xml in place, in one step. Look at it before:  pcs -f new.xml config");
         text.shortcomings(options.findings(), List.of());
@@ -170,7 +197,8 @@ public final class ChangeScript {
                 # shellcheck disable=SC2016,SC2088,SC2317    # values of the design are not meant to expand
                 set -euo pipefail
                 umask 077""");
-        if (version.hasRoleVariables() && parts.stream().flatMap(part -> part.steps().stream()).anyMatch(PcsPlan::hasRole)) {
+        if (version.hasRoleVariables() && Stream.concat(parts.stream(), join.stream().flatMap(nodes -> nodes.parts().stream()))
+                .flatMap(part -> part.steps().stream()).anyMatch(PcsPlan::hasRole)) {
             Roles.VARIABLES.forEach(text::line);
         }
     }

@@ -1,6 +1,7 @@
 package org.quorate.export.pcs;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,19 +15,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.corosync.PcsDefaults;
 
 /// Changes of a corosync.conf as pcs's commands. The guarded script has the same in `corosync.py`; a test holds the two together.
 ///
 /// Source: tried on a running cluster with pcs 0.11.5
 final class CorosyncCommands {
     private static final Pattern ADDRESS = Pattern.compile("node (.*) ring(\\d+)_addr");
-    /// What pcs refuses as an option, and the commands with which it sets that by itself.
-    private static final Map<String, String> DERIVED =
-            Map.of("quorum two_node", "(cluster node|quorum) .*", "quorum device votes", "quorum device .*");
+    /// What pcs refuses as options, and sets by itself in the course of other commands.
+    private static final String TWO_NODE = "quorum two_node";
+    private static final String VOTES = "quorum device votes";
 
     private final Map<String, String> have;
     private final Map<String, String> want;
     private final List<Command> commands = new ArrayList<>();
+    private final Map<String, List<String>> joining = new TreeMap<>();
 
     /// A command.
     ///
@@ -48,16 +51,16 @@ final class CorosyncCommands {
     }
 
     private static final List<Form> FORMS = List.of(Form.of("totem (cluster_name|transport)", true, ""),
-            Form.of("quorum (?:device )?(two_node|votes)", true, ""),
             Form.of("totem knet_compression_(\\w+)", false, "cluster config update compression"),
             Form.of("totem crypto_(\\w+)", false, "cluster config update crypto"),
             Form.of("totem (link_mode|knet_pmtud_interval)", false, "cluster config update transport"),
             Form.of("totem (ip_version|netmtu)", true, "cluster config update transport"),
             Form.of("totem interface \\d+ (?:knet_)?(\\w+)", true, "cluster link update %s options"),
-            Form.of("totem (\\w+)", false, "cluster config update totem"),
+            Form.of("totem (" + String.join("|", SetupWords.TOTEM) + ")", false, "cluster config update totem"),
             Form.of("quorum device net (\\w+)", false, "quorum device update model"),
             Form.of("quorum device heuristics (\\w+)", false, "quorum device update heuristics"),
-            Form.of("quorum device (\\w+)", false, "quorum device update"), Form.of("quorum (\\w+)", true, "quorum update"),
+            Form.of("quorum device (\\w+)", false, "quorum device update"),
+            Form.of("quorum (" + String.join("|", SetupWords.QUORUM) + ")", true, "quorum update"),
             Form.of("(.*)", true, ""));
 
     /// @param have   names and values of the present file
@@ -66,7 +69,8 @@ final class CorosyncCommands {
     CorosyncCommands(Map<String, String> have, Map<String, String> want, List<String> device) {
         this.have = new TreeMap<>(have);
         this.want = new TreeMap<>(want);
-        nodesAndLinks(addresses(this.have), addresses(this.want));
+        Map<String, Map<Integer, String>> nodes = addresses(this.want);
+        nodesAndLinks(addresses(this.have), nodes);
         boolean had = hasDevice(have);
         boolean has = hasDevice(want);
         if (had != has) {
@@ -75,12 +79,32 @@ final class CorosyncCommands {
         Set<String> names = new TreeSet<>(this.have.keySet());
         names.addAll(this.want.keySet());
         names.removeIf(name -> Objects.equals(this.have.get(name), this.want.get(name)) || had != has && name.startsWith("quorum device "));
-        names.stream().filter(name -> !DERIVED.containsKey(name)).forEach(this::value);
-        names.stream().filter(name -> DERIVED.containsKey(name) && !isSetByPcs(name)).forEach(this::value);
+        names.removeAll(Set.of(TWO_NODE, VOTES));
+        names.forEach(this::value);
+        boolean two = PcsDefaults.twoNode(nodes.size(), Map.of("auto_tie_breaker", want.getOrDefault("quorum auto_tie_breaker", "0")), has);
+        derived(VOTES, "", runs("quorum device .*"), "ffsplit".equals(want.get("quorum device net algorithm")) ? "1" : "");
+        derived(TWO_NODE, "0", !joining.isEmpty() || runs("(cluster node|quorum) .*"), two ? "1" : "0");
     }
 
-    private boolean isSetByPcs(String name) {
-        return commands.stream().anyMatch(command -> String.join(" ", command.words()).matches(DERIVED.getOrDefault(name, "")));
+    private boolean runs(String pattern) {
+        return commands.stream().anyMatch(command -> !command.byHand() && String.join(" ", command.words()).matches(pattern));
+    }
+
+    /// @param none    what its absence means
+    /// @param touched whether one of the commands makes pcs set it
+    /// @param byPcs   what pcs sets it to then
+    private void derived(String name, String none, boolean touched, String byPcs) {
+        String wanted = want.getOrDefault(name, none);
+        if (!wanted.equals(touched ? byPcs : have.getOrDefault(name, none))) {
+            String now = have.getOrDefault(name, "not set");
+            commands.add(new Command(false, true, List.of(name + "=" + wanted),
+                    touched ? "%s; pcs makes it %s on the way".formatted(now, byPcs.isEmpty() ? "not set" : byPcs) : now));
+        }
+    }
+
+    /// The addresses of each cluster node that is new. They join after the commands, when the links are as they are wanted.
+    Map<String, List<String>> joining() {
+        return Collections.unmodifiableMap(joining);
     }
 
     private static boolean hasDevice(Map<String, String> conf) {
@@ -129,11 +153,7 @@ final class CorosyncCommands {
                 .forEach(name -> live(List.of("cluster", "node", "remove", name), "there"));
         now.forEach((name, addresses) -> {
             if (!both.contains(name)) {
-                List<String> all = addresses.values().stream().map(address -> "addr=" + address).toList();
-                live(Stream.concat(Stream.of("host", "auth", name), all.stream().limit(1)).toList(), "not there");
-                live(Stream.concat(Stream.of("cluster", "node", "add", name), all.stream()).toList(), "not there");
-                live(List.of("cluster", "enable", name), "not there");
-                live(List.of("cluster", "start", name), "not there");
+                joining.put(name, List.copyOf(addresses.values()));
             }
         });
         // pcs numbers what joins

@@ -11,7 +11,10 @@ import org.quorate.export.pcs.PcsPlan.Watchdogs;
 record FormingText(Setup setup, Spelling spelling) {
     /// @param more arguments for further hosts
     List<String> auth(List<String> more) {
-        List<String> hosts = Stream.concat(setup.auth().stream(), more.stream()).toList();
+        return auth(spelling, Stream.concat(setup.auth().stream(), more.stream()).toList());
+    }
+
+    static List<String> auth(Spelling spelling, List<String> hosts) {
         return Spelling.looksLikeOption(hosts)
                 ? spelling.command("pcs -u hacluster --", Stream.concat(Stream.of("host", "auth"), hosts.stream()).toList())
                 : spelling.command("pcs host auth -u hacluster", hosts);
@@ -20,7 +23,6 @@ record FormingText(Setup setup, Spelling spelling) {
     List<String> cluster() {
         List<String> lines = new ArrayList<>(spelling.table("pcs", setup.cluster()));
         setup.sbd().ifPresent(sbd -> {
-
             sbd.disks().forEach((disk, initialise) -> lines
                     .addAll(spelling.command("sbd -d " + ShellQuoting.word(disk) + " dump >/dev/null 2>&1 || pcs --force --", initialise)));
             lines.addAll(command(sbd.enable()));

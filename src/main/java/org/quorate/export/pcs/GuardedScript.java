@@ -5,7 +5,10 @@ import static org.quorate.export.pcs.ScriptText.INDENTATION;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,7 +42,8 @@ final class GuardedScript {
     }
 
     ExportResult render() {
-        head();
+        String common = common();
+        head(common);
         data();
         plan.setup().ifPresent(this::forming);
         text.lines("\nconfiguration() {");
@@ -47,16 +51,37 @@ final class GuardedScript {
             text.line(INDENTATION + ":");
         }
         text.parts(plan.parts(), spelling, INDENTATION);
-        text.lines("}\n\n# " + "-".repeat(118) + "\n# The rest is the same in every script that Quorate writes.");
-        text.lines("\n" + resources(COMMON, ".bash"));
-        text.lines("\nhelper() {\n    cat <<'PYTHON'\n" + resources(HELPER, ".py").replace("\n\n\n", "\n\n"));
-        text.lines("PYTHON\n}\n\nmain \"$@\"");
+        text.lines("}\n\n" + common);
         return text.result(plan.leftOut());
     }
 
-    private void head() {
+    private String common() {
+        return """
+                # %s
+                # The rest is the same for all such clusters; it begins at main. Nothing but %s changes hosts or the cluster.
+
+                %s
+
+                helper() {
+                    cat <<'PYTHON'
+                %s
+                PYTHON
+                }
+
+                main "$@"
+                """.formatted("-".repeat(118), isAlone() ? "form_cluster and push" : "form_cluster, join and push",
+                resources(COMMON, ".bash"), resources(HELPER, ".py").replace("\n\n\n", "\n\n"));
+    }
+
+    private void head(String common) {
         text.title(info,
                 "The cluster " + plan.clusterName() + ", for pcs " + version.number() + ". --help explains; --plan changes nothing.");
+        long length = common.lines().count();
+        text.line("#");
+        text.comment("A review ends at the line of dashes. The last %d lines are the same for every cluster %s remote or guest nodes."
+                .formatted(length, isAlone() ? "without" : "with"));
+        text.comment("Read them once, and know them again by their checksum:  tail -n %d THIS-FILE | sha256sum    (%s...)"
+                .formatted(length, checksum(common)));
         text.list("Before the setup, the machines need:", plan.needs());
         plan.remoteWatchdogs().ifPresent(text::comment);
         text.shortcomings(findings, plan.leftOut());
@@ -71,7 +96,7 @@ final class GuardedScript {
     private void data() {
         Optional<Setup> setup = plan.setup();
         List<String> phases = new ArrayList<>(setup.isPresent() ? List.of("auth", "setup") : List.of());
-        if (!plan.remotes().isEmpty() || !plan.guests().isEmpty()) {
+        if (!isAlone()) {
             phases.add("keys");
         }
         phases.addAll(List.of("configure", "verify"));
@@ -82,6 +107,7 @@ final class GuardedScript {
         array("NODES", plan.nodes().stream().flatMap(node -> Stream.of(node.id(), node.name())));
         array("ADDRESSES", setup.stream().flatMap(made -> made.addresses().stream()));
         text.line("ARBITER=" + ShellQuoting.word(setup.flatMap(Setup::device).map(Device::host).orElse("")));
+        setup.map(Setup::byHand).filter(values -> !values.isEmpty()).ifPresent(values -> array("BY_HAND", values.stream()));
         array("SECRETS", plan.secrets().names().stream());
         if (plan.hasRoles() && version.hasRoleVariables()) {
             Roles.VARIABLES.forEach(text::line);
@@ -101,10 +127,21 @@ final class GuardedScript {
         text.line("}");
     }
 
+    private static String checksum(String text) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)), 0, 8);
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
     /// Nothing joins a cluster that has neither remote nor guest nodes.
+    private boolean isAlone() {
+        return plan.remotes().isEmpty() && plan.guests().isEmpty();
+    }
+
     private String resources(List<String> names, String extension) {
-        boolean alone = plan.remotes().isEmpty() && plan.guests().isEmpty();
-        return names.stream().filter(name -> !alone || !name.equals(JOINING)).map(name -> resource(name + extension))
+        return names.stream().filter(name -> !isAlone() || !name.equals(JOINING)).map(name -> resource(name + extension))
                 .collect(Collectors.joining("\n\n"));
     }
 

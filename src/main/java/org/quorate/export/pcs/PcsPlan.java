@@ -81,8 +81,11 @@ record PcsPlan(String clusterName, List<Member> nodes, Optional<Setup> setup, Li
     /// @param auth      the arguments of `host auth`: the cluster nodes, the quorum device's host
     /// @param cluster   `cluster setup ...`, in the parts that are a line each
     /// @param device    `quorum device add ...`
-    record Setup(List<String> addresses, List<String> auth, List<List<String>> cluster, Optional<Device> device, Optional<Watchdogs> sbd) {
+    /// @param byHand    values of corosync.conf that pcs cannot set, such as `quorum two_node=0`
+    record Setup(List<String> addresses, List<String> auth, List<List<String>> cluster, Optional<Device> device, Optional<Watchdogs> sbd,
+                 List<String> byHand) {
         Setup {
+            byHand = List.copyOf(byHand);
             addresses = List.copyOf(addresses);
             auth = List.copyOf(auth);
             cluster = List.copyOf(cluster);

@@ -3,6 +3,7 @@ package org.quorate.export.pcs;
 import static org.quorate.export.pcs.ScriptText.INDENTATION;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.export.ExportResult;
@@ -30,7 +31,7 @@ final class PlainScript {
     ExportResult render() {
         head();
         plan.setup().ifPresent(this::setup);
-        new BuildText(parts(false), spelling, plan.secrets()).write(text);
+        new BuildText(parts(false), Optional.empty(), spelling, plan.secrets()).write(text);
         text.lines("""
 
                 case ${1-} in

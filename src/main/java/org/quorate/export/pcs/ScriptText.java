@@ -63,7 +63,7 @@ final class ScriptText {
         String last = "";
         for (Part part : parts) {
             if (!part.title().equals(last)) {
-                if (!lines.getLast().endsWith("{")) {
+                if (!lines.getLast().endsWith("{") && !lines.getLast().endsWith("; then")) {
                     line("");
                 }
                 line(indentation + spelling.headed(part.title()));

@@ -31,10 +31,10 @@ import org.quorate.model.Topology;
 /// Source: pcs/lib/corosync/constants.py (names of options), pcs/usage.py
 final class SetupWords {
     private static final Set<String> TRANSPORT = Set.of("ip_version", "knet_pmtud_interval", "link_mode", "netmtu");
-    private static final Set<String> TOTEM = Set.of("block_unlisted_ips", "consensus", "downcheck", "fail_recv_const",
+    static final Set<String> TOTEM = Set.of("block_unlisted_ips", "consensus", "downcheck", "fail_recv_const",
             "heartbeat_failures_allowed", "hold", "join", "max_messages", "max_network_delay", "merge", "miss_count_const", "send_join",
             "seqno_unchanged_const", "token", "token_coefficient", "token_retransmit", "token_retransmits_before_loss_const", "window_size");
-    private static final Set<String> QUORUM = Set.of("auto_tie_breaker", "last_man_standing", "last_man_standing_window", "wait_for_all");
+    static final Set<String> QUORUM = Set.of("auto_tie_breaker", "last_man_standing", "last_man_standing_window", "wait_for_all");
     private static final Set<String> LINK = Set.of("link_priority", "mcastport", "ping_interval", "ping_precision", "ping_timeout",
             "pong_count", "transport", "bindnetaddr", "broadcast", "mcastaddr", "ttl");
     private static final Set<String> NET = Set.of("algorithm", "connect_timeout", "force_ip_version", "host", "port", "tie_breaker");
@@ -44,6 +44,7 @@ final class SetupWords {
     private final Corosync corosync;
     private final List<ClusterNode> nodes;
     private final List<LeftOut> leftOut = new ArrayList<>();
+    private final List<String> byHand = new ArrayList<>();
 
     SetupWords(Topology topology) {
         this.topology = topology;
@@ -60,7 +61,7 @@ final class SetupWords {
         }
         Optional<Device> device = topology.quorumDevice().flatMap(this::device);
         return Optional.of(new Setup(nodes.stream().map(node -> node.addresses().getFirst()).toList(), auth(device), cluster(), device,
-                topology.cluster().sbd().or(this::implied).map(this::sbd)));
+                topology.cluster().sbd().or(this::implied).map(this::sbd), byHand));
     }
 
     /// SBD as far as a CIB shows it: its own settings stand beside the CIB. Pacemaker stops where it is to wait for watchdogs and finds no SBD.
@@ -144,11 +145,18 @@ final class SetupWords {
                 "Node id " + id + " of " + node.name() + ": pcs numbers the nodes from 1 in their order, so it gets " + number + ".")));
         node.votes().filter(votes -> votes != 1).ifPresent(votes -> leftOut.add(LeftOut.of(node.id(),
                 "The " + votes + " votes of " + node.name() + ": pcs cannot set votes of a node.")));
+        node.votes().filter(votes -> votes != 1).ifPresent(votes -> byHand.add("node " + node.name() + " quorum_votes=" + votes));
+        node.corosync().forEach((name, value) -> byHand.add("node " + node.name() + " " + name + "=" + value));
         node.corosync().forEach((name, value) -> leftOut.add(LeftOut.of(node.id(),
                 "The option " + name + "=" + value + " of " + node.name() + " in corosync's node list: pcs cannot set it.")));
     }
 
     private void tell(Map<String, String> options, String section) {
+        tell(options, section, "");
+    }
+
+    private void tell(Map<String, String> options, String section, String number) {
+        options.forEach((name, value) -> byHand.add(section.replace('.', ' ') + number + " " + name + "=" + value));
         options.forEach((name, value) -> leftOut.add(LeftOut.of("The option " + name + "=" + value + " of corosync's section " + section + ": pcs cannot set it.")));
     }
 
@@ -158,7 +166,7 @@ final class SetupWords {
             Map<String, String> rest = new LinkedHashMap<>();
             link.options().forEach((name, value) -> rest.put(name.startsWith("knet_") ? name.substring("knet_".length()) : name, value));
             List<String> options = taken(rest, "", LINK);
-            tell(rest, "totem.interface");
+            tell(rest, "totem.interface", " " + link.number());
             if (!options.isEmpty()) {
                 result.add(headed("link", Stream.concat(Stream.of("linknumber=" + link.number()), options.stream()).toList()));
             }

@@ -37,6 +37,11 @@ record Spelling(String pcs, String insert, String heading, boolean escapes, Secr
                 Secrets.NONE, version);
     }
 
+    /// For what names a node that pcs does not know yet.
+    Spelling forced() {
+        return new Spelling(pcs + " --force", insert, heading, escapes, secrets, version);
+    }
+
     String headed(String title) {
         return heading.formatted(heading.startsWith("#") ? title : ShellQuoting.word(title));
     }
@@ -81,6 +86,12 @@ record Spelling(String pcs, String insert, String heading, boolean escapes, Secr
                 .toList();
     }
 
+    /// Options stand at the end, unless a word would be taken for one.
+    List<String> command(String opening, List<String> words, List<String> options) {
+        return command(opening, (looksLikeOption(words) ? Stream.concat(options.stream(), guarded(words).stream())
+                : Stream.concat(words.stream(), options.stream())).toList());
+    }
+
     /// @param words each of them one argument
     List<String> command(String opening, List<String> words) {
         List<String> spelled =
@@ -110,7 +121,8 @@ record Spelling(String pcs, String insert, String heading, boolean escapes, Secr
     private static List<List<String>> parts(List<String> words, List<String> spelled) {
         List<List<String>> parts = new ArrayList<>(List.of(new ArrayList<>()));
         for (int i = 0; i < words.size(); i++) {
-            if (i > 2 && PARTS.contains(words.get(i))) {
+            boolean host = i + 1 < words.size() && words.get(i + 1).startsWith("addr=") && !words.get(i).contains("=");
+            if (i > 2 && (PARTS.contains(words.get(i)) || host && words.get(1).startsWith("addr="))) {
                 parts.add(new ArrayList<>());
             }
             parts.getLast().add(spelled.get(i));

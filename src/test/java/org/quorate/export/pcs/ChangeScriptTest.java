@@ -49,6 +49,58 @@ class ChangeScriptTest {
         }
     }
 
+    private static Designs fenced(int nodes) {
+        Designs designs = Designs.cluster().named("lab").nodes(nodes).links(1).resource("web", "ocf:pacemaker:Dummy");
+        for (int node = 1; node <= nodes; node++) {
+            designs.fence("f" + node, "fence_ipmilan", "node" + node).param("f" + node, "ip", "10.8.0." + node)
+                    .operation("f" + node, "monitor", "60s").level("node" + node, 1, "f" + node);
+        }
+        return designs;
+    }
+
+    private static Design grown() {
+        return fenced(3).attribute("node3", "rack", "c").location("web", "node3", "-INFINITY").design();
+    }
+
+    /// pcs is a stand-in where it would speak to hosts, and notes what the configuration holds at that moment.
+    @Test
+    void aNewNodeHasItsFencingAndStaysEmptyBeforeItStarts() throws IOException, UnusableFileException {
+        Files.writeString(folder.resolve("live.xml"), cib(fenced(2).design(), ExportOptions.DEFAULT));
+        Files.writeString(folder.resolve("change.bash"),
+                ChangeScript.of(fenced(2).design(), grown(), List.of(), ExportOptions.DEFAULT).text());
+
+        Outcome outcome = new ScriptRun(folder, """
+                pcs() {
+                    case "$1 $2" in
+                        'cluster cib') cp live.xml "$3" ;;
+                        'cluster cib-push') cp "$3" live.xml ;;
+                        'cluster node') echo "$*"; cp live.xml at-the-start.xml ;;
+                        'host auth') ;;
+                        *) command pcs "$@" ;;
+                    esac
+                }
+                . ./change.bash join
+                CIB_file=live.xml cibadmin --create -o nodes --xml-text '<node id="3" uname="node3"/>'
+                . ./change.bash build
+                . ./change.bash push""").run(Map.of());
+
+        assertThat(outcome.exit()).as(outcome.said()).isZero();
+        assertThat(outcome.output()).contains("cluster node add node3 addr=10.0.0.3 --enable --start --wait=180");
+        assertThat(folder.resolve("at-the-start.xml")).content().contains("id=\"f3\"", "target=\"node3\"", "rsc-pattern=\".*\"")
+                .doesNotContain("uname=\"node3\"");
+        assertThat(values(Files.readString(folder.resolve("live.xml")))).isEqualTo(values(cib(grown(), ExportOptions.DEFAULT)));
+    }
+
+    @Test
+    void whatIsBuiltBeforeANodeHasJoinedIsToLookAtOnly() throws IOException, UnusableFileException {
+        changes(fenced(2).design(), grown());
+
+        Outcome pushed = RealTool.require("bash").run(folder, "script.bash", "push");
+
+        assertThat(pushed.exit()).isEqualTo(1);
+        assertThat(pushed.error()).contains("run join first");
+    }
+
     @Test
     void namesStayTextAndNothingRunsUnasked() throws IOException {
         Design odd = GuardedScriptTest.hostile();

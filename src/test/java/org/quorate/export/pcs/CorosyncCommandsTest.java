@@ -21,6 +21,7 @@ import org.quorate.export.corosync.CorosyncExporter;
 class CorosyncCommandsTest {
 
     private static final List<String> DEVICE = List.of("quorum", "device", "add", "model", "net", "host=q");
+    private static final String LINE = "  %s   %-70s (now %s)";
 
     @TempDir
     private Path folder;
@@ -52,25 +53,66 @@ class CorosyncCommandsTest {
 
     @Test
     void aRenamedNodeFreesItsAddressesBeforeItJoins() {
-        Designs renamed = Designs.cluster().named("lab").node("node1").node("lion").links(1);
-        List<String> commands = new CorosyncCommands(
-                CorosyncValues.of(conf(Designs.cluster().named("lab").node("node1").node("tiger").links(1))),
-                CorosyncValues.of(conf(renamed)), DEVICE).commands().stream().map(command -> String.join(" ", command.words())).toList();
-        assertThat(commands).element(0).isEqualTo("cluster node remove tiger");
-        assertThat(commands.subList(1, 5)).extracting(command -> command.replaceFirst(" addr=.*", ""))
-                .containsExactly("host auth lion", "cluster node add lion", "cluster enable lion", "cluster start lion");
+        CorosyncCommands commands =
+                new CorosyncCommands(CorosyncValues.of(conf(Designs.cluster().named("lab").node("node1").node("tiger").links(1))),
+                        CorosyncValues.of(conf(Designs.cluster().named("lab").node("node1").node("lion").links(1))), DEVICE);
+
+        assertThat(commands.commands()).extracting(command -> String.join(" ", command.words()))
+                .containsExactly("cluster node remove tiger");
+        assertThat(commands.joining()).containsOnlyKeys("lion");
+    }
+
+    private static Designs two() {
+        return Designs.cluster().named("lab").nodes(2).links(2);
+    }
+
+    private static Designs twoWithout() {
+        return two().quorum("two_node", "0");
     }
 
     @Test
     void twoNodeIsSetByHandUnlessPcsSetsItOnTheWay() throws IOException {
-        String two = conf(Designs.cluster().named("lab").nodes(2).links(2).quorum("two_node", "1"));
-        String without = two.replace("two_node: 1", "");
+        assertThat(commands(conf(twoWithout()), conf(two()))).containsExactly(byHand("quorum two_node=1", "not set"));
+        assertThat(commands(conf(cluster()), conf(two()))).isNotEmpty().noneMatch(CorosyncCommands.Command::byHand);
+        assertThat(commands(conf(two()).replace("two_node: 1", ""), conf(twoWithout()))).isEmpty();
+        assertSame(conf(twoWithout()), conf(two()));
+        assertSame(conf(cluster()), conf(two()));
+    }
 
-        assertThat(commands(without, two)).containsExactly(new CorosyncCommands.Command(false, true, List.of("two_node=1"), "not set"));
-        assertThat(commands(conf(cluster()), two)).isNotEmpty().noneMatch(CorosyncCommands.Command::byHand);
-        assertThat(commands(without, two.replace("two_node: 1", "two_node: 0"))).isEmpty();
-        assertSame(without, two);
-        assertSame(conf(cluster()), two);
+    @Test
+    void aTwoNodeThatOnlyTheClusterHasIsTakenAwayByHand() throws IOException {
+        String threeWith = conf(cluster().quorum("two_node", "1"));
+
+        assertThat(commands(conf(two()), conf(twoWithout()))).containsExactly(byHand("quorum two_node=0", "1"));
+        assertThat(commands(threeWith, conf(cluster()))).containsExactly(byHand("quorum two_node=0", "1"));
+        assertSame(conf(two()), conf(twoWithout()), conf(two()), "quorum two_node=0");
+        assertSame(threeWith, conf(cluster()));
+    }
+
+    @Test
+    void soIsOneThatPcsWritesUnaskedOnTheWay() throws IOException {
+        String waiting = conf(twoWithout().quorum("wait_for_all", "1"));
+        Path file = Files.writeString(folder.resolve("corosync.conf"), conf(twoWithout()));
+        RealTool.require("pcs").run(folder, "quorum", "update", "wait_for_all=1", "--corosync_conf", file.toString());
+
+        assertThat(file).content().contains("two_node: 1");
+        assertThat(commands(conf(twoWithout()), waiting)).last()
+                .isEqualTo(byHand("quorum two_node=0", "not set; pcs makes it 1 on the way"));
+        assertSame(conf(twoWithout()), waiting, Files.readString(file), "quorum two_node=0");
+        assertSame(conf(cluster()), conf(twoWithout()), conf(two()), "quorum two_node=0");
+    }
+
+    @Test
+    void whatPcsCannotSetIsComparedAllTheSame() throws IOException {
+        String odd = conf(cluster().totem("rrp_mode", "passive").votes("node2", 2));
+
+        assertSame(conf(cluster()), odd, conf(cluster()), "totem rrp_mode=passive", "node node2 quorum_votes=2");
+        assertThat(script(odd, conf(cluster()), "totem rrp_mode=passive", "node node2 quorum_votes=2")).isEmpty();
+        assertThat(script(conf(twoWithout()), conf(two()), "quorum two_node=0")).isEmpty();
+    }
+
+    private static CorosyncCommands.Command byHand(String value, String now) {
+        return new CorosyncCommands.Command(false, true, List.of(value), now);
     }
 
     @Test
@@ -94,22 +136,37 @@ class CorosyncCommandsTest {
     }
 
     private void assertSame(String have, String want) throws IOException {
+        assertSame(have, want, want);
+    }
+
+    /// @param written what pcs makes of the wanted design
+    /// @param byHand  what it leaves out
+    private void assertSame(String have, String want, String written, String... byHand) throws IOException {
+        CorosyncCommands commands = new CorosyncCommands(CorosyncValues.of(have), CorosyncValues.of(want), DEVICE);
+        List<String> lines = new ArrayList<>();
+        commands.commands().forEach(command -> lines.add(LINE.formatted(command.live() ? "live" : "stop",
+                (command.byHand() ? "by hand: " : "pcs ") + String.join(" ", command.words()), command.now())));
+        commands.joining().forEach((name, addresses) -> Stream
+                .of("host auth %s addr=%s".formatted(name, addresses.getFirst()),
+                        "cluster node add %s addr=%s --enable --start".formatted(name, String.join(" addr=", addresses)))
+                .forEach(command -> lines.add(LINE.formatted("live", "pcs " + command, "not there"))));
+
+        assertThat(lines).as(have + want).isNotEmpty().containsExactlyInAnyOrderElementsOf(script(have, written, byHand));
+    }
+
+    private List<String> script(String have, String written, String... byHand) throws IOException {
         Files.writeString(folder.resolve("have.conf"), have);
-        Files.writeString(folder.resolve("want.conf"), want);
+        Files.writeString(folder.resolve("want.conf"), written);
         String helper = Files.readString(Path.of("src/main/resources/export/pcs/configuration.py"))
                 + "\n\ndef printable(value):\n    return value\n\n\n"
                 + Files.readString(Path.of("src/main/resources/export/pcs/corosync.py")) + "\n\ncorosync(*sys.argv[1:])\n";
         Files.writeString(folder.resolve("helper.py"), helper);
 
-        Outcome outcome = RealTool.require("python3").run(folder, "helper.py", "have.conf", "want.conf", "pcs " + String.join(" ", DEVICE));
+        Outcome outcome = RealTool.require("python3").run(folder,
+                Stream.concat(Stream.of("helper.py", "have.conf", "want.conf", "pcs " + String.join(" ", DEVICE)), Stream.of(byHand))
+                        .toList());
 
         assertThat(outcome.error()).isEmpty();
-        List<String> lines = new ArrayList<>();
-        new CorosyncCommands(CorosyncValues.of(have), CorosyncValues.of(want), DEVICE).commands()
-                .forEach(command -> lines.add("  %s   %-70s (now %s)".formatted(
-                        command.live() ? "live" : "stop", (command.byHand() ? "by hand: " : "pcs ") + String.join(" ", command.words()),
-                        command.now())));
-        assertThat(lines).as(have + want).isNotEmpty().containsExactlyInAnyOrderElementsOf(
-                outcome.output().lines().skip(1).filter(line -> !line.startsWith("  (live:")).toList());
+        return outcome.output().lines().skip(1).filter(line -> !line.startsWith("  (live:")).toList();
     }
 }

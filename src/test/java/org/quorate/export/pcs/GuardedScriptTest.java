@@ -9,6 +9,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +63,27 @@ class GuardedScriptTest {
     @Test
     void saysTheDesignInTheExpectedWords() throws IOException {
         String text = export(small().design(), "FEN-01: node1 has no fence device.").text();
-        Golden.assertEqual("small.bash", text.substring(0, text.indexOf("\n# ---")));
+        Golden.assertEqual("small.bash", text.substring(0, text.indexOf("\n# ---")).replaceAll("(last|-n) \\d+", "$1 N").replaceAll("\\(\\w{16}\\.{3}\\)", "(SUM)"));
+    }
+
+    @Test
+    void whatNeedsNoReviewIsKnownByTheChecksumInTheHead() {
+        List<String> sums = Stream.of(small().design(), small().named("other").resource("more").design(), hostile(), Design.EMPTY).map(design -> {
+            String text = export(design).text();
+            Matcher head = Pattern.compile("(tail -n \\d+) THIS-FILE \\| sha256sum +\\((\\w+)").matcher(text);
+            assertThat(head.find()).isTrue();
+            new ScriptRun(folder, text);
+            assertThat(RealTool.require("bash").run(folder, "-c", head.group(1) + " script.bash").output()).startsWith("# -----");
+            assertThat(RealTool.require("bash").run(folder, "-c", head.group(1) + " script.bash | sha256sum").output()).startsWith(head.group(2));
+            return head.group(2);
+        }).toList();
+
+        assertThat(sums).containsExactly(sums.get(0), sums.get(0), sums.get(2), sums.get(2));
+    }
+
+    @Test
+    void aHostStaysOnOneLineWithItsAddress() {
+        assertThat(export(Designs.cluster().named("c").nodes(16).links(1).design()).text()).doesNotContainPattern("node\\d+ \\\\\n");
     }
 
     @Test
@@ -174,7 +197,8 @@ class GuardedScriptTest {
                 "The option two_node=1 of corosync's section quorum: pcs cannot set it.",
                 "Line breaks and tabs in values of web: Pacemaker's tools do not keep them.",
                 "The cluster property dc-version: the cluster writes it itself.");
-        assertThat(export(design).text()).contains("#   - The 2 votes of node2").doesNotContain("dc-version=", " quorum two_node");
+        assertThat(export(design).text()).contains("#   - The 2 votes of node2").doesNotContain("dc-version=", " quorum two_node")
+                .contains("BY_HAND=('node node2 quorum_votes=2' 'totem rrp_mode=passive' 'quorum two_node=1')");
     }
 
     @Test

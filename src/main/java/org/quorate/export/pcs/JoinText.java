@@ -1,0 +1,62 @@
+package org.quorate.export.pcs;
+
+import static org.quorate.export.pcs.ScriptText.INDENTATION;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.quorate.export.pcs.PcsPlan.Part;
+
+/// The function `join` of a change script. One push of what [Newcomers] need, then the nodes one by one.
+///
+/// @param parts   of that push
+/// @param nodes   the addresses of each new cluster node
+/// @param entries the steps that give a file the nodes, as a cluster gets them when they join
+/// @param sbd     the words of `stonith sbd enable`; none without SBD
+record JoinText(List<Part> parts, Map<String, List<String>> nodes, List<Step> entries, List<String> sbd, Spelling spelling) {
+    private static final String HAS_RULE = "grep -q 'id=\"" + Newcomers.RULE + "\"' ";
+
+    void write(ScriptText text) {
+        text.lines("\nfor_joining() {");
+        parts.forEach(part -> text.parts(List.of(part), part.section().equals("fencing-topology") ? spelling.forced() : spelling,
+                INDENTATION));
+        text.lines("""
+                }
+
+                join() {
+                    pcs cluster cib before-join.xml
+                    if ! %sbefore-join.xml; then
+                        cp before-join.xml new.xml
+                        for_joining
+                        pcs cluster cib-push new.xml diff-against=before-join.xml --wait=600
+                        rm new.xml
+                    fi""".formatted(HAS_RULE));
+        nodes.forEach((name, addresses) -> {
+            List<String> all = addresses.stream().map(address -> "addr=" + address).toList();
+            text.inside(FormingText.auth(spelling, List.of(name, all.getFirst())));
+            text.inside(spelling.command("pcs",
+                    Stream.of(List.of("cluster", "node", "add", name), all, watchdogs(name)).flatMap(List::stream).toList(),
+                    List.of("--enable", "--start", "--wait=180")));
+        });
+        text.lines(INDENTATION + "echo \"The new nodes are kept empty until the push.\"\n}");
+    }
+
+    /// pcs wants to be told the watchdog and the disks of a node that joins a cluster with SBD.
+    private List<String> watchdogs(String node) {
+        return sbd.stream().map(word -> word.endsWith("@" + node) ? word.substring(0, word.lastIndexOf('@')) : word)
+                .filter(word -> word.startsWith("device=") || word.startsWith("watchdog=") && !word.contains("@")).toList();
+    }
+
+    /// For the beginning of `build`, so that a reviewer can run it before the nodes have joined.
+    void catchUp(ScriptText text) {
+        text.line(INDENTATION + "if ! " + HAS_RULE + "new.xml; then");
+        text.parts(List.of(new Part("nodes", "Before the join: on the copy alone, to look at", entries)), spelling, INDENTATION.repeat(2));
+        text.lines(INDENTATION.repeat(2) + "for_joining\n" + INDENTATION + "fi");
+    }
+
+    /// For the beginning of `push`: Pacemaker would fence a node that it knows and has not seen.
+    void refuseEarlyPush(ScriptText text) {
+        text.line(INDENTATION + HAS_RULE
+                + "before.xml || { echo \"Nothing was pushed: run join first, then build again.\" >&2; exit 1; }");
+    }
+}
