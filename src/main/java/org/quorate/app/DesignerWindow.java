@@ -125,7 +125,7 @@ public final class DesignerWindow {
                     if (work.sight().show(findings)) {
                         work.check().refresh();
                     }
-                }), program.attempts());
+                }, panels.inspector()::showLocks), program.attempts());
         DiskNotices disk = new DiskNotices(work, notices, compare, files::reload, program.recovery(), autosave);
         diskWatch = new DiskWatch(work.store(), program.openFiles(), disk::tellChanged, disk::tellBeside);
         StackPane layers = new StackPane(frame, notices.notes());

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +18,10 @@ import org.quorate.lesson.Judge;
 import org.quorate.lesson.Lesson;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.lesson.Lessons;
+import org.quorate.lesson.Origin;
 import org.quorate.lesson.Progress;
 import org.quorate.lesson.Proof;
+import org.quorate.lesson.Score;
 import org.quorate.model.Design;
 import org.quorate.text.Count;
 import picocli.CommandLine.Command;
@@ -97,10 +100,14 @@ final class LearnCommand implements Callable<Integer> {
             return ExitCode.FINE;
         }
         Design start = folder.start();
-        List<LearnReport.Scored> scored = scored(new Judge(lesson, start));
-        report.scores(lesson, start, scored);
-        if (scored.size() == 1 && scored.getFirst().isSolved()) {
-            progress.add(folder);
+        List<LearnReport.Scored> scored = scored(folder, start, new Judge(lesson, start));
+        if (scored.size() > 1 || !scored.getFirst().file().equals(designs.getFirst())) {
+            report.table(lesson, scored);
+        } else {
+            report.score(lesson, start, scored.getFirst());
+            if (scored.getFirst().isSolved()) {
+                progress.add(folder);
+            }
         }
         return scored.stream().anyMatch(each -> each.score().isEmpty()) ? ExitCode.UNUSABLE
                 : scored.stream().allMatch(LearnReport.Scored::isSolved) ? ExitCode.FINE : ExitCode.FOUND;
@@ -160,12 +167,17 @@ final class LearnCommand implements Callable<Integer> {
     }
 
     /// What cannot be used is said, and the others are scored.
-    private List<LearnReport.Scored> scored(Judge judge) throws IOException {
+    private List<LearnReport.Scored> scored(LessonFolder folder, Design start, Judge judge) throws IOException {
         List<LearnReport.Scored> scored = new ArrayList<>();
         for (String file : handedIn()) {
             try {
                 Design design = files.readDesign(file).design();
-                scored.add(LearnReport.Scored.of(file, judge.score(design)));
+                Score score = judge.score(design);
+                Optional<String> other = Origin.other(start, design, score);
+                other.ifPresent(what -> Commands
+                        .ended(new Refusal("%s %s, so it gets no points; quorate learn %s -o FILE writes the design to begin with"
+                                .formatted(file, what, folder.argument())), streams));
+                scored.add(other.isPresent() ? LearnReport.Scored.mistaken(file) : LearnReport.Scored.of(file, score));
             } catch (IOException | UnusableFileException | Refusal wrong) {
                 Commands.ended(wrong, streams);
                 scored.add(LearnReport.Scored.unusable(file));

@@ -40,18 +40,33 @@ record LearnCsv(PrintStream out) implements LearnReport {
     }
 
     @Override
-    public void scores(Lesson lesson, Design start, List<Scored> designs) {
-        List<String> goals =
-                designs.stream().flatMap(each -> each.score().stream()).flatMap(score -> score.goals().stream()).map(Goal::explained)
-                        .distinct()
-                        .toList();
+    public void score(Lesson lesson, Design start, Scored design) {
+        rows(List.of(design), goals(List.of(design)));
+    }
+
+    @Override
+    public void table(Lesson lesson, List<Scored> designs) {
+        List<String> goals = goals(designs);
+        rows(designs, goals);
+        List<Missed> missed = Missed.of(designs);
+        row(Stream.concat(Stream.of("missed by", "", "", "", ""), goals.stream()
+                .map(goal -> Integer.toString(missed.stream().filter(each -> each.goal().equals(goal)).mapToInt(Missed::times).sum()))));
+    }
+
+    private static List<String> goals(List<Scored> designs) {
+        return designs.stream().flatMap(each -> each.score().stream()).flatMap(score -> score.goals().stream()).map(Goal::explained)
+                .distinct().toList();
+    }
+
+    private void rows(List<Scored> designs, List<String> goals) {
         row(Stream.concat(Stream.of("design", "solved", "points", "of", "changes"), goals.stream()));
-        designs.forEach(each -> row(Stream.concat(Stream.of(each.file()), each.score()
-                .map(score -> Stream.concat(
-                        Stream.of(yes(score.isSolved()), Integer.toString(score.points()), Integer.toString(score.of()),
-                                Integer.toString(score.changes())),
-                        goals.stream().map(text -> met(score, text))))
-                .orElseGet(() -> Stream.of("cannot be used")))));
+        for (Scored each : designs) {
+            Stream<String> result = each.score()
+                    .map(score -> Stream.of(each.file(), yes(score.isSolved()), Integer.toString(score.points()),
+                            Integer.toString(score.of()), Integer.toString(score.changes())))
+                    .orElseGet(() -> Stream.of(each.file(), each.trouble(), "", "", ""));
+            row(Stream.concat(result, goals.stream().map(goal -> each.score().map(score -> met(score, goal)).orElse(""))));
+        }
     }
 
     /// Empty where the design was not asked for it.

@@ -14,7 +14,7 @@ import org.quorate.lesson.Score;
 import org.quorate.lesson.Step;
 import org.quorate.model.Design;
 
-/// For programs: an object for one design, an array for several.
+/// For programs.
 record LearnJson(PrintStream out) implements LearnReport {
 
     @Override
@@ -63,17 +63,29 @@ record LearnJson(PrintStream out) implements LearnReport {
     }
 
     @Override
-    public void scores(Lesson lesson, Design start, List<Scored> designs) throws IOException {
+    public void score(Lesson lesson, Design start, Scored design) throws IOException {
+        Json.write(out, json -> scored(json, lesson, design));
+    }
+
+    @Override
+    public void table(Lesson lesson, List<Scored> designs) throws IOException {
         Json.write(out, json -> {
-            if (designs.size() > 1) {
-                json.writeStartArray();
-            }
+            json.writeStartObject();
+            json.writeStringField("lesson", lesson.title());
+            json.writeArrayFieldStart("designs");
             for (Scored each : designs) {
                 scored(json, lesson, each);
             }
-            if (designs.size() > 1) {
-                json.writeEndArray();
+            json.writeEndArray();
+            json.writeArrayFieldStart("missed");
+            for (Missed missed : Missed.of(designs)) {
+                json.writeStartObject();
+                json.writeStringField("goal", missed.goal());
+                json.writeNumberField("times", missed.times());
+                json.writeEndObject();
             }
+            json.writeEndArray();
+            json.writeEndObject();
         });
     }
 
@@ -96,6 +108,8 @@ record LearnJson(PrintStream out) implements LearnReport {
                 json.writeEndObject();
             }
             json.writeEndArray();
+        } else {
+            json.writeStringField("trouble", design.trouble());
         }
         json.writeEndObject();
     }

@@ -2,7 +2,10 @@ package org.quorate.cli;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.finding.UnusableFileException;
@@ -16,19 +19,37 @@ interface LearnReport {
 
     /// A design of a learner.
     ///
-    /// @param score empty: it could not be used
-    record Scored(String file, Optional<Score> score) {
+    /// @param score   empty: it has none
+    /// @param trouble why it has none, in a few words
+    record Scored(String file, Optional<Score> score, String trouble) {
 
         static Scored of(String file, Score score) {
-            return new Scored(file, Optional.of(score));
+            return new Scored(file, Optional.of(score), "");
         }
 
         static Scored unusable(String file) {
-            return new Scored(file, Optional.empty());
+            return new Scored(file, Optional.empty(), "cannot be used");
+        }
+
+        static Scored mistaken(String file) {
+            return new Scored(file, Optional.empty(), "wrong file");
         }
 
         boolean isSolved() {
             return score.filter(Score::isSolved).isPresent();
+        }
+    }
+
+    /// A goal that some of a class have missed.
+    record Missed(String goal, int times) {
+
+        /// The most missed one first.
+        static List<Missed> of(List<Scored> designs) {
+            Map<String, Integer> times = new LinkedHashMap<>();
+            designs.stream().flatMap(each -> each.score().stream()).flatMap(score -> score.missed().stream())
+                    .forEach(goal -> times.merge(goal.explained(), 1, Integer::sum));
+            return times.entrySet().stream().map(entry -> new Missed(entry.getKey(), entry.getValue()))
+                    .sorted(Comparator.comparingInt(Missed::times).reversed()).toList();
         }
     }
 
@@ -45,6 +66,9 @@ interface LearnReport {
 
     void task(LessonFolder folder, Lesson lesson) throws IOException, UnusableFileException;
 
-    /// @param start the design that all began with
-    void scores(Lesson lesson, Design start, List<Scored> designs) throws IOException;
+    /// @param start the design that the learner began with
+    void score(Lesson lesson, Design start, Scored design) throws IOException;
+
+    /// Of a class.
+    void table(Lesson lesson, List<Scored> designs) throws IOException;
 }

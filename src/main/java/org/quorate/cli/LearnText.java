@@ -1,14 +1,11 @@
 package org.quorate.cli;
 
 import java.io.PrintStream;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.finding.UnusableFileException;
-import org.quorate.lesson.Goal;
+import org.quorate.lesson.Checklist;
 import org.quorate.lesson.Lesson;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.lesson.Score;
@@ -62,17 +59,14 @@ record LearnText(PrintStream out) implements LearnReport {
     }
 
     @Override
-    public void scores(Lesson lesson, Design start, List<Scored> designs) {
-        if (designs.size() > 1) {
-            table(designs);
-        } else {
-            designs.getFirst().score().ifPresent(score -> goals(lesson, start, score));
-        }
+    public void score(Lesson lesson, Design start, Scored design) {
+        design.score().ifPresent(score -> goals(lesson, start, score));
     }
 
     private void goals(Lesson lesson, Design start, Score score) {
-        score.goals().forEach(
-                goal -> line((goal.isMet() ? "met      " : "NOT MET  ") + goal.text() + goal.actual().map(" (%s)"::formatted).orElse("")));
+        Checklist.of(lesson, score).forEach(item -> line(
+                (item.isMet() ? "met      " : "NOT MET  ") + item.text()
+                        + (item.instead().isEmpty() ? "" : " (%s)".formatted(item.instead()))));
         line("%s, %d of %d points, %s".formatted(score.isSolved() ? "Solved" : "Not solved", score.points(), score.of(),
                 Count.of(score.changes(), "change")));
         if (score.isSolved()) {
@@ -89,27 +83,25 @@ record LearnText(PrintStream out) implements LearnReport {
         }
     }
 
-    private void table(List<Scored> designs) {
-        int width = designs.stream().mapToInt(each -> each.file().length()).max().orElse(0);
-        Map<String, Integer> missed = new LinkedHashMap<>();
+    @Override
+    public void table(Lesson lesson, List<Scored> designs) {
+        List<Missed> missed = Missed.of(designs);
+        List<String> goals = missed.stream().map(Missed::goal).toList();
+        String columns = "%-" + Math.max("design".length(), designs.stream().mapToInt(each -> each.file().length()).max().orElse(0))
+                + "s  %-14s  %10s  %s";
+        line(columns.formatted("design", "result", "points", "goals missed"));
         for (Scored each : designs) {
-            List<String> open = new ArrayList<>();
-            each.score().stream().flatMap(score -> score.missed().stream()).map(Goal::explained).forEach(goal -> {
-                open.add(goal);
-                missed.merge(goal, 1, Integer::sum);
-            });
-            String result = each.score()
-                    .map(score -> "%-10s  %3d of %d points".formatted(score.isSolved() ? "solved" : "not solved", score.points(),
-                            score.of())).orElse("cannot be used");
-            line(("%-" + width + "s  %s%s").formatted(each.file(), result, open.isEmpty() ? "" : "  missed: " + String.join("; ", open)));
+            line(each.score().map(score -> columns.formatted(each.file(), score.isSolved() ? "solved" : "not solved",
+                    score.points() + " of " + score.of(), score.missed().stream().map(goal -> goals.indexOf(goal.explained()) + 1).sorted()
+                            .map(String::valueOf).collect(Collectors.joining(" "))))
+                    .orElseGet(() -> columns.formatted(each.file(), each.trouble(), "", "")).stripTrailing());
         }
         out.println();
-        line("%d of %d have solved it.".formatted(designs.stream().filter(Scored::isSolved).count(), designs.size()));
-        int most = missed.values().stream().mapToInt(Integer::intValue).max().orElse(0);
-        if (most > 0) {
-            line("Missed most (%s): %s".formatted(Count.of(most, "time"),
-                    missed.entrySet().stream().filter(goal -> goal.getValue() == most).map(Map.Entry::getKey)
-                            .collect(Collectors.joining("; "))));
+        line("%s: solved by %d of %d.".formatted(lesson.title(), designs.stream().filter(Scored::isSolved).count(), designs.size()));
+        if (!missed.isEmpty()) {
+            out.println();
+            line("goal  missed by  (the most missed first)");
+            missed.forEach(each -> line("%4d  %9d  %s".formatted(goals.indexOf(each.goal()) + 1, each.times(), each.goal())));
         }
     }
 

@@ -95,6 +95,21 @@ public record Fact(Kind kind, String resource) {
         };
     }
 
+    /// The kind of step from which on a timeline gives the answer away.
+    public TimelineStep.Kind toldFrom() {
+        return switch (kind) {
+            // the votes are counted in the instant in which the loss is noticed
+            case NOTICED, QUORATE, VOTES, NEEDED, GOES_ON -> TimelineStep.Kind.DETECTION;
+            case ORDER -> TimelineStep.Kind.QUORUM;
+            case FENCED, UNFENCEABLE, RUNS, SETTLED -> TimelineStep.Kind.PLAN;
+        };
+    }
+
+    /// The kind of step that a part of an order stands for.
+    static TimelineStep.Kind step(String words) {
+        return ORDER.entrySet().stream().filter(entry -> entry.getValue().equals(words)).findFirst().orElseThrow().getKey();
+    }
+
     private static Stream<TimelineStep> done(Outcome outcome) {
         return outcome.timeline().stream().filter(step -> step.ending() == TimelineStep.Ending.DONE);
     }

@@ -25,6 +25,11 @@ public record Goal(String text, Optional<String> actual, Optional<String> rule, 
         return actual.isEmpty();
     }
 
+    /// Whether it only keeps learners from a way round the task, and is not worth a word while it is met.
+    boolean isGuard() {
+        return text.equals(Judge.UNTOUCHED) || text.equals(Judge.PLUGGED);
+    }
+
     /// What it is, for those who do not know the rules by their ids.
     public String explained() {
         return text + title().map(" (%s)"::formatted).orElse("");

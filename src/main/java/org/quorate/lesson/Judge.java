@@ -27,7 +27,8 @@ import org.quorate.text.Names;
 public final class Judge {
 
     /// the goal of every lesson, for intentions are always locked
-    public static final String UNTOUCHED = "what is locked is as it was";
+    static final String UNTOUCHED = "what is locked is as it was";
+    static final String PLUGGED = "each power supply is plugged in";
 
     private static final int POINTS = 10;
     private static final int MOST_NAMES = 4;
@@ -63,10 +64,8 @@ public final class Judge {
         Checked checked = checked(design);
         List<Goal> goals = goals(checked, atStart);
         Set<String> met = goals.stream().filter(Goal::isMet).map(Goal::text).collect(Collectors.toSet());
-        Set<String> open = new HashSet<>();
+        Set<String> open = open();
         Set<String> broken = new HashSet<>();
-        // a clean design is a condition and brings no points of its own
-        atStart.stream().skip(1).filter(goal -> !goal.isMet()).map(Goal::text).forEach(open::add);
         atStart.forEach(goal -> {
             if (goal.isMet() && !met.contains(goal.text())) {
                 broken.add(goal.text());
@@ -78,9 +77,19 @@ public final class Judge {
         long reached = open.stream().filter(met::contains).count();
         boolean solved = goals.stream().allMatch(Goal::isMet);
         // all points are for those who are done
-        long worth = Math.min(reached - broken.size(), solved ? open.size() : open.size() - 1);
-        return new Score(goals, (int) Math.max(0, POINTS * worth), POINTS * open.size(),
+        long net = Math.min(reached - broken.size(), solved ? open.size() : open.size() - 1);
+        return new Score(goals, (int) Math.max(0, POINTS * net), worth(),
                 contents.changedTo(Contents.of(design)).size());
+    }
+
+    /// A clean design is a condition and brings no points of its own.
+    private Set<String> open() {
+        return atStart.stream().skip(1).filter(goal -> !goal.isMet()).map(Goal::text).collect(Collectors.toSet());
+    }
+
+    /// The points of a design that solves the lesson.
+    public int worth() {
+        return POINTS * open().size();
     }
 
     /// What was changed although the lesson wants it as it is.
@@ -96,15 +105,11 @@ public final class Judge {
         return finding.severity() == Severity.ERROR && !planted.contains(finding.rule());
     }
 
-    /// Whether learners look for the mistakes themselves.
-    private boolean areSought() {
-        return lesson.hide().contains(Lesson.Panel.PROBLEMS);
-    }
-
     /// A fault that has only become another error of its concern is not mended. Mistakes that are counted stand each for itself.
     private boolean keepsOpen(Finding finding, String rule) {
         return finding.rule().equals(rule)
-                || !areSought() && isNewError(finding) && finding.rule().startsWith(rule.substring(0, rule.indexOf('-') + 1));
+                || !lesson.areMistakesSought() && isNewError(finding)
+                        && finding.rule().startsWith(rule.substring(0, rule.indexOf('-') + 1));
     }
 
     /// @param known the goals of the start
@@ -132,7 +137,7 @@ public final class Judge {
             // a supply that hangs on nothing never fails
             List<String> unplugged = plugged.stream().flatMap(thing -> design.topology().find(thing.id(), Equipment.class).stream())
                     .filter(thing -> !isPlugged(thing)).map(Equipment::name).toList();
-            goals.add(Goal.of("each power supply is plugged in", unplugged.isEmpty(),
+            goals.add(Goal.of(PLUGGED, unplugged.isEmpty(),
                     "not known where: " + Names.first(unplugged, MOST_NAMES)));
         }
         List<Thing> changed = contents.changedTo(Contents.of(design));
@@ -145,7 +150,7 @@ public final class Judge {
     }
 
     private String told(Finding finding) {
-        return areSought() && planted.contains(finding.rule()) ? "a mistake of the first design is still there"
+        return lesson.areMistakesSought() && planted.contains(finding.rule()) ? "a mistake of the first design is still there"
                 : finding.rule() + " " + finding.message().replaceFirst("\\.$", "");
     }
 
@@ -160,7 +165,7 @@ public final class Judge {
         }
         List<String> missing = wanted.names().stream().filter(name -> !present.contains(name)).toList();
         return Goal.of("%s: %s".formatted(kind.word(), String.join(", ", wanted.names())), missing.isEmpty(),
-                Names.listed(missing, MOST_NAMES) + " is none");
+                Names.listed(missing, MOST_NAMES) + " is not one");
     }
 
     private static Goal goal(Time time, int seconds, long millis) {

@@ -50,6 +50,11 @@ public record Lesson(String title, int minutes, String learn, Optional<Start> st
         }
     }
 
+    /// Whether learners look for the mistakes themselves.
+    public boolean areMistakesSought() {
+        return hide.contains(Panel.PROBLEMS);
+    }
+
     /// The scenario of that name.
     public Optional<Scenario> scenario(String name) {
         return scenarios.stream().filter(scenario -> scenario.name().equals(name)).findFirst();
@@ -61,6 +66,11 @@ public record Lesson(String title, int minutes, String learn, Optional<Start> st
     public Outcome played(Step.Ask question, Design design) throws UnclearEventException {
         WhatIf whatIf = WhatIf.of(Facts.of(design.topology()), design.info(), Engine.BUILT_IN);
         return ScenarioRun.of(whatIf, scenario(question.play()).orElseThrow()).outcomes().getLast();
+    }
+
+    /// Whether two questions are about the same failure.
+    public boolean playsTheSame(Step.Ask one, Step.Ask other) {
+        return scenario(one.play()).map(Scenario::steps).equals(scenario(other.play()).map(Scenario::steps));
     }
 
     /// The questions, in their order.

@@ -151,9 +151,21 @@ public record Proof(Lesson lesson, String file, List<Line> steps, List<FileProbl
             for (int i = 0; i < all.size(); i++) {
                 if (all.get(i) instanceof Step.Ask ask) {
                     Place at = text.place("steps", i, "play");
+                    spoilers(ask, all.subList(i + 1, all.size()), text.place("steps", i, "then"));
                     Optional<Outcome> outcome = play(ask, at);
                     outcome.ifPresent(
                             each -> steps.add(new Line(true, "%s -> %s".formatted(ask.question().strip(), ask.then(each).strip()))));
+                }
+            }
+        }
+
+        /// What is said after a question must not answer a later one.
+        private void spoilers(Step.Ask ask, List<Step> later, Place at) {
+            for (Step step : later) {
+                if (step instanceof Step.Ask other && text.lesson().playsTheSame(ask, other)
+                        && ask.then().contains("{" + other.answer().words() + "}")) {
+                    problems.add(new FileProblem(Severity.WARNING, at.line(), at.column(),
+                            "{%s} is the answer to a later question. Tell it there.".formatted(other.answer().words())));
                 }
             }
         }

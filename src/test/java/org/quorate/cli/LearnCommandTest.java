@@ -81,15 +81,33 @@ class LearnCommandTest {
         Answer table = Answer.to("learn", "01", anna, ben, cleo);
         assertThat(Answer.to("learn", "01", folder.toString()).out()).isEqualTo(table.out());
         assertThat(table.code()).isEqualTo(1);
-        assertThat(table.out()).contains("1 of 3 have solved it.",
-                "Missed most (1 time): node2 crashes: web runs; node1 crashes: web runs");
+        assertThat(table.out()).contains("Read a cluster: solved by 1 of 3.");
+        String dan = answer("dan.yaml", "start.yaml");
+        assertThat(Answer.to("learn", "01", anna, ben, cleo, dan).out().replaceAll(" +", " ")).contains("anna.yaml solved 10 of 10\n",
+                "ben.yaml not solved 0 of 10 2\n", "(the most missed first)\n 1 2 node1 crashes: web runs\n 2 1 node2 crashes: web runs");
+        JsonNode json = new ObjectMapper().readTree(Answer.to("learn", "01", folder.toString(), "--format", "json").out());
+        assertThat(json.get("designs")).hasSize(4);
+        assertThat(json.at("/missed/0")).hasToString("{\"goal\":\"node1 crashes: web runs\",\"times\":2}");
 
         String broken = Files.writeString(folder.resolve("=dora.yaml"), "quorate: 1\nclster: {}\n").toString();
-        Answer csv = Answer.to("learn", "01", anna, broken, "--format", "csv");
+        Answer csv = Answer.to("learn", "01", anna, cleo, broken, "--format", "csv");
         assertThat(csv.code()).isEqualTo(2);
         assertThat(csv.err()).contains("=dora.yaml:2:1: clster is no key");
-        assertThat(csv.out().lines()).hasSize(3).first().asString().startsWith("design,solved,points,of,changes,the design has no error,");
-        assertThat(csv.out()).contains("anna.yaml,yes,10,10,1,yes", "=dora.yaml,cannot be used\r\n");
+        assertThat(csv.out().lines()).hasSize(5).first().asString().startsWith("design,solved,points,of,changes,the design has no error,");
+        assertThat(csv.out()).contains("anna.yaml,yes,10,10,1,yes", "=dora.yaml,cannot be used,,,,,", "missed by,,,,,0,0,1,0");
+    }
+
+    @Test
+    void aWrongFileEarnsNothing() throws IOException {
+        // it meets every goal of lesson 4
+        Answer other = Answer.to("learn", "04", answer("anna.yaml", "solution.yaml"));
+        assertThat(other.code()).isEqualTo(2);
+        assertThat(other.out()).isEmpty();
+        assertThat(other.err()).contains("anna.yaml is the design of lesson 01-read-a-cluster, so it gets no points");
+        Path retitled = Files.writeString(folder.resolve("ben.yaml"),
+                Files.readString(LESSON.resolve("trap-another-wall.yaml")).replaceFirst("title: .*", "title: Ben's"));
+        Answer table = Answer.to("learn", "01", retitled.toString(), "samples/three-node-remotes-guests.yaml");
+        assertThat(table.out()).containsPattern("ben.yaml +not solved").containsPattern("guests.yaml +wrong file\n");
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.quorate.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -195,6 +196,24 @@ class LessonsTest {
         assertThat(Lessons.after(first())).map(LessonFolder::name).contains("02-count-the-votes");
         assertThat(Lessons.after(Lessons.all().getLast())).isEmpty();
         assertThat(Lessons.after(folder(TEMPLATE))).isEmpty();
+    }
+
+    @Test
+    void aTextThatAnswersALaterQuestionIsSaid() throws UnusableFileException {
+        String lesson = TEMPLATE.replace("  - {ask:",
+                "  - {ask: Guess, play: A PDU fails, answer: quorate, then: \"Without {fenced}.\"}\n  - {ask:");
+        assertThat(Proof.of(folder(lesson)).problems()).extracting(FileProblem::line, FileProblem::message)
+                .containsExactly(tuple(15, "{fenced} is the answer to a later question. Tell it there."));
+    }
+
+    @Test
+    void mistakesAreCountedAndNamedOnceTheyAreMended() throws IOException, UnusableFileException {
+        LessonFolder review = Lessons.named("13").orElseThrow();
+        List<Checklist.Item> items = Checklist.of(review.lesson(), changed(review, "shop04", "shop4"));
+        assertThat(items.getFirst().text()).isEqualTo("1 of 10 mistakes mended");
+        assertThat(items.get(1).isMet()).isTrue();
+        assertThat(items.get(2).text()).isEqualTo("the design has no error");
+        assertThat(items.toString()).doesNotContain("QUO-", "NET-");
     }
 
     @Test

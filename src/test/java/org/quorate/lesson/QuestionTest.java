@@ -61,7 +61,7 @@ class QuestionTest {
 
     @Test
     void eventsArePutInOrder() throws Exception {
-        Question question = question("3", 0);
+        Question question = question("3", 1);
         assertThat(question.choices()).isSorted().isNotEqualTo(question.right());
         assertThat(question.isComplete(question.right().subList(0, 2))).isFalse();
         assertThat(question.isRight(question.choices())).isFalse();

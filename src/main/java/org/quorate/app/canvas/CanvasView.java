@@ -60,6 +60,7 @@ public final class CanvasView extends Region implements CanvasSlot {
     private final CanvasModel model;
     private final Canvas canvas = new Canvas();
     private final Signs signs;
+    private final Locks locks;
     private final LegendCard legend;
     private final Minimap minimap;
     private final HoverCard card;
@@ -106,6 +107,7 @@ public final class CanvasView extends Region implements CanvasSlot {
         overlayPainter = new OverlayPainter(colours);
         lit = drawing;
         signs = new Signs(model);
+        locks = new Locks(model);
         legend = new LegendCard(model);
         minimap = new Minimap(model);
         card = new HoverCard(model);
@@ -119,7 +121,7 @@ public final class CanvasView extends Region implements CanvasSlot {
         setFocusTraversable(true);
         getChildren().add(canvas);
         getChildren().addAll(overlayPainter.nodes());
-        getChildren().addAll(signs, legend, minimap, card, rename.field());
+        getChildren().addAll(locks, signs, legend, minimap, card, rename.field());
         new KeyInput(this, model, pointer, new LinkSearch(this, choices)::reopen);
         new PictureSource(model, tasks.background(), tasks.foreground());
         model.listen(() -> {
@@ -170,6 +172,12 @@ public final class CanvasView extends Region implements CanvasSlot {
     public void showFindings(List<Finding> found) {
         findings = List.copyOf(found);
         drawing = draw(model.picture());
+        requestLayout();
+    }
+
+    /// Marks what is to stay as it is.
+    public void showLocks(Set<ElementId> locked) {
+        locks.show(locked);
         requestLayout();
     }
 
@@ -322,11 +330,12 @@ public final class CanvasView extends Region implements CanvasSlot {
         model.links().show(drawingPainter.lines());
         overlayPainter.paint(model, drawing, colours, scale, isFocusVisible());
         signs.update(drawing);
+        locks.update();
     }
 
     /// Whose links are strong: those of what is selected, and with an overlay of what is pointed at.
     private Set<ElementId> spokenOf() {
-        Set<ElementId> ids = new HashSet<>(model.selection().ids());
+        Set<ElementId> ids = new HashSet<>(model.probe().map(Probe::showsLinks).orElse(true) ? model.selection().ids() : Set.of());
         model.hovered().filter(_ -> !model.overlay().kinds().isEmpty()).ifPresent(ids::add);
         return ids;
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.geometry.Pos;
@@ -16,6 +17,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.agents.InstalledAgents;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Seen;
@@ -65,6 +67,8 @@ public final class InspectorPanel implements Panel {
     private final Runnable show;
     private List<Object> built = List.of();
     private List<Runnable> shows = List.of();
+    private Set<ElementId> locked = Set.of();
+    private String lockedBecause = "";
 
     /// @param tasks where agents of this machine are read
     /// @param why   leads to the reason of a finding
@@ -112,6 +116,13 @@ public final class InspectorPanel implements Panel {
     @Override
     public void takeFocus() {
         focus("name");
+    }
+
+    /// Says of some elements that they are to stay as they are.
+    public void showLocks(Set<ElementId> elements, String why) {
+        locked = Set.copyOf(elements);
+        lockedBecause = why;
+        showCards();
     }
 
     /// Puts the cursor into a field.
@@ -279,8 +290,17 @@ public final class InspectorPanel implements Panel {
         List<Finding> findings = selection.ids().size() != 1 ? List.of() : about(selection.primary().orElseThrow());
         cards.getChildren().setAll(findings.stream().limit(CARDS).map(finding ->
                 new FindingCard(finding, fix -> session.commit(fix.edit()), () -> why.accept(finding))).toList());
-        cards.setVisible(!findings.isEmpty());
-        cards.setManaged(!findings.isEmpty());
+        if (selection.ids().stream().anyMatch(locked::contains)) {
+            Label lock = new Label(lockedBecause, new FontIcon("mdi2l-lock-outline"));
+            lock.setId("inspector-lock");
+            lock.setWrapText(true);
+            lock.setMinHeight(Region.USE_PREF_SIZE);
+            lock.setMaxWidth(Double.MAX_VALUE);
+            lock.getStyleClass().addAll("card", "finding-card", "info");
+            cards.getChildren().addFirst(lock);
+        }
+        cards.setVisible(!cards.getChildren().isEmpty());
+        cards.setManaged(cards.isVisible());
         if (findings.size() > CARDS) {
             Hyperlink more = new Hyperlink((findings.size() - CARDS) + " more");
             more.setOnAction(event -> why.accept(findings.get(CARDS)));

@@ -1,8 +1,10 @@
 package org.quorate.app.lesson;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.lesson.Material.Posed;
 import org.quorate.app.task.Newest;
@@ -14,6 +16,7 @@ import org.quorate.lesson.Question;
 import org.quorate.lesson.Score;
 import org.quorate.lesson.Step;
 import org.quorate.model.Design;
+import org.quorate.simulate.whatif.TimelineStep;
 
 /// A lesson that somebody is doing: where they are, what they have answered, and which goals their design meets. Belongs to the JavaFX
 /// thread.
@@ -25,7 +28,8 @@ final class Course {
     private Attempt attempt;
     private List<String> answer = List.of();
     private boolean revealed;
-    private boolean wrong;
+    private Optional<String> objection = Optional.empty();
+    private Optional<Integer> worth = Optional.empty();
     private @Nullable Judge judge;
     private Optional<Score> score = Optional.empty();
     private List<String> locked = List.of();
@@ -83,10 +87,16 @@ final class Course {
         return step() instanceof Step.Ask && !revealed;
     }
 
-    /// Whether a question is still to be answered, so that nothing may be seen that answers it.
-    boolean hasQuestions() {
-        return isAsking()
-                || lesson().steps().subList(attempt.step() + 1, lesson().steps().size()).stream().anyMatch(Step.Ask.class::isInstance);
+    /// From which kind of step on the failure of the present question is kept from view: it would answer this question, or a later one
+    /// about the same failure. What an earlier question has shown of it stays. Empty: all may be seen.
+    Optional<TimelineStep.Kind> covered() {
+        List<Step.Ask> all = lesson().questions();
+        Predicate<Step.Ask> same = other -> lesson().playsTheSame(all.get(asked()), other);
+        if (isAsking() && all.stream().limit(asked()).noneMatch(same)) {
+            return Optional.of(TimelineStep.Kind.EVENT);
+        }
+        return all.stream().skip(asked() + (isAsking() ? 0 : 1)).filter(same).map(ask -> ask.answer().toldFrom())
+                .min(Comparator.naturalOrder());
     }
 
     /// What is chosen and not yet given as the answer.
@@ -94,15 +104,15 @@ final class Course {
         return answer;
     }
 
-    /// Whether the latest answer was wrong.
-    boolean isWrong() {
-        return wrong;
+    /// What would follow from the latest answer, if that was wrong.
+    Optional<String> objection() {
+        return objection;
     }
 
     void choose(String choice) {
         posed().filter(_ -> isAsking()).ifPresent(posed -> {
             answer = posed.question().chosen(answer, choice);
-            wrong = false;
+            objection = Optional.empty();
             tell();
         });
     }
@@ -114,9 +124,9 @@ final class Course {
             if (!hasTried()) {
                 attempt = attempt.predicted(right);
             }
-            wrong = !right;
+            objection = right ? Optional.empty() : Optional.of(posed.objection().to(answer));
             revealed = right;
-            if (wrong && posed.question().form() == Question.Form.ORDER) {
+            if (!right && posed.question().form() == Question.Form.ORDER) {
                 answer = List.of();
             }
             tell();
@@ -133,12 +143,17 @@ final class Course {
         return hasTried() && attempt.predictions().get(asked());
     }
 
+    /// What the first answer to an earlier question has brought.
+    int earned(Step.Ask question) {
+        return attempt.predictions().stream().skip(lesson().questions().indexOf(question)).findFirst().map(Attempt::worth).orElse(0);
+    }
+
     /// After a wrong answer, shows what happens.
     void reveal() {
         if (isAsking() && hasTried()) {
             revealed = true;
             answer = List.of();
-            wrong = false;
+            objection = Optional.empty();
             tell();
         }
     }
@@ -153,7 +168,7 @@ final class Course {
             attempt = attempt.next();
             answer = List.of();
             revealed = false;
-            wrong = false;
+            objection = Optional.empty();
             tell();
         }
     }
@@ -190,22 +205,23 @@ final class Course {
 
     /// Says which goals a design meets.
     void check(Design design) {
-        judging.run(() -> new Verdict(Optional.of(judge().score(design)), judge().locked(design)), this::show);
+        judging.run(() -> new Verdict(Optional.of(judge().score(design)), judge().locked(design), judge().worth()), this::show);
     }
 
-    /// After an edit: goals that are shown follow, and what is locked is told at once.
+    /// At the beginning and after an edit: goals that are shown follow, and what is locked is told at once.
     void follow(Design design) {
         if (score.isPresent()) {
             check(design);
-        } else if (step() instanceof Step.Solve && !lesson().lock().isEmpty()) {
-            judging.run(() -> new Verdict(Optional.empty(), judge().locked(design)), this::show);
+        } else {
+            judging.run(() -> new Verdict(Optional.empty(), judge().locked(design), judge().worth()), this::show);
         }
     }
 
-    private record Verdict(Optional<Score> score, List<String> locked) {}
+    private record Verdict(Optional<Score> score, List<String> locked, int worth) {}
 
     private void show(Verdict verdict) {
-        boolean changed = !verdict.score().equals(score) || !verdict.locked().equals(locked);
+        boolean changed = !verdict.score().equals(score) || !verdict.locked().equals(locked) || worth.isEmpty();
+        worth = Optional.of(verdict.worth());
         score = verdict.score();
         locked = verdict.locked();
         if (changed) {
@@ -221,6 +237,11 @@ final class Course {
             judge = present;
         }
         return present;
+    }
+
+    /// The most points that the lesson brings; empty: that is not known yet.
+    Optional<Integer> most() {
+        return worth.map(design -> Attempt.of(lesson(), design));
     }
 
     int points() {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.IntSupplier;
 import org.quorate.analysis.Node;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.canvas.state.Picture;
@@ -34,8 +35,8 @@ final class Enactment implements Probe {
     private final Playthrough playthrough;
     private final TimelineBar timeline;
     private final BiConsumer<ElementId, List<String>> clicked;
-    /// what is to be shown as soon as it is known
-    private Optional<Fact> wanted = Optional.empty();
+    /// the moment that is to be shown as soon as all are known
+    private Optional<IntSupplier> wanted = Optional.empty();
 
     /// @param clicked is told of an element with its names, and those of what it stands in
     Enactment(DesignSession session, CanvasView canvas, Tasks tasks, BiConsumer<ElementId, List<String>> clicked) {
@@ -57,14 +58,18 @@ final class Enactment implements Probe {
 
     /// Nothing has failed yet.
     void rest() {
+        wanted = Optional.empty();
         timeline.stop();
         playthrough.forget();
     }
 
     /// Plays what a scenario begins with, and covers what follows.
-    void begin(Scenario scenario) {
-        wanted = Optional.empty();
-        playthrough.cover(true);
+    ///
+    /// @param from the kind of step with which the cover begins
+    void begin(Scenario scenario, TimelineStep.Kind from) {
+        rest();
+        cover(Optional.of(from), "Answer to see how it goes on");
+        wanted = Optional.of(() -> playthrough.moments().size() - 1);
         try {
             playthrough.play(playthrough.engine().words().instants(scenario.steps()));
         } catch (UnclearEventException impossible) {
@@ -73,9 +78,18 @@ final class Enactment implements Probe {
     }
 
     /// Shows what follows, at the moment that a fact is about.
-    void uncover(Fact fact) {
-        wanted = Optional.of(fact);
+    ///
+    /// @param from what stays covered, for it would answer a later question
+    void uncover(Fact fact, Optional<TimelineStep.Kind> from) {
+        wanted = Optional.empty();
+        cover(from, "A later question is about what follows");
+        wanted = Optional.of(() -> moment(fact));
         draw();
+    }
+
+    private void cover(Optional<TimelineStep.Kind> from, String why) {
+        playthrough.cover(from);
+        timeline.cover(from.map(_ -> new Cover(why)));
     }
 
     private int moment(Fact fact) {
@@ -92,10 +106,9 @@ final class Enactment implements Probe {
     /// Takes over the canvas, or shows on it that things stand otherwise.
     void draw() {
         if (wanted.isPresent() && !playthrough.isBusy()) {
-            Fact fact = wanted.get();
+            IntSupplier moment = wanted.get();
             wanted = Optional.empty();
-            playthrough.cover(false);
-            playthrough.look(moment(fact));
+            playthrough.look(moment.getAsInt());
         }
         canvas.probe(Optional.of(this));
     }
@@ -103,6 +116,12 @@ final class Enactment implements Probe {
     void leave() {
         rest();
         canvas.probe(Optional.empty());
+    }
+
+    /// Their signs would tell who can be fenced.
+    @Override
+    public boolean showsLinks() {
+        return false;
     }
 
     @Override

@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import javafx.geometry.Insets;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
-import javafx.scene.layout.StackPane;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.canvas.CanvasView;
@@ -30,19 +29,19 @@ import org.quorate.app.whatif.WhatIfMode;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.lesson.Attempt;
 import org.quorate.lesson.Attempts;
-import org.quorate.lesson.Lesson;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.lesson.Lessons;
 import org.quorate.lesson.Step;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.simulate.whatif.TimelineStep;
 import org.quorate.simulate.whatif.UnclearEventException;
 
 /// The window in a lesson: opens and leaves it, and says what may be seen and done meanwhile. Nothing is made before a lesson is opened.
 public final class LessonMode {
 
-    private static final Insets BELOW_THE_WORDS = new Insets(66, 0, 0, 0);
+    private static final String LOCKED = "Locked: the lesson is about what happens to this, so the remedy lies elsewhere.";
 
     private final DesignSession session;
     private final Selection selection;
@@ -60,9 +59,9 @@ public final class LessonMode {
     /// @param welcome shows the page at the start
     /// @param compare shows what differs between the design and another one
     /// @param see     says how much of the findings is shown
+    /// @param lock    lets the inspector say of some elements why they are to stay as they are
     public record Window(WindowFrame frame, CanvasView canvas, WhatIfMode whatIf, Dialogs dialogs, Runnable welcome,
-            Consumer<LessonFolder> compare,
-            Consumer<Sight.Findings> see) {}
+            Consumer<LessonFolder> compare, Consumer<Sight.Findings> see, BiConsumer<Set<ElementId>, String> lock) {}
 
     /// A lesson that is open.
     private static final class Opening {
@@ -122,12 +121,11 @@ public final class LessonMode {
         return lesson.map(open -> open.course.lesson().title());
     }
 
-    /// What the status bar says while it may not speak of the design.
+    /// What the status bar says in the place of its verdicts on the design.
     public List<StatusItems.Line> status() {
         StatusItems.Line none = new StatusItems.Line("", "", "", Optional.empty());
-        return lesson.filter(LessonMode::isSilent)
-                .map(_ -> List.of(new StatusItems.Line("Lesson: you work on a copy",
-                        "mdi2s-school-outline", "info-icon", Optional.empty()), none, none)).orElse(List.of());
+        return lesson.map(_ -> List.of(new StatusItems.Line("Lesson: you work on a copy",
+                "mdi2s-school-outline", "info-icon", Optional.empty()), none, none)).orElse(List.of());
     }
 
     /// Opens the lesson that a folder holds.
@@ -167,6 +165,8 @@ public final class LessonMode {
         store.open(ready.design());
         opening = false;
         selection.clear();
+        // one from before could answer the first question
+        actions.run(Command.OVERLAY_NONE);
         Course course = new Course(ready.material(), ready.attempt(), tasks);
         Enactment enactment = new Enactment(session, window.canvas(), tasks, (element, names) -> clicked(course, element, names));
         Opening open = new Opening(course, enactment, store.path().orElseThrow());
@@ -181,6 +181,8 @@ public final class LessonMode {
         panel.takeFocus();
         if (isSolving(open) && !session.design().topology().equals(ready.material().start().topology())) {
             check();
+        } else {
+            course.follow(session.design());
         }
         listeners.forEach(Runnable::run);
     }
@@ -223,8 +225,9 @@ public final class LessonMode {
         if (!open.uncovered && course.posed().isPresent() && !course.isAsking()) {
             open.uncovered = true;
             selection.clear();
-            open.enactment.uncover(course.posed().get().ask().answer());
-            window.frame().lend(said(course.posed().get().ask().play(), ""), open.enactment.timeline(), List.of());
+            open.enactment.uncover(course.posed().get().ask().answer(), course.covered());
+            window.frame().lend(said(course.posed().get().ask().play(), "The arrow keys step through what happens."),
+                    open.enactment.timeline(), List.of());
         }
         if (course.isAsking()) {
             selection.set(course.answer().stream().flatMap(name -> session.design().topology().elements().stream()
@@ -242,13 +245,19 @@ public final class LessonMode {
         window.see().accept(open.solved ? Sight.Findings.ALL : isSilent(open) ? Sight.Findings.NONE : Sight.Findings.WITHOUT_REMEDIES);
         window.frame().conceal(open.solved ? Set.of() : Permission.concealed(open.course.lesson()));
         window.whatIf().advise(open.solved);
+        lock(isSolving(open) && !open.solved ? open.course.material().locked() : Set.of());
         actions.refresh();
         listeners.forEach(Runnable::run);
     }
 
+    private void lock(Set<ElementId> elements) {
+        window.canvas().showLocks(elements);
+        window.lock().accept(elements, LOCKED);
+    }
+
     /// Whether nothing may be said of what is wrong with the design.
     private static boolean isSilent(Opening open) {
-        return !isSolving(open) || !open.solved && open.course.lesson().hide().contains(Lesson.Panel.PROBLEMS);
+        return !isSolving(open) || !open.solved && open.course.lesson().areMistakesSought();
     }
 
     private void arrange(Opening open) {
@@ -259,9 +268,10 @@ public final class LessonMode {
                 window.frame().lend(new Region(), new Region(), List.of(new StackPanel(session, selection, tasks, selection::set)));
             }
             case Step.Ask ask -> {
-                open.enactment.begin(open.course.lesson().scenario(ask.play()).orElseThrow());
+                open.enactment.begin(open.course.lesson().scenario(ask.play()).orElseThrow(),
+                        open.course.covered().orElse(TimelineStep.Kind.EVENT));
                 window.frame().lend(said(ask.play(), "What the cluster does next stays hidden until you have answered."),
-                        covered(open.enactment.timeline()), List.of());
+                        open.enactment.timeline(), List.of());
             }
             case Step.Solve _ -> {
                 open.enactment.leave();
@@ -278,15 +288,6 @@ public final class LessonMode {
         said.setId("lesson-said");
         said.getStyleClass().add("notice-bar");
         return said;
-    }
-
-    private static StackPane covered(Region timeline) {
-        HBox cover = new HBox(8, Icons.of("mdi2e-eye-off-outline"), Labels.of("Answer the question to see how it goes on", "strong"));
-        cover.setId("lesson-cover");
-        cover.getStyleClass().add("lesson-cover");
-        cover.getStylesheets().add(LessonPanel.sheet());
-        StackPane.setMargin(cover, BELOW_THE_WORDS);
-        return new StackPane(timeline, cover);
     }
 
     /// Says which goals the design meets.
@@ -365,6 +366,7 @@ public final class LessonMode {
             window.frame().takeBack();
             window.frame().conceal(Set.of());
             window.see().accept(Sight.Findings.ALL);
+            lock(Set.of());
             actions.allow(this, _ -> true);
             listeners.forEach(Runnable::run);
         });

@@ -29,12 +29,12 @@ import org.quorate.lesson.Attempt;
 import org.quorate.lesson.Lesson;
 import org.quorate.lesson.Lessons;
 import org.quorate.lesson.Question;
-import org.quorate.lesson.Score;
 import org.quorate.lesson.Step;
 import org.quorate.model.Constraint;
 import org.quorate.model.ElementId;
 import org.quorate.model.Scenario;
 import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 /// The lesson beside the canvas: its steps, of which the present one is open, and what can be done about it.
 final class LessonPanel extends BorderPane {
@@ -138,8 +138,8 @@ final class LessonPanel extends BorderPane {
         boolean within = WindowFrame.isWithin(owner, steps);
         boolean hinted = steps.lookupAll(".lesson-hint").size() < course.hints().size();
         fill();
-        if (course.isSolved() || hinted) {
-            // a new hint, what to remember and the way on stand last
+        if (course.isSolved() || hinted || course.objection().isPresent()) {
+            // a new hint, what is wrong, what to remember and the way on stand last
             scroll.applyCss();
             scroll.layout();
             scroll.setVvalue(1);
@@ -156,8 +156,7 @@ final class LessonPanel extends BorderPane {
 
     private void fill() {
         Lesson lesson = course.lesson();
-        points.setText(course.score().map(Score::of).map(most -> course.points() + " of " + Attempt.of(lesson, most))
-                .orElseGet(() -> Integer.toString(course.points())));
+        points.setText(course.points() + course.most().map(most -> " of " + most).orElse(""));
         bar.getChildren().clear();
         steps.getChildren().clear();
         int present = course.attempt().step();
@@ -185,6 +184,11 @@ final class LessonPanel extends BorderPane {
         boolean whole = unfolded.contains(number);
         words.getChildren().forEach(each -> ((Label) each).setWrapText(whole));
         HBox line = line(Icons.of("mdi2c-check-circle", "ok-icon"), words);
+        if (step instanceof Step.Ask ask) {
+            Label earned = Labels.of("%d of %d".formatted(course.earned(ask), Attempt.worth(true)), "muted");
+            earned.setMinWidth(USE_PREF_SIZE);
+            line.getChildren().add(earned);
+        }
         Button fold = Buttons.of("", () -> {
             if (!unfolded.remove(number)) {
                 unfolded.add(number);
@@ -238,6 +242,10 @@ final class LessonPanel extends BorderPane {
             case Step.Ask ask -> course.posed().ifPresent(posed -> ask(card, ask, posed));
             case Step.Solve solve -> solve(card, solve);
         }
+        Label number = Labels.of(Integer.toString(course.attempt().step() + 1), "lesson-number", "present");
+        HBox heading = line(number, (Region) card.getChildren().removeFirst());
+        heading.getStyleClass().add("lesson-heading");
+        card.getChildren().addFirst(heading);
         return card;
     }
 
@@ -294,10 +302,8 @@ final class LessonPanel extends BorderPane {
         Button give = first("lesson-answer", "Answer", "mdi2c-check", course::give);
         give.setDisable(!question.isComplete(course.answer()));
         List<Button> buttons = new ArrayList<>(List.of(give));
-        if (course.isWrong()) {
-            say(card, "That is not what happens. Try again, or see what does.", "lesson-wrong");
-        }
-        if (course.isWrong() || course.hasTried()) {
+        course.objection().ifPresent(objection -> say(card, "Not so. " + objection + " Try again, or see what happens.", "lesson-wrong"));
+        if (course.hasTried()) {
             buttons.add(button("lesson-reveal", "See what happens", "mdi2e-eye-outline", course::reveal));
         }
         card.getChildren().add(buttons(buttons.toArray(Button[]::new)));
@@ -320,7 +326,8 @@ final class LessonPanel extends BorderPane {
                     Labels.wrapped("Stays as it is: " + String.join(", ", course.lesson().lock()), "muted")));
         }
         if (!course.locked().isEmpty()) {
-            say(card, "This lesson is solved without changing " + String.join(", ", course.locked()) + ".", "lesson-wrong");
+            say(card, "This lesson is solved without changing %s. To change what is asked is not to achieve it."
+                    .formatted(Names.listed(course.locked())), "lesson-wrong");
             card.getChildren().add(buttons(button("lesson-undo", "Undo", "mdi2u-undo", requests.undo())));
         }
         course.score().ifPresent(score -> card.getChildren().add(new GoalList(course.lesson(), score, requests.play())));

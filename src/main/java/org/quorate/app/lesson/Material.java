@@ -2,13 +2,18 @@ package org.quorate.app.lesson;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.lesson.Lesson;
 import org.quorate.lesson.LessonFolder;
+import org.quorate.lesson.Objection;
 import org.quorate.lesson.Question;
 import org.quorate.lesson.Step;
 import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.UnclearEventException;
 
@@ -25,7 +30,13 @@ record Material(LessonFolder folder, Lesson lesson, Design start, List<Posed> po
     /// A question with what comes after it.
     ///
     /// @param then what is said once it is answered
-    record Posed(Step.Ask ask, Question question, String then) {}
+    record Posed(Step.Ask ask, Question question, Objection objection, String then) {}
+
+    /// The elements that are to stay as they are.
+    Set<ElementId> locked() {
+        return start.topology().elements().stream().filter(element -> lesson.lock().contains(element.name())).map(Element::id)
+                .collect(Collectors.toUnmodifiableSet());
+    }
 
     /// Takes a while for a large design.
     ///
@@ -38,7 +49,8 @@ record Material(LessonFolder folder, Lesson lesson, Design start, List<Posed> po
         List<Posed> posed = new ArrayList<>();
         for (Step.Ask ask : lesson.questions()) {
             Outcome outcome = lesson.played(ask, start);
-            posed.add(new Posed(ask, Question.of(ask.answer(), facts, outcome), ask.then(outcome)));
+            Question question = Question.of(ask.answer(), facts, outcome);
+            posed.add(new Posed(ask, question, new Objection(ask.answer(), question, facts, outcome), ask.then(outcome)));
         }
         return new Material(folder, lesson, start, posed);
     }

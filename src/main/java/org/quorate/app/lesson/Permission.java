@@ -18,6 +18,9 @@ final class Permission {
     private static final Set<Command> HARMLESS = EnumSet.of(Command.NEW, Command.NEW_FROM_TEMPLATE, Command.OPEN, Command.IMPORT,
             Command.NEW_WINDOW, Command.CLOSE, Command.QUIT, Command.PREFERENCES, Command.NEXT_PANEL, Command.PREVIOUS_PANEL);
 
+    /// overlays that say how it would end
+    private static final Set<Command> JUDGING = EnumSet.of(Command.OVERLAY_FINDINGS, Command.OVERLAY_QUORUM, Command.OVERLAY_FENCING);
+
     /// commands that say what a hidden panel says
     private static final Map<Lesson.Panel, Set<Command>> TELLING = Map.of(
             Lesson.Panel.PROBLEMS,
@@ -47,8 +50,7 @@ final class Permission {
 
     private static boolean isHarmless(Command command) {
         return HARMLESS.contains(command) || command.menu() == MenuName.HELP || command.menu() == MenuName.TOOLS
-                || command.menu() == MenuName.VIEW && !command.submenu().equals("Panels") && command != Command.OVERLAY_FINDINGS
-                        && command != Command.OVERLAY_QUORUM;
+                || command.menu() == MenuName.VIEW && !command.submenu().equals("Panels") && !JUDGING.contains(command);
     }
 
     /// The panels that stay away, by their ids.

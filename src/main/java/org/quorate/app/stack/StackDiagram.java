@@ -93,13 +93,15 @@ final class StackDiagram extends Pane {
 
     /// @param mirrored controld stands at the right, beside the node that it talks to
     private void cluster(double x, double width, boolean mirrored) {
-        double half = Math.floor((width - 6) / 2);
+        // the first of each pair has the longer name
+        double wide = Math.floor((width - 6) * 0.57);
+        double left = mirrored ? width - 6 - wide : wide;
         List<List<Daemon>> pairs = List.of(List.of(Daemon.CONTROLD, Daemon.EXECD), List.of(Daemon.SCHEDULERD, Daemon.FENCED),
                 List.of(Daemon.BASED, Daemon.ATTRD));
         for (int i = 0; i < pairs.size(); i++) {
             List<Daemon> pair = mirrored ? pairs.get(i).reversed() : pairs.get(i);
-            daemon(pair.getFirst(), x, DAEMONS + i * (SMALL + 5), half, SMALL);
-            daemon(pair.getLast(), x + width - half, DAEMONS + i * (SMALL + 5), half, SMALL);
+            daemon(pair.getFirst(), x, DAEMONS + i * (SMALL + 5), left, SMALL);
+            daemon(pair.getLast(), x + left + 6, DAEMONS + i * (SMALL + 5), width - 6 - left, SMALL);
         }
         daemon(Daemon.PACEMAKERD, x, DAEMONS + 3 * (SMALL + 5) + 5, width, 28);
         daemon(Daemon.COROSYNC, x, COROSYNC, width, 38);

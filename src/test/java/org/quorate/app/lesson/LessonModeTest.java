@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.app.canvas.CanvasView;
+import org.quorate.drawing.LinkKind;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.lesson.Lessons;
 import org.quorate.model.Element;
@@ -35,7 +38,7 @@ class LessonModeTest {
         assertThat(window.lookup("#problems").tryQuery()).isEmpty();
         assertThat(window.labels("#status-quorum-text")).allMatch(String::isEmpty);
         for (Command command : new Command[] {Command.WHAT_IF_MODE, Command.PANEL_QUORUM, Command.OVERLAY_FINDINGS, Command.OVERLAY_QUORUM,
-                Command.EXPORT, Command.COMPARE, Command.DELETE}) {
+                Command.OVERLAY_FENCING, Command.EXPORT, Command.COMPARE, Command.DELETE}) {
             assertThat(works(window, command)).as(command.id()).isFalse();
         }
         window.fire("#lesson-choice-1");
@@ -43,6 +46,42 @@ class LessonModeTest {
         window.settle();
         assertThat(window.lookup("#lesson-cover").tryQuery()).isEmpty();
         assertThat(window.labels("#timeline-time")).doesNotContain("0:00");
+    }
+
+    @Test
+    void oneAnswerDoesNotShowTheNext(TestWindow window) throws Exception {
+        new LessonRoom(window).open("11-no-vote-but-a-fence");
+        window.fire("#lesson-next");
+        window.fire("#lesson-next");
+        window.fire("#lesson-choice-1");
+        window.fire("#lesson-answer");
+        window.fire("#lesson-reveal");
+        window.settle();
+        window.fire("#timeline-last");
+        assertThat(window.labels("#lesson-cover .label")).containsExactly("A later question is about what follows");
+        assertThat(window.labels("#timeline .label")).noneMatch(text -> text.contains("fenced") || text.contains("blocked"));
+        List<String> seen = window.labels("#timeline-time");
+        assertThat(seen).doesNotContain("0:00");
+        window.fire("#lesson-next");
+        window.settle();
+        assertThat(window.labels("#timeline-time")).as("what was shown stays").isEqualTo(seen);
+        window.fire("#lesson-choice-6");
+        window.fire("#lesson-answer");
+        window.settle();
+        assertThat(window.labels("#timeline .label")).anyMatch(text -> text.contains("cannot be fenced"));
+    }
+
+    @Test
+    void aChosenNodeDoesNotTellWhetherItCanBeFenced(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.run(Command.OVERLAY_FENCING);
+        new LessonRoom(window).open("04-the-service-that-waits");
+        window.fire("#lesson-next");
+        window.fire("#lesson-choice-1");
+        window.settle();
+        assertThat(window.selection().ids()).hasSize(1);
+        assertThat(window.lookup("#canvas").queryAs(CanvasView.class).model().links().drawn())
+                .noneMatch(link -> link.kind() == LinkKind.FENCING);
     }
 
     @Test
@@ -73,7 +112,7 @@ class LessonModeTest {
         assertThat(works(window, Command.NEXT_PROBLEM)).isFalse();
         window.run(Command.CHECK);
         window.settle();
-        assertThat(room.said()).contains("0 of 1 mistake mended").noneMatch(text -> text.contains("DOM-01"));
+        assertThat(room.said()).contains("the fault of the first design is mended").noneMatch(text -> text.contains("DOM-01"));
         window.run(Command.NEW);
         window.settle();
         assertThat(window.dialogs().asked()).as("a lesson keeps itself").isEmpty();
@@ -108,12 +147,16 @@ class LessonModeTest {
         window.fire("#lesson-hint");
         Element web = window.design().topology().elements().stream().filter(each -> each.name().equals("web")).findFirst().orElseThrow();
         window.select(web.id());
+        window.settle();
+        assertThat(window.lookup(".canvas-lock").queryAll()).hasSize(1);
+        assertThat(window.labels("#inspector-lock")).singleElement().asString().startsWith("Locked");
         window.run(Command.DELETE);
         window.settle();
         assertThat(room.said()).as("what is locked says so")
                 .anyMatch(text -> text.startsWith("This lesson is solved without changing service web"));
         window.fire("#lesson-leave");
         window.settle();
+        assertThat(window.lookup("#inspector-lock").tryQuery()).isEmpty();
         assertThat(window.lookup("#welcome").tryQuery()).isPresent();
         room.open("05-two-nodes-two-triggers");
         assertThat(room.said()).contains("A fence device can be told to wait before it shoots. The parameter is pcmk_delay_base.");
@@ -122,6 +165,6 @@ class LessonModeTest {
         window.fire("#lesson-restart");
         window.settle();
         assertThat(window.design().topology().elements().contains(web.id())).isTrue();
-        assertThat(room.points()).isEqualTo("0");
+        assertThat(room.points()).isEqualTo("0 of 45");
     }
 }

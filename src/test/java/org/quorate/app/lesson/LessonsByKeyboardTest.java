@@ -99,7 +99,7 @@ class LessonsByKeyboardTest {
     @Test
     void threeRolesOfAMachine(TestWindow shown) throws Exception {
         begin(shown, "09-three-roles-of-a-machine");
-        push(KeyCode.ENTER, KeyCode.DIGIT3, KeyCode.ENTER, KeyCode.ENTER);
+        push(KeyCode.ENTER, KeyCode.ENTER, KeyCode.DIGIT3, KeyCode.ENTER, KeyCode.ENTER);
         select("vm-shop");
         add("meta-attribute", "remote-node", "shop", KeyCode.TAB);
         add("meta-attribute", "remote-addr", "10.0.0.101", KeyCode.TAB);

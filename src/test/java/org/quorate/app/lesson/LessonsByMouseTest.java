@@ -76,12 +76,12 @@ class LessonsByMouseTest {
         click("#lesson-next");
         clickOnCanvas("node2");
         click("#lesson-answer");
-        assertThat(room.said()).contains("That is not what happens. Try again, or see what does.");
+        assertThat(room.said()).anyMatch(text -> text.startsWith("Not so. Then web would have to be allowed on node2"));
         click("#lesson-choice-4");
         click("#lesson-answer");
         assertThat(room.said()).anyMatch(text -> text.contains("It runs nowhere. Two healthy nodes stand by"));
         assertThat(room.said()).contains("Right this time. 2 points");
-        assertThat(room.points()).as("the first answer scores").isEqualTo("2");
+        assertThat(room.points()).as("the first answer scores").isEqualTo("2 of 15");
         click("#lesson-next");
         click("#lesson-check");
         assertThat(room.said()).contains("node1 crashes: web runs", "Not yet: it runs nowhere");
@@ -105,7 +105,7 @@ class LessonsByMouseTest {
         clickOnCanvas("node1");
         clickOnCanvas("node2");
         click("#lesson-answer");
-        assertThat(room.points()).isEqualTo("5");
+        assertThat(room.points()).isEqualTo("5 of 45");
         click("#lesson-next");
         clickOnCanvas("fence-node2");
         add("parameter", "pcmk_delay_base", "10s");
@@ -117,6 +117,7 @@ class LessonsByMouseTest {
     @Test
     void threeRolesOfAMachine(TestWindow shown) throws Exception {
         begin(shown, "09-three-roles-of-a-machine");
+        click("#lesson-next");
         click("#lesson-next");
         clickOnCanvas("shop");
         click("#lesson-answer");

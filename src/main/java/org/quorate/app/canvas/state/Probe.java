@@ -16,6 +16,11 @@ public interface Probe {
     /// A menu for an element is wanted at a point of the screen.
     void menu(ElementId element, double screenX, double screenY);
 
+    /// Whether the links of what is selected are drawn, with the signs that say whether it can be fenced.
+    default boolean showsLinks() {
+        return true;
+    }
+
     /// How everything stands in a picture, and would stand after what a click does.
     Prospect prospect(Picture picture);
 }

@@ -36,7 +36,7 @@ public final class Playthrough {
     private Optional<ClusterCondition> condition = Optional.empty();
     private List<Gap> gaps = List.of();
     private int now;
-    private boolean covered;
+    private Optional<TimelineStep.Kind> covered = Optional.empty();
 
     public Playthrough(DesignSession session, Tasks tasks) {
         this.session = session;
@@ -135,12 +135,17 @@ public final class Playthrough {
     }
 
     public List<Moment> moments() {
-        return covered ? moments.subList(0, Math.min(beginning() + 1, moments.size())) : moments;
+        return covered.map(this::before).orElse(moments);
     }
 
-    /// Keeps what follows the latest events from view, or shows it.
-    public void cover(boolean on) {
-        covered = on;
+    private List<Moment> before(TimelineStep.Kind kind) {
+        int first = Math.min(beginning() + 1, moments.size());
+        return moments.subList(0, first + (int) moments.stream().skip(first).takeWhile(moment -> moment.step().kind().compareTo(kind) < 0).count());
+    }
+
+    /// Keeps what follows the latest events from view, from the first step of a kind or a later kind on; nothing: shows all of it.
+    public void cover(Optional<TimelineStep.Kind> from) {
+        covered = from;
         look(now);
     }
 

@@ -57,6 +57,8 @@ final class AxisPane extends Region {
                 return label;
             }).toList();
             fill();
+            // this is part of a layout pass, in which a label without its style has no size
+            applyCss();
         }
     }
 

@@ -2,6 +2,7 @@ package org.quorate.app.whatif.timeline;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
@@ -11,6 +12,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -30,6 +32,7 @@ public final class TimelineBar extends VBox {
     private final Label detail = new Label();
     private final Button play = Buttons.icon("timeline-play", "mdi2p-play", "Play or pause", this::playOrPause);
     private final LaneView lanes;
+    private final HBox body = new HBox();
     private final Timeline clock = new Timeline(new KeyFrame(PACE, _ -> tick()));
 
     public TimelineBar(Playthrough playthrough) {
@@ -55,11 +58,23 @@ public final class TimelineBar extends VBox {
                 Buttons.icon("timeline-step", "mdi2s-step-forward", "Step", () -> step(1)),
                 Buttons.icon("timeline-last", "mdi2s-skip-forward", "Last", this::end), time, told);
         head.getStyleClass().add("timeline-head");
-        VBox.setVgrow(lanes, Priority.ALWAYS);
-        getChildren().addAll(head, lanes);
+        HBox.setHgrow(lanes, Priority.ALWAYS);
+        body.getChildren().add(lanes);
+        VBox.setVgrow(body, Priority.ALWAYS);
+        getChildren().addAll(head, body);
         addEventFilter(KeyEvent.KEY_PRESSED, this::key);
         clock.statusProperty().subscribe(status -> play.setGraphic(new FontIcon(status == Animation.Status.RUNNING ? "mdi2p-pause" : "mdi2p-play")));
         playthrough.listen(this::show);
+        show();
+    }
+
+    /// Puts something where the steps would be that are kept from view: behind the others, or in the place of all.
+    public void cover(Optional<Region> cover) {
+        body.getChildren().setAll(lanes);
+        cover.ifPresent(region -> {
+            HBox.setHgrow(region, Priority.ALWAYS);
+            body.getChildren().add(region);
+        });
         show();
     }
 
@@ -127,11 +142,13 @@ public final class TimelineBar extends VBox {
         }
         words.setTooltip(new Tooltip(words.getText()));
         lanes.setAccessibleText("%s %s %s".formatted(time.getText(), words.getText(), detail.getText()));
+        lanes.setVisible(body.getChildren().size() == 1 || playthrough.moments().size() > 1);
+        lanes.setManaged(lanes.isVisible());
         lanes.show();
     }
 
     private String detail(Playthrough.Moment moment) {
-        List<String> parts = new ArrayList<>(List.of("Step %d of %d".formatted(playthrough.now() + 1, playthrough.moments().size())));
+        List<String> parts = new ArrayList<>(List.of("Step " + (playthrough.now() + 1) + (body.getChildren().size() == 1 ? " of " + playthrough.moments().size() : "")));
         if (moment.step().kind() != TimelineStep.Kind.EVENT) {
             parts.add("estimate, at worst " + StandingsReading.clock(moment.bound()));
         }

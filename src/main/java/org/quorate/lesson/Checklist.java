@@ -1,0 +1,43 @@
+package org.quorate.lesson;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.model.Scenario;
+
+/// The goals of a lesson as a learner reads them: rules by their titles, and mistakes that are to be found counted and not named.
+public final class Checklist {
+
+    private Checklist() {
+    }
+
+    /// @param instead  how it is, where it is not met; may be empty
+    /// @param scenario what has to be played to see it
+    public record Item(boolean isMet, String text, String instead, Optional<Scenario> scenario) {}
+
+    public static List<Item> of(Lesson lesson, Score score) {
+        List<Item> items = new ArrayList<>();
+        List<Goal> sought = score.goals().stream()
+                .filter(goal -> lesson.areMistakesSought() && goal.rule().filter(lesson.goals().gone()::contains).isPresent()).toList();
+        List<Goal> mended = sought.stream().filter(Goal::isMet).toList();
+        if (sought.size() == 1) {
+            items.add(new Item(!mended.isEmpty(), "the fault of the first design is mended", "", Optional.empty()));
+        } else if (!sought.isEmpty()) {
+            items.add(new Item(mended.size() == sought.size(), "%d of %d mistakes mended".formatted(mended.size(), sought.size()), "",
+                    Optional.empty()));
+            mended.forEach(goal -> items.add(item(lesson, score, goal)));
+        }
+        score.goals().stream().filter(goal -> !sought.contains(goal)).filter(goal -> !goal.isMet() || !goal.isGuard())
+                .forEach(goal -> items.add(item(lesson, score, goal)));
+        return items;
+    }
+
+    private static Item item(Lesson lesson, Score score, Goal goal) {
+        boolean wanted = goal.rule().filter(lesson.goals().found()::contains).isPresent();
+        String text = goal.title().map(title -> wanted ? "the check “%s” finds something".formatted(title) : title).orElse(goal.text());
+        // the finding that makes a design unclean is mostly the one that another goal is about
+        boolean isToldElsewhere = goal.text().equals(lesson.goals().cleanly())
+                && score.goals().stream().anyMatch(other -> other.rule().isPresent() && other.actual().equals(goal.actual()));
+        return new Item(goal.isMet(), text, isToldElsewhere ? "" : goal.actual().orElse(""), goal.scenario());
+    }
+}
