@@ -5,11 +5,12 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.ForkJoinTask;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.export.picture.Paper;
@@ -55,23 +56,7 @@ public final class ReportText {
     }
 
     private static String page(Review review, String more) {
-        FrontPage front = new FrontPage(review);
-        Foundations foundations = new Foundations(review);
-        List<Object> body = new ArrayList<>(List.of(front.head(), front.verdict(),
-                review.changes().map(changes -> changes.section(review.rules())).orElse(List.of()), front.corrections(),
-                new Today(review).section(),
-                front.decisions(), front.survived()));
-        body.addAll(List.of(foundations.quorum(), foundations.fencing(), foundations.accepted(), foundations.notes(),
-                foundations.unknown(),
-                foundations.ground(), review.changes().map(Changes::values).orElse(List.of()),
-                review.changes().filter(_ -> !review.isRefused()).map(Changes::applying).orElse(List.of()),
-                new Inventory(review).section(), Software.of(review), Figure.of(review)));
-        if (!review.isRefused()) {
-            body.add(Checklist.of(review));
-            body.add(TestSheet.of(AcceptanceTests.of(review), ClusterCommands.of(review.facts())));
-            body.add(new Upkeep(review).section());
-        }
-        body.add(signatures(review, front.hasRisks()));
+        List<Object> body = body(review);
         StringBuilder out = new StringBuilder();
         Html.of("html",
                 Html.of("head",
@@ -84,6 +69,27 @@ public final class ReportText {
                 .with("xmlns", "http://www.w3.org/1999/xhtml")
                 .write(out);
         return out.toString();
+    }
+
+    /// Four parts take long for a large design, and none needs another: they are made at the same time.
+    private static List<Object> body(Review review) {
+        ForkJoinTask<Html> figure = ForkJoinTask.adapt(() -> Figure.of(review)).fork();
+        ForkJoinTask<List<Html>> upkeep = forked(review, () -> new Upkeep(review).section());
+        ForkJoinTask<List<Html>> tests = forked(review, () -> TestSheet.of(AcceptanceTests.of(review), ClusterCommands.of(review.facts())));
+        FrontPage front = new FrontPage(review);
+        Foundations foundations = new Foundations(review);
+        return List.of(front.head(), front.verdict(), review.changes().map(changes -> changes.section(review.rules())).orElse(List.of()),
+                front.corrections(), new Today(review).section(), front.decisions(), front.survived(), foundations.quorum(),
+                foundations.fencing(), foundations.accepted(), foundations.notes(), foundations.unknown(), foundations.ground(),
+                review.changes().map(Changes::values).orElse(List.of()),
+                review.changes().filter(_ -> !review.isRefused()).map(Changes::applying).orElse(List.of()),
+                new Inventory(review).section(), Software.of(review), figure.join(), review.isRefused() ? List.of() : Checklist.of(review),
+                tests.join(), upkeep.join(), signatures(review, front.hasRisks()));
+    }
+
+    /// A section that a refused design does not have.
+    private static ForkJoinTask<List<Html>> forked(Review review, Supplier<List<Html>> section) {
+        return ForkJoinTask.adapt(() -> review.isRefused() ? List.<Html>of() : section.get()).fork();
     }
 
     private static Html signatures(Review review, boolean hasRisks) {

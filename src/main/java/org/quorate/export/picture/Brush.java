@@ -134,15 +134,18 @@ final class Brush {
         Font font = typefaces.of(element.getAttribute("font-family"), (int) number(element, "font-weight"), text)
                 .deriveFont((float) number(element, "font-size"))
                 .deriveFont(Map.of(TextAttribute.KERNING, TextAttribute.KERNING_ON));
-        double length = font.getStringBounds(text, surface.getFontRenderContext()).getWidth();
         double x = number(element, "x") - switch (element.getAttribute("text-anchor")) {
-            case "middle" -> length / 2;
-            case "end" -> length;
+            case "middle" -> length(text, font) / 2;
+            case "end" -> length(text, font);
             default -> 0;
         };
         surface.setFont(font);
         surface.setColor(color(element.getAttribute("fill")));
         surface.drawString(text, (float) x, (float) number(element, "y"));
+    }
+
+    private double length(String text, Font font) {
+        return font.getStringBounds(text, surface.getFontRenderContext()).getWidth();
     }
 
     private static Color color(String text) {
