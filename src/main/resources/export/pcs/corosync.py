@@ -83,7 +83,7 @@ def corosync(have_file, want_file, device, *by_hand):
     for key, none, commands in DERIVED:
         touched = any(line[1].startswith(commands) for line in found)
         if (written if touched else have).get(key, none) != want.get(key, none):
-            then = "; pcs makes it %s on the way" % (written.get(key, none) or "not set") if touched else ""
+            then = "; pcs makes it %s on the way" % (written.get(key, none) or "not set") if touched and written.get(key) != have.get(key) else ""
             found.append(("stop", "by hand: %s=%s" % (key, want.get(key, none)), have.get(key, "not set") + then))
     if found:
         print("corosync.conf differs. This script does not change it; after this run:")

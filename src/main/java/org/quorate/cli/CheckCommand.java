@@ -150,7 +150,7 @@ final class CheckCommand implements Callable<Integer> {
     /// What is lost is a warning, what has another name there a note.
     private static List<RealTools.Verdict> upgrade(String target, Design design) throws Refusal {
         try {
-            return CibElements.inWordsOf(target, design).leftOut().stream().map(LeftOut::message).map(message ->
+            return CibElements.inWordsOf(target, design).leftOut().stream().map(LeftOut::message).distinct().map(message ->
                     new RealTools.Verdict(target, message.contains(" left out") ? Severity.WARNING : Severity.INFO, message)).toList();
         } catch (IllegalArgumentException unknown) {
             throw new Refusal(unknown.getMessage());

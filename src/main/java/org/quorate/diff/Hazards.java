@@ -9,12 +9,12 @@ import org.quorate.export.change.ObjectChange;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
-import org.quorate.model.Element;
 import org.quorate.model.Topology;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.text.Names;
 
-/// What is dangerous on the way from one design to the other: the only fencing of a node goes, or quorum is lost in between.
+/// What is dangerous on the way from one design to the other: the only fencing of a node goes, or quorum is lost in between. New
+/// nodes are no danger: the script starts each before it adds the next.
 final class Hazards {
 
     private final Design before;
@@ -30,7 +30,6 @@ final class Hazards {
         Hazards hazards = new Hazards(before, after);
         hazards.fencing(old, now);
         hazards.leaving();
-        hazards.joining();
         hazards.stops(changes);
         return List.copyOf(hazards.found);
     }
@@ -55,19 +54,6 @@ final class Hazards {
                         List.of(node.name())));
             }
             present = present.withElements(present.elements().without(List.of(node.id())));
-        }
-    }
-
-    /// new nodes count from the moment when corosync knows them, before they are up
-    private void joining() {
-        List<ClusterNode> fresh = after.topology().all(ClusterNode.class)
-                .filter(node -> before.topology().named(ClusterNode.class, node.name()).isEmpty()).toList();
-        Topology grown = before.topology().withElements(before.topology().elements().with(fresh));
-        List<String> names = fresh.stream().map(Element::name).toList();
-        boolean known = before.topology().all(ClusterNode.class).findAny().isPresent();
-        if (known && fresh.size() > 1 && isQuorate(grown, List.of()) && !isQuorate(grown, names)) {
-            found.add(new Hazard("Quorum is lost when %s are known and not up yet.".formatted(Names.first(names, 6)),
-                    "Let them join one by one, each started before the next.", names));
         }
     }
 

@@ -153,7 +153,8 @@ public final class Importer {
 
     /// The design as the cluster is now. That a cluster says more of its machines than the design does is no difference.
     public static Design drifted(Design existing, Imported imported) {
-        return Merged.of(existing, imported.survey().against(new Reimport(existing, imported).merged())).design();
+        Design merged = Merged.of(existing, imported.survey().against(new Reimport(existing, imported).merged())).design();
+        return merged.withTopology(merged.topology().withElements(Machines.onlyWhereKnown(merged.topology().elements(), existing.topology())));
     }
 
     /// The designs of two imports, where what one of them does not know is no difference.

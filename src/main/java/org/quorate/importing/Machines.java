@@ -8,10 +8,12 @@ import java.util.Set;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Elements;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
 import org.quorate.model.NaturalId;
 import org.quorate.model.Primitive;
+import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 
 /// The machines behind nodes and resources, of which a cluster's files say nothing: a host for each cluster node and
@@ -36,6 +38,28 @@ final class Machines {
         List<Element> all = new ArrayList<>(machines.machines);
         all.addAll(changed);
         return all;
+    }
+
+    /// Without the machines that were made up for nodes and resources to which the design gives none.
+    static Elements onlyWhereKnown(Elements elements, Topology design) {
+        Elements known = elements;
+        for (Element element : elements) {
+            Optional<ElementId> madeUp = machine(element).filter(id -> !design.elements().contains(id))
+                    .filter(_ -> design.find(element.id()).filter(own -> machine(own).isEmpty()).isPresent());
+            if (madeUp.isPresent()) {
+                known = known.without(List.of(madeUp.get())).with(element instanceof ClusterNode node ? node.withMachine(Optional.empty())
+                        : ((Primitive) element).withMachine(Optional.empty()));
+            }
+        }
+        return known;
+    }
+
+    private static Optional<ElementId> machine(Element element) {
+        return switch (element) {
+            case ClusterNode node -> node.machine();
+            case Primitive primitive -> primitive.machine();
+            default -> Optional.empty();
+        };
     }
 
     private Element withMachine(Element element) {

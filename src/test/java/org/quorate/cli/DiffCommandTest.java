@@ -82,6 +82,20 @@ class DiffCommandTest {
     }
 
     @Test
+    void norOfHostsThatADesignDoesNotHave() throws IOException {
+        String design = file("bare.yaml", """
+                quorate: 2
+                cluster:
+                  nodes: [{node: node1}, {node: node2}]
+                  resources: [{primitive: far, agent: "ocf:pacemaker:remote"}]
+                """);
+        String cib = folder.resolve("cib.xml").toString();
+        Answer.to("export", design, "--format", "cib", "-o", cib);
+
+        assertThat(Answer.to("diff", cib, design).out()).isEqualTo("No difference in meaning.\n");
+    }
+
+    @Test
     void aChangedPasswordIsSeenAndNotShown() throws IOException {
         String cib = """
                 <cib validate-with="pacemaker-3.7"><configuration><crm_config/><nodes><node id="1" uname="node1"/></nodes><resources>

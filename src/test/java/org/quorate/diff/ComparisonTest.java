@@ -55,7 +55,7 @@ class ComparisonTest {
     @Test
     void quorumIsNotLostOnTheWay() {
         assertThat(compared(Designs.cluster().nodes(2).links(1).design(), Designs.cluster().nodes(5).links(1).design()).hazards())
-                .anySatisfy(hazard -> assertThat(hazard.what()).startsWith("Quorum is lost when node3, node4, node5 are known"));
+                .as("they join one by one").isEmpty();
         assertThat(compared(Designs.cluster().nodes(3).links(1).votes("node3", 5).design(), Designs.cluster().nodes(2).links(1).design())
                 .hazards())
                 .anySatisfy(hazard -> assertThat(hazard.what()).isEqualTo("Quorum is lost when node3 leaves."));

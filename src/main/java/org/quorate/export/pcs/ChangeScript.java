@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
+import org.quorate.corosync.PcsDefaults;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.change.CorosyncValues;
@@ -24,6 +25,7 @@ import org.quorate.export.pcs.PcsPlan.Device;
 import org.quorate.export.pcs.PcsPlan.Part;
 import org.quorate.export.pcs.PcsPlan.Setup;
 import org.quorate.finding.LeftOut;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Topology;
 
@@ -71,6 +73,9 @@ public final class ChangeScript {
         corosync.stream().filter(Command::byHand)
                 .forEach(command -> byHand
                         .add(LeftOut.of("corosync.conf: %s (now %s)".formatted(String.join(" ", command.words()), command.now()))));
+        after.topology().all(ClusterNode.class).filter(node -> joining.containsKey(node.name()) && node.addresses().isEmpty())
+                .forEach(node -> byHand.add(LeftOut.of(node.id(),
+                        "the addresses of " + node.name() + " are not known: give it an addr= for each link in join")));
         Stream.concat(whole.remotes().stream().map(PcsPlan.Remote::name), whole.guests().stream())
                 .filter(node -> old.plan().remotes().stream().noneMatch(remote -> remote.name().equals(node))
                         && !old.plan().guests().contains(node))
@@ -140,8 +145,28 @@ public final class ChangeScript {
     private static CorosyncCommands corosync(Design before, Design after, List<String> device) {
         Map<String, String> have = CorosyncValues.of(new CorosyncExporter().export(before, ExportOptions.DEFAULT).text());
         Map<String, String> want = CorosyncValues.of(new CorosyncExporter().export(after, ExportOptions.DEFAULT).text());
-        return have.isEmpty() || want.isEmpty() ? new CorosyncCommands(Map.of(), Map.of(), device)
+        return have.isEmpty() || want.isEmpty() ? new CorosyncCommands(members(before, after), members(after, before), device)
                 : new CorosyncCommands(have, want, device);
+    }
+
+    /// Where a corosync.conf is not known, who comes and goes still is. A node without an address is reached by its name.
+    private static Map<String, String> members(Design design, Design other) {
+        Map<String, String> conf = new TreeMap<>();
+        List<ClusterNode> nodes = design.topology().all(ClusterNode.class).toList();
+        if (other.topology().all(ClusterNode.class).findAny().isEmpty()) {
+            return conf;
+        }
+        for (ClusterNode node : nodes) {
+            boolean stays = other.topology().named(ClusterNode.class, node.name()).isPresent();
+            List<String> addresses = stays || node.addresses().isEmpty() ? List.of(node.name()) : node.addresses();
+            for (int link = 0; link < addresses.size(); link++) {
+                conf.put("node %s ring%d_addr".formatted(node.name(), link), addresses.get(link));
+            }
+        }
+        if (PcsDefaults.twoNode(nodes.size(), Map.of(), false)) {
+            conf.put("quorum two_node", "1");
+        }
+        return conf;
     }
 
     private static String told(ObjectChange change) {
@@ -180,7 +205,7 @@ public final class ChangeScript {
     private void head(List<String> functions) {
         String variables = secrets.names().stream().map(name -> name + "=... ").collect(Collectors.joining());
         text.title(after.info(),
-                "Changes the cluster " + whole.clusterName() + " with pcs " + version.number() + ". Run as root on a cluster node"
+                "Changes the " + whole.cluster() + " with pcs " + version.number() + ". Run as root on a cluster node"
                         + (functions.size() > 1 ? ", in this order:" : ":"));
         text.line("#");
         text.line("#   " + variables + "bash THIS-FILE " + String.join(" | ", functions).replace("build", "build [CIB]"));

@@ -98,7 +98,8 @@ final class CorosyncCommands {
         if (!wanted.equals(touched ? byPcs : have.getOrDefault(name, none))) {
             String now = have.getOrDefault(name, "not set");
             commands.add(new Command(false, true, List.of(name + "=" + wanted),
-                    touched ? "%s; pcs makes it %s on the way".formatted(now, byPcs.isEmpty() ? "not set" : byPcs) : now));
+                    touched && !byPcs.equals(have.getOrDefault(name, none))
+                            ? "%s; pcs makes it %s on the way".formatted(now, byPcs.isEmpty() ? "not set" : byPcs) : now));
         }
     }
 

@@ -75,7 +75,7 @@ final class GuardedScript {
 
     private void head(String common) {
         text.title(info,
-                "The cluster " + plan.clusterName() + ", for pcs " + version.number() + ". --help explains; --plan changes nothing.");
+                "The " + plan.cluster() + ", for pcs " + version.number() + ". --help explains; --plan changes nothing.");
         long length = common.lines().count();
         text.line("#");
         text.comment("A review ends at the line of dashes. The last %d lines are the same for every cluster %s remote or guest nodes."

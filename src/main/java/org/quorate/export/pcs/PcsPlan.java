@@ -28,6 +28,11 @@ record PcsPlan(String clusterName, List<Member> nodes, Optional<Setup> setup, Li
         leftOut = List.copyOf(leftOut);
     }
 
+    /// For a sentence; an imported configuration may have no name.
+    String cluster() {
+        return ("cluster " + clusterName).strip();
+    }
+
     /// The machines in the head of a script that sets them up.
     List<String> needs() {
         return setup.isEmpty() ? List.of() : machines.stream().map(Preparation::sentence).toList();

@@ -43,7 +43,7 @@ final class PlainScript {
 
     private void head() {
         String variables = plan.secrets().names().stream().map(name -> name + "=... ").collect(Collectors.joining());
-        text.title(info, "Builds the cluster " + plan.clusterName() + " with pcs " + version.number() + ". Run as root on "
+        text.title(info, "Builds the " + plan.cluster() + " with pcs " + version.number() + ". Run as root on "
                 + plan.nodes().stream().map(PcsPlan.Member::name).findFirst().orElse("a cluster node") + ":");
         text.line("#");
         text.line("#   " + variables + "bash THIS-FILE " + (plan.setup().isPresent() ? "setup | " : "") + "build [CIB] | push");

@@ -50,7 +50,7 @@ final class ScriptText {
         if (!sentences.isEmpty()) {
             line("#");
             comment(title);
-            sentences.forEach(sentence -> comment("  - " + sentence));
+            sentences.stream().distinct().forEach(sentence -> comment("  - " + sentence));
         }
     }
 

@@ -102,6 +102,19 @@ class ChangeScriptTest {
     }
 
     @Test
+    void nodesComeAndGoAlsoWhereNoAddressIsKnown() {
+        Design two = Designs.cluster().nodes(2).design();
+        Design four = Designs.cluster().named("").nodes(4).design();
+
+        assertThat(ChangeScript.of(two, four, List.of(), ExportOptions.DEFAULT).text()).containsSubsequence(
+                "# Changes the cluster with pcs", "the addresses of node3 are not known",
+                "pcs cluster node add node3 addr=node3 --enable --start --wait=180", "pcs cluster node add node4 addr=node4");
+        assertThat(ChangeScript.of(four, two, List.of(), ExportOptions.DEFAULT).text()).contains("pcs cluster node remove node4")
+                .doesNotContain("two_node");
+        assertThat(ChangeScript.of(Design.EMPTY, two, List.of(), ExportOptions.DEFAULT).text()).doesNotContain("pcs cluster node");
+    }
+
+    @Test
     void namesStayTextAndNothingRunsUnasked() throws IOException {
         Design odd = GuardedScriptTest.hostile();
         Design none = Designs.cluster().named("lab").nodes(2).links(1).design();
