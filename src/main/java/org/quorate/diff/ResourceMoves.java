@@ -119,11 +119,17 @@ final class ResourceMoves {
             }
         });
         Map<String, String> guests = new HashMap<>();
-        after.topology().all(Primitive.class).filter(vm -> restarts.containsKey(vm.name()))
+        after.topology().all(Primitive.class).filter(vm -> restarts.containsKey(vm.name()) || isHeir(vm))
                 .forEach(vm -> vm.guestNode().ifPresent(node -> guests.put(node, vm.name())));
         plan.places().forEach(
                 (instance, placed) -> guest(placed, guests).ifPresent(vm -> restarts.putIfAbsent(problem.configured(instance), vm)));
         return restarts;
+    }
+
+    /// whether it starts a guest node that another resource started before, which Pacemaker stops
+    private boolean isHeir(Primitive vm) {
+        return vm.guestNode().isPresent() && before.topology().all(Primitive.class)
+                .anyMatch(old -> old.guestNode().equals(vm.guestNode()) && !old.name().equals(vm.name()));
     }
 
     private static Optional<String> guest(Placed placed, Map<String, String> guests) {

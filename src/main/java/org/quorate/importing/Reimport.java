@@ -184,11 +184,23 @@ final class Reimport {
         if (wanted.isEmpty()) {
             return Optional.empty();
         }
+        Optional<ElementId> inherited = inherited(fresh);
+        if (inherited.isPresent()) {
+            return inherited;
+        }
         Optional<Machine> known = existing.topology().all(Machine.class).filter(machine -> machine.name().equals(wanted.get().name()))
                 .filter(machine -> !usedMachines.contains(machine.id())).findFirst();
         ElementId id = known.map(Element::id).orElseGet(() -> addMachine(wanted.get()));
         usedMachines.add(id);
         return Optional.of(id);
+    }
+
+    /// A guest node stays on its machine when the resource that starts it has got another name.
+    private Optional<ElementId> inherited(ClusterElement fresh) {
+        return !(fresh instanceof Primitive vm) || vm.guestNode().isEmpty() ? Optional.empty()
+                : existing.topology().all(Primitive.class).filter(old -> old.guestNode().equals(vm.guestNode()) && !unsaid.hides(old)
+                        && imported.design().topology().named(Primitive.class, old.name()).isEmpty())
+                        .flatMap(old -> old.machine().stream()).findFirst();
     }
 
     private ElementId addMachine(Machine machine) {

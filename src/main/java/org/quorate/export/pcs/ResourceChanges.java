@@ -2,6 +2,7 @@ package org.quorate.export.pcs;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -43,7 +44,9 @@ final class ResourceChanges {
         this.before = before;
         this.after = after;
         this.version = version;
-        families().stream().filter(family -> !values(family.old()).equals(values(family.now()))).forEach(this::change);
+        // what goes comes first: pcs refuses a new resource with the guest node or the unique parameters of one that is still there
+        families().stream().filter(family -> !values(family.old()).equals(values(family.now())))
+                .sorted(Comparator.comparing(family -> !family.now().isEmpty())).forEach(this::change);
     }
 
     /// What has to come before everything else.

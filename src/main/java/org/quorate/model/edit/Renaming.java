@@ -110,6 +110,8 @@ public final class Renaming {
         return switch (element) {
             case Primitive primitive when primitive.template().equals(Optional.of(old)) -> primitive.withTemplate(Optional.of(name));
             case Bundle bundle -> bundle.withChild(bundle.child().map(swap));
+            case LocationConstraint location when location.subject() instanceof LocationConstraint.Pattern(String regex) ->
+                    location.withSubject(new LocationConstraint.Pattern(listRenamed(regex, swap)));
             case Constraint constraint -> constraint.speakingOf(swap);
             case Tag _, AclRole _ -> cibIdRenamed(element, old, name);
             case Group group -> group.withMembers(group.members().stream().map(swap).toList());
@@ -117,6 +119,12 @@ public final class Renaming {
             case FencingLevel level -> level.withDevices(level.devices().stream().map(swap).toList());
             default -> element;
         };
+    }
+
+    /// A pattern that is a list of whole names, `^(web|db)$`; any other may mean more than one resource by a word, and stays.
+    private static String listRenamed(String regex, UnaryOperator<String> swap) {
+        return !regex.matches("!?\\^(\\([\\w|-]+\\)|[\\w-]+)\\$") ? regex : java.util.regex.Pattern.compile("[\\w-]+").matcher(regex)
+                .replaceAll(word -> java.util.regex.Matcher.quoteReplacement(swap.apply(word.group())));
     }
 
     /// tags and permissions speak of objects of any kind
