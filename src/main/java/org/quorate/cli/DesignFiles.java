@@ -10,6 +10,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Origins;
 import org.quorate.cib.XmlElement;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
@@ -125,6 +127,21 @@ final class DesignFiles {
         Design design = design((oldIsDesign ? old : now).getFirst()).design();
         Design other = Importer.drifted(design, imported(oldIsDesign ? now : old));
         return oldIsDesign ? List.of(design, other) : List.of(other, design);
+    }
+
+    /// @param said what the files themselves speak of; the rest is that of the later design
+    record Earlier(Design design, Origins said) {
+    }
+
+    /// What a design is compared with: another design, or the files of a cluster.
+    Earlier readEarlier(List<String> names, Design later) throws Refusal, IOException, UnusableFileException {
+        List<NamedText> texts = texts(names);
+        if (DesignText.looksLikeDesign(texts.getFirst().text())) {
+            Design design = readOne(names).design();
+            return new Earlier(design, Facts.of(design.topology()).origins());
+        }
+        Imported imported = imported(texts);
+        return new Earlier(Importer.drifted(later, imported), Facts.of(imported.design().topology()).origins());
     }
 
     private Imported imported(List<NamedText> files) throws UnusableFileException {

@@ -78,8 +78,9 @@ final class ExportCommand implements Callable<Integer> {
     @Option(names = "--legend", description = "of a picture: says below the drawing what its signs mean")
     private boolean legend;
 
-    @Option(names = "--since", paramLabel = "EARLIER", description = "of a report: also says what has changed since this earlier design")
-    private @Nullable String since;
+    @Option(names = "--since", paramLabel = "EARLIER", arity = "1..*",
+            description = "of a report: also says what has changed since this earlier design, or these files of a cluster")
+    private List<String> since = List.of();
 
     @Option(names = "-o", paramLabel = "OUT", description = "the file to write (default: standard output)")
     private @Nullable String output;
@@ -94,7 +95,7 @@ final class ExportCommand implements Callable<Integer> {
         if (format.equals(REPORT)) {
             return report();
         }
-        if (since != null) {
+        if (!since.isEmpty()) {
             throw new Refusal("--since goes with --format report");
         }
         if (format.equals(PNG) || format.equals(PDF)) {
@@ -148,9 +149,10 @@ final class ExportCommand implements Callable<Integer> {
         Checker checker = new Checker(Rules.standard());
         Review review = Review.of(named.design(), text, checker).importedFrom(isImported
                 ? inputs.stream().map(ExportCommand::fileName).toList() : List.of());
-        if (since != null) {
-            Design earlier = inputs.size() == 1 ? files.readPair(since, inputs.getFirst()).getFirst() : files.readOne(List.of(since)).design();
-            review = review.since(earlier, fileName(since), checker);
+        if (!since.isEmpty()) {
+            DesignFiles.Earlier earlier = files.readEarlier(since, named.design());
+            review = review.since(earlier.design(), earlier.said(), since.stream().map(ExportCommand::fileName).toList(), checker);
+            review.uncompared().ifPresent(gap -> streams.notes().println(gap + " Name all files of the cluster after --since."));
         } else if (!isImported && named.design().topology().cluster().validateWith().isPresent()) {
             streams.notes().println("The design began as a cluster. With --since and that cluster's files, the report also says what was found"
                     + " and what has to be applied.");

@@ -15,6 +15,9 @@ import org.quorate.model.ElementId;
 /// @param subjects the elements that it speaks of
 public record Consequence(String key, String topic, Optional<Severity> severity, String before, String now, List<ElementId> subjects) {
 
+    /// how the keys of those begin that tell of two failures at once
+    static final String OF_PAIRS = "pairs ";
+
     public Consequence {
         subjects = List.copyOf(subjects);
     }
@@ -22,6 +25,11 @@ public record Consequence(String key, String topic, Optional<Severity> severity,
     /// Whether the later design is better in it.
     public boolean isGain() {
         return severity.isEmpty();
+    }
+
+    /// Whether it tells of two failures at once.
+    public boolean isOfPairs() {
+        return key.startsWith(OF_PAIRS);
     }
 
     /// A sentence that says it, or where there is something to be said of both designs what it is about.

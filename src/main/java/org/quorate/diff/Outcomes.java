@@ -78,7 +78,7 @@ record Outcomes(Failures before, Failures after, Set<String> services, Map<Strin
         Map<String, List<Pair>> alike = new LinkedHashMap<>();
         Map<String, Outcome> outcomes = new LinkedHashMap<>();
         tried.stream().filter(pair -> before.has(pair) && after.has(pair)).forEach(pair -> outcome(pair).ifPresent(outcome -> {
-            String key = "pairs " + outcome.isWorse() + " " + outcome.own().text();
+            String key = Consequence.OF_PAIRS + outcome.isWorse() + " " + outcome.own().text();
             alike.computeIfAbsent(key, _ -> new ArrayList<>()).add(pair);
             outcomes.putIfAbsent(key, outcome);
         }));

@@ -69,10 +69,12 @@ public final class AcceptanceTests {
 
     private AcceptanceTest atRest() {
         var votes = review.facts().votes();
+        List<String> idle = review.idle();
         return new AcceptanceTest("The cluster is at rest", List.of(new Stage(
                 List.of(),
                 List.of(Deed.command(commands.status()), Deed.command("corosync-quorumtool -s")),
-                List.of(new Line("Every node is online, every resource runs, and there are no failed actions.", 0, 0),
+                List.of(new Line("Every node is online, every resource%s runs, and there are no failed actions."
+                        .formatted(idle.isEmpty() ? "" : " but " + Ranges.of(idle)), 0, 0),
                         new Line("%s expected, and %d %s quorum.".formatted(Count.of(votes.expected(), "vote is", "votes are"),
                                 votes.quorum(),
                                 Count.form(votes.quorum(), "makes", "make")), 0, 0)))),
@@ -181,12 +183,16 @@ public final class AcceptanceTests {
         running(placement, primitive -> primitive.guestNode().isPresent()).findFirst()
                 .ifPresent(vm -> trials.add(trial("A guest's machine crashes", new Event.Crash(Part.of(vm.id())))));
         List<Node> members = review.facts().nodes().clusterNodes();
-        members.stream().findFirst().ifPresent(node -> {
+        // one on which something runs, so that a failover is seen
+        Predicate<Node> isIdle = node -> running(placement, each -> node.name().equals(placement.get(each.name()))).findAny().isEmpty();
+        members.stream().min(Comparator.comparing(isIdle::test)).ifPresent(node -> {
             trials.add(trial("A cluster node dies", new Event.Fail(Part.of(node.machine().orElse(node.element())))));
             if (members.size() > 1) {
                 eachLink(node).ifPresent(trials::add);
-                Set<String> others = members.stream().skip(1).map(Node::name).collect(Collectors.toCollection(LinkedHashSet::new));
-                trials.add(trial("A cluster node is cut off from the others", new Event.Split(List.of(Set.of(node.name()), others))));
+                Set<String> others = members.stream().filter(other -> !other.equals(node)).map(Node::name)
+                        .collect(Collectors.toCollection(LinkedHashSet::new));
+                trials.add(
+                        trial("A cluster node is cut off from the others", new Event.Split(List.of(Set.of(node.name()), others))));
             }
         });
         review.design().topology().quorumDevice()

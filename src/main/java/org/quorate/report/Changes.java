@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.diff.Comparison;
@@ -15,6 +16,7 @@ import org.quorate.diff.Consequence;
 import org.quorate.diff.Reasons;
 import org.quorate.diff.ResourceMove;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.export.change.ValueChange;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
@@ -29,18 +31,19 @@ import org.quorate.text.Ranges;
 ///
 /// @param reasons the differences that each consequence comes from
 /// @param found   in the earlier design
-/// @param source  the name of its file; empty: it has none
-record Changes(Comparison comparison, Reasons reasons, CheckResult found, String source) {
+/// @param sources the names of its files
+/// @param lacked  the file of a cluster that was not among them
+record Changes(Comparison comparison, Reasons reasons, CheckResult found, List<String> sources, Optional<String> lacked) {
 
     private static final int MOST = 10;
     private static final int MOST_VALUES = 80;
     private static final int MOST_REASONS = 3;
 
-    static Changes of(Comparison comparison, Checker checker, String source) {
+    static Changes of(Comparison comparison, Checker checker, List<String> sources, Optional<String> lacked) {
         // what was accepted later was found all the same
         Design before = comparison.before();
         return new Changes(comparison, comparison.reasons(() -> false),
-                checker.check(before.withSettings(before.settings().withWaivers(List.of()))), source);
+                checker.check(before.withSettings(before.settings().withWaivers(List.of()))), sources, lacked);
     }
 
     private boolean isOfCluster() {
@@ -55,7 +58,8 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, String
     /// What a cluster has until the changes are applied to it; empty: the earlier design is not that of a cluster.
     Optional<String> asFound() {
         return !isOfCluster() ? Optional.empty()
-                : Optional.of("As found%s, the cluster has %s and %s. %s".formatted(source.isEmpty() ? "" : " in " + source,
+                : Optional.of("As found%s, the cluster has %s and %s. %s".formatted(
+                        sources.isEmpty() ? "" : " in " + Names.listed(sources, MOST_REASONS),
                         Count.of(found.count(Severity.ERROR), "error"), Count.of(found.count(Severity.WARNING), "warning"),
                         comparison.isSame() ? "The design changes nothing of it."
                                 : "All that follows is of the changed design, which the cluster does not have yet."));
@@ -74,7 +78,7 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, String
         }
         List<Html> section = new ArrayList<>(List.of(Html.of("h2", isOfCluster() ? "What the changes do"
                 : "Changed since " + (revision.isBlank() ? "the earlier design" : "revision " + revision))));
-        List<Consequence> all = comparison.consequences().stream()
+        List<Consequence> all = comparison.consequences().stream().filter(each -> !each.isOfPairs())
                 .sorted(Comparator.comparing((Consequence each) -> each.isGain() || weight(each) == Severity.INFO)
                         .thenComparing(this::weight))
                 .toList();
@@ -87,7 +91,8 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, String
                 Html.of("p", (all.isEmpty() ? "" : "Better in %s, worse in %d. ".formatted(Count.of(gains, "point"), all.size() - gains))
                         + objects()));
         if (all.isEmpty()) {
-            section.add(Html.of("p", "Nothing that this report judges has become better or worse."));
+            section.add(Html.of("p", "No finding and no single failure has become better or worse."));
+            section.addAll(pairs());
             return section;
         }
         Table table = new Table().column("What", 30).column(then(), 35).column(now(), 35);
@@ -106,7 +111,18 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, String
                         .styled("small"));
             }
         }
+        section.addAll(pairs());
         return section;
+    }
+
+    /// What two failures at once hit depends on where things happen to run, so they are not listed.
+    private List<Html> pairs() {
+        List<Consequence> pairs = comparison.consequences().stream().filter(Consequence::isOfPairs).toList();
+        List<String> ways = Stream.of(true, false).filter(isGain -> pairs.stream().anyMatch(each -> each.isGain() == isGain))
+                .map(isGain -> isGain ? "some end better" : "some end worse").toList();
+        return pairs.isEmpty() ? List.of()
+                : List.of(Html.of("p", "Of two failures at once, %s; quorate diff lists them.".formatted(Names.listed(ways)))
+                        .styled("small"));
     }
 
     private String then() {
@@ -120,7 +136,7 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, String
     /// a rule by its title
     private static String topic(Consequence consequence, Rules rules) {
         return rules.page(consequence.topic()).map(page -> page.id() + ": " + page.title())
-                .orElse(consequence.topic().replaceAll("(?<=[a-z]):/?(?=\\w)", " ").replace(", ", ", or ").replace(" + ", " and "));
+                .orElse(consequence.topic().replaceAll("(?<=[a-z]):/?(?=\\w)", " "));
     }
 
     private List<Html> because(Consequence consequence) {
@@ -132,9 +148,8 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, String
     List<Html> values() {
         Table table = new Table().column("Object", 26).column("Setting", 30).column(then(), 22).column(now(), 22);
         List<List<String>> rows = comparison.changes().stream().flatMap(change -> switch (change.kind()) {
-            case REMOVED -> Stream.of(List.of(change.title(), "", "", "removed"));
-            case ADDED -> Stream.of(List.of(change.title(), change.values().stream()
-                    .map(value -> value.name() + ": " + value.after().orElse("")).collect(Collectors.joining(", ")), "–", "added"));
+            case REMOVED -> Stream.of(List.of(change.title(), told(change, ValueChange::before), "there", "removed"));
+            case ADDED -> Stream.of(List.of(change.title(), told(change, ValueChange::after), "–", "added"));
             case CHANGED -> change.values().stream()
                     .map(value -> List.of(change.title(), value.name(), value.before().orElse("not set"), value.after().orElse("not set")));
         }).toList();
@@ -143,6 +158,10 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, String
             table.row("and %d more".formatted(rows.size() - MOST_VALUES), "", "", "");
         }
         return rows.isEmpty() ? List.of() : List.of(Html.of("h2", "The changes, value by value"), table.html("changes"));
+    }
+
+    private static String told(ObjectChange change, Function<ValueChange, Optional<String>> side) {
+        return change.values().stream().map(value -> value.name() + ": " + side.apply(value).orElse("")).collect(Collectors.joining(", "));
     }
 
     /// How the changes get into the cluster, and what that does to it.
@@ -160,10 +179,13 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, String
             lines.add(Html.of("li", "By the prediction, no resource stops or moves."));
         }
         comparison.script(Optional.empty()).leftOut().forEach(work -> lines.add(Html.of("li", "By hand: " + work.message())));
-        String command = "quorate diff %s DESIGN --format pcs".formatted(source.isEmpty() ? "CLUSTER" : word(source));
+        String command = "quorate diff %s DESIGN --format pcs%s".formatted(sources.size() == 1 ? word(sources.getFirst()) : "FOLDER",
+                comparison.hazards().isEmpty() ? "" : " --allow-unsafe");
         return List.of(Html.of("h2", "Apply the changes"),
                 Html.of("p", Html.of("code", command),
-                        " writes a script that applies them with pcs. They come before the acceptance tests."),
+                        " writes a script that applies them with pcs; DESIGN is the file of this design%s."
+                                .formatted(sources.size() == 1 ? "" : ", FOLDER has the cluster's files"),
+                        " They come before the acceptance tests."),
                 Html.of("ul", lines));
     }
 

@@ -15,7 +15,6 @@ import org.quorate.analysis.Verdict;
 import org.quorate.finding.Finding;
 import org.quorate.model.Host;
 import org.quorate.model.Settings;
-import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.text.Count;
@@ -48,17 +47,33 @@ final class Foundations {
     Html quorum() {
         var votes = review.facts().votes();
         String device = votes.device() > 0 ? " and %d of the quorum device".formatted(votes.device()) : "";
-        String text = "The cluster nodes have %d votes%s, and %d of %d are needed: %s.".formatted(
-                votes.nodeVotes(), device, votes.quorum(), votes.expected(), review.allowance());
+        String needed = "%d of %d %s needed%s".formatted(votes.quorum(), votes.expected(), Count.form(votes.quorum(), "is", "are"),
+                votes.twoNode() ? " (two_node)" : "");
+        String tie = votes.tieNode().map(" Exactly half of the votes are enough for the side that has %s (auto_tie_breaker)."::formatted)
+                .orElse("");
+        String text =
+                "The cluster nodes have %d votes%s, and %s: %s.%s".formatted(votes.nodeVotes(), device, needed, review.allowance(), tie);
         Table table = new Table().column("Lost", 28).column("Votes left", 53).column("Result", 19);
         for (QuorumTable.Row row : telling(review.quorum().byCount())) {
             table.row(
-                    row.lost(),
+                    lost(row),
                     List.of(blocks(row.left(), votes.expected(), votes.quorum()),
                             Html.of("span", "%d of %d".formatted(row.left(), votes.expected())).styled("nb")),
                     List.of((row.quorate() ? Sign.OK : Sign.ERROR).html(), Html.of("span", row.quorate() ? "quorum" : "no quorum")));
         }
         return Html.of("section", Html.of("h2", "Quorum"), Html.of("p", text), table.html("narrow")).styled("keep");
+    }
+
+    /// Each row is of the nodes whose loss hurts most; where others would leave the quorum, it does not say "any".
+    private String lost(QuorumTable.Row row) {
+        var votes = review.facts().votes();
+        boolean isEqual = votes.nodes().values().stream().distinct().count() == 1;
+        if (isEqual && (row.quorate() || votes.tieNode().isEmpty() || 2 * row.left() != votes.expected())) {
+            return row.lost();
+        }
+        String some = row.lost().replace("any cluster node", "one cluster node").replace("any ", "");
+        return row.left() == votes.expected() || row.left() == 0 ? row.lost()
+                : some + (isEqual ? ", with " + votes.tieNode().orElseThrow() : ", at worst");
     }
 
     /// Down to the first loss of quorum; of many losses the first and the last ones.
@@ -107,7 +122,8 @@ final class Foundations {
         folded.stream().limit(MOST_ROWS).forEach(alike -> table.row(cells(alike, ways)));
         List<FencingMatrix.ByDevice> more = folded.stream().skip(MOST_ROWS).flatMap(List::stream).toList();
         Map<String, List<FencingMatrix.WithHost>> guests = review.facts().fencingMatrix().withHost()
-                .collect(Collectors.groupingBy(row -> row.verdict().text(), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(row -> row.verdict().kind() == Verdict.Kind.UNKNOWN ? "as sure as the fencing of its hosts"
+                        : row.verdict().text(), LinkedHashMap::new, Collectors.toList()));
         guests.forEach((text, alike) -> table.row(
                 name(Ranges.of(alike.stream().map(row -> row.node().name()).toList()),
                         alike.size() == 1 ? Node.Kind.GUEST.term() : Node.Kind.GUEST.term() + "s"),
@@ -210,14 +226,14 @@ final class Foundations {
 
     /// What is no mistake, and what whoever signs has to know all the same: a line for each rule.
     List<Html> notes() {
-        List<Finding> told = review.corrections().stream().flatMap(Cause::findings).toList();
         List<Html> lines = new ArrayList<>();
-        review.result().findings().stream().filter(finding -> !told.contains(finding))
+        review.notes().stream()
                 .collect(Collectors.groupingBy(Finding::rule, LinkedHashMap::new, Collectors.toList()))
                 .forEach((rule, alike) -> lines.add(Html.of("li",
                         alike.getFirst().message() + " " + told(alike.getFirst().because())
                                 + (alike.size() == 1 ? "" : "And %d more like it. ".formatted(alike.size() - 1)),
-                        Html.of("span", rule).styled("rule"))));
+                        Html.of("small", "What can be done: " + Wording.remedy(alike.getFirst(), review.rules()) + " ",
+                                Html.of("span", rule).styled("rule")))));
         return lines.isEmpty() ? List.of() : List.of(Html.of("h2", "Worth knowing"), Html.of("ul", lines));
     }
 

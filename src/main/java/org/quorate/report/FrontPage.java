@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.finding.Finding;
-import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.model.Cluster;
 import org.quorate.model.Primitive;
@@ -32,10 +31,8 @@ import org.quorate.text.Ranges;
 final class FrontPage {
 
     private static final int MOST_RISKS = 20;
-    private static final int MOST_CHOICES = 3;
     /// elements times risks for which changes are tried out; a large design gets no advice, so that its report stays quick
     private static final int EFFORT = 300;
-    private static final int MOST_LETTERS = 220;
     private static final String OTHER = "Other things";
 
     private final Review review;
@@ -101,11 +98,13 @@ final class FrontPage {
                     .formatted(review.facts().origins().cib() ? "There are no cluster nodes."
                             : "Nothing is known of resources, constraints and fencing."));
         }
-        String found = review.changes().flatMap(Changes::asFound).map(text -> text + " ").orElse("");
+        String found = Stream.of(review.changes().flatMap(Changes::asFound), review.uncompared()).flatMap(Optional::stream)
+                .map(text -> text + " ").collect(Collectors.joining());
         if (review.isRefused()) {
             return verdict(Sign.ERROR, "Not ready: %s first".formatted(Count.of(corrections.size(), "correction")), found + wrong());
         }
         List<String> open = Stream.of(review.isAheadOfCluster() ? "the changes are applied" : "",
+                review.facts().origins().corosync() ? "" : "corosync.conf is reviewed",
                 corrections.isEmpty() ? "" : Count.of(corrections.size(), "warning is", "warnings are") + " settled",
                 risks.isEmpty() ? "" : Count.of(risks.size(), "risk is", "risks are") + " decided").filter(text -> !text.isEmpty())
                 .toList();
@@ -140,11 +139,14 @@ final class FrontPage {
         List<String> sentences = new ArrayList<>();
         long accepted = review.result().muted().stream().filter(muted -> muted.waiver().isPresent()).count();
         long silent = review.result().unjudged().stream().map(CheckResult.Unjudged::rule).distinct().count();
-        sentences.add((corrections.isEmpty() ? "Nothing is left to correct in the design"
+        long notes = review.notes().size();
+        sentences.add((corrections.isEmpty() ? "No error or warning is left in the design"
                 : Count.of(corrections.size(), "warning is", "warnings are") + " left")
                 + (accepted == 0 ? "" : "; " + Count.of(accepted, "finding is", "findings are") + " accepted")
+                + (notes == 0 ? "" : "; " + Count.of(notes, "note is", "notes are") + " worth knowing")
                 + (silent == 0 ? "" : "; " + Count.of(silent, "rule") + " could not judge") + ".");
-        sentences.add("By the votes, %s.".formatted(review.allowance()));
+        sentences.add("By the votes, %s%s.".formatted(review.allowance(),
+                review.facts().origins().corosync() ? "" : ", if corosync.conf is as usual"));
         unproven().ifPresent(nodes -> sentences.add("That %s can be fenced is taken for granted until it is tested.".formatted(nodes)));
         if (review.facts().topology().all(Primitive.class).allMatch(Primitive::isFenceDevice)) {
             sentences.add("The cluster has no services, so no failure can be seen to stop one.");
@@ -196,7 +198,8 @@ final class FrontPage {
                 table.group(group.getKey());
             }
             for (Cause cause : group.getValue()) {
-                table.row(Table.number(Integer.toString(number++)), wrong(cause), remedy(cause.finding()), Table.blank(),
+                table.row(Table.number(Integer.toString(number++)), wrong(cause), Wording.remedy(cause.finding(), review.rules()),
+                        Table.blank(),
                         Html.of("td", Table.box()).styled("tick"));
             }
         }
@@ -222,38 +225,13 @@ final class FrontPage {
         Finding finding = cause.finding();
         List<Object> small = new ArrayList<>();
         small.add(String.join(" ",
-                finding.because().isEmpty() ? page(finding).map(RulePage::why).map(FrontPage::beginning).stream().toList()
+                finding.because().isEmpty() ? page(finding).map(RulePage::why).map(Wording::beginning).stream().toList()
                         : finding.because())
                 + " ");
         cause.consequences().forEach(other -> small.addAll(List.of(Html.of("br"), "Hence also: " + other.message() + " ")));
         small.add(Html.of("span", String.join(", ", cause.findings().map(Finding::rule).distinct().toList())).styled("rule"));
         return List.of(Sign.of(finding.severity()).orElse(Sign.WARNING).html(), Html.of("b", finding.message()),
                 Html.of("small", small));
-    }
-
-    private String remedy(Finding finding) {
-        boolean isChoice = finding.fixes().stream().allMatch(Fix::choice);
-        return finding.fixes().stream().limit(isChoice ? MOST_CHOICES : 1).map(Fix::label).reduce((one, other) -> one + ". Or: " + other)
-                .or(() -> page(finding).map(RulePage::fix).map(FrontPage::firstParagraph))
-                .map(text -> text + (text.endsWith(".") ? "" : "."))
-                .orElse("");
-    }
-
-    /// whole sentences, as many as are short together
-    private static String beginning(String markdown) {
-        String text = "";
-        for (String sentence : firstParagraph(markdown).split("(?<=\\.) (?=[A-Z])")) {
-            if (!text.isEmpty() && text.length() + sentence.length() > MOST_LETTERS) {
-                break;
-            }
-            text = (text + " " + sentence).strip();
-        }
-        return text;
-    }
-
-    private static String firstParagraph(String markdown) {
-        return markdown.strip().split("\\R\\R", 2)[0]
-                .replaceAll("`|\\*\\*", "").replaceAll("\\[([^\\]]*)]\\([^)]*\\)", "$1").replaceAll("\\s+", " ");
     }
 
     private Optional<RulePage> page(Finding finding) {

@@ -84,8 +84,9 @@ final class Inventory {
                 if (isSized) {
                     row.add(what.size().isEmpty() ? Html.of("td", "not known").styled("none") : what.size());
                 }
-                row.add(Html.of("td", isOne ? ends(same.stream().flatMap(each -> each.addresses().stream()).toList())
-                        : listed(line.addresses(), twice, isNarrow ? Html.of("br") : new Html.Text("\u00a0 \u00a0"))).styled("m"));
+                row.add(line.addresses().isEmpty() && !isOne ? Html.of("td", "not known").styled("none")
+                        : Html.of("td", isOne ? ends(same.stream().flatMap(each -> each.addresses().stream()).toList())
+                                : listed(line.addresses(), twice, isNarrow ? Html.of("br") : new Html.Text("\u00a0 \u00a0"))).styled("m"));
                 if (isControlled) {
                     row.add(Html.of("td", isOne ? ends(same.stream().map(Line::controller).filter(text -> !text.isEmpty()).toList())
                             : line.controller()).styled("m"));

@@ -93,10 +93,11 @@ public final class ReportText {
     }
 
     private static Html signatures(Review review, boolean hasRisks) {
-        List<String> who =
-                review.isRefused() ? List.of("Reviewed", "Corrections taken on")
-                        : review.isAheadOfCluster() ? List.of("Design accepted", "Changes applied", "Tests passed", "Taken over")
-                        : List.of("Design accepted", "Tests passed", "Taken over");
+        boolean isFound = review.design().topology().cluster().validateWith().isPresent();
+        List<String> who = review.isRefused() ? List.of("Reviewed", "Corrections taken on")
+                : Stream.of(isFound ? "Reviewed" : "", "Design accepted", review.isAheadOfCluster() ? "Changes applied" : "",
+                        "Tests passed",
+                        "Taken over").filter(step -> !step.isEmpty()).toList();
         Table table = new Table().column("", 25).column("Name", 27).column("Date", 14).column("Signature", 34);
         who.forEach(each -> table.row(Table.rowHead(each), "", "", ""));
         return Html.of("section",

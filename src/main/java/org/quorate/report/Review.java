@@ -7,7 +7,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Origins;
 import org.quorate.diff.Comparison;
+import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
@@ -20,6 +22,8 @@ import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.whatif.Engine;
+import org.quorate.simulate.whatif.Outcome.Fate;
+import org.quorate.simulate.whatif.Outcome.Turn;
 import org.quorate.simulate.whatif.WhatIf;
 
 /// What the engines say of a design: all that a report is made of.
@@ -70,13 +74,23 @@ public record Review(
     ///
     /// @param earlier design of the same cluster
     public Review since(Design earlier, Checker checker) {
-        return since(earlier, "", checker);
+        return since(earlier, Facts.of(earlier.topology()).origins(), List.of(), checker);
     }
 
-    /// The same, naming the file that the earlier design is from.
-    public Review since(Design earlier, String source, Checker checker) {
+    /// The same, naming the files that the earlier design is from.
+    ///
+    /// @param said what those files speak of
+    public Review since(Design earlier, Origins said, List<String> sources, Checker checker) {
+        Optional<String> lacked = facts.origins().cib() && !said.cib() ? Optional.of("The CIB")
+                : Optional.of("corosync.conf").filter(_ -> facts.origins().corosync() && !said.corosync());
         return new Review(design, hash, facts, rules, result, causes, whatIf, failures, quorum,
-                Optional.of(Changes.of(Comparison.of(earlier, design, checker), checker, source)), files);
+                Optional.of(Changes.of(Comparison.of(earlier, design, checker), checker, sources, lacked)), files);
+    }
+
+    /// A sentence, if the design has a part that the earlier files lack.
+    public Optional<String> uncompared() {
+        return changes.flatMap(Changes::lacked)
+                .map("%s was not compared: what was wrong and what has changed there is missing."::formatted);
     }
 
     /// The same, of a design that was imported.
@@ -111,6 +125,11 @@ public record Review(
                 .toList();
     }
 
+    /// The resources that do not run although nothing has failed.
+    List<String> idle() {
+        return whatIf.next(whatIf.running(), List.of()).fates(Turn.IDLE).map(Fate::resource).distinct().toList();
+    }
+
     /// `2 cluster nodes may fail while the quorum device answers, and none without it`
     String allowance() {
         if (facts.votes().device() == 0 || quorum.tolerated().orElse(0) == 0) {
@@ -124,6 +143,12 @@ public record Review(
     /// Whether there are changes that the cluster does not have yet.
     boolean isAheadOfCluster() {
         return changes.filter(Changes::arePending).isPresent();
+    }
+
+    /// What is no mistake, and no consequence of one.
+    List<Finding> notes() {
+        List<Finding> told = corrections().stream().flatMap(Cause::findings).toList();
+        return result.findings().stream().filter(finding -> !told.contains(finding)).toList();
     }
 
     /// What has to be corrected: notes are no mistakes.

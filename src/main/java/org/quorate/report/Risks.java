@@ -199,7 +199,8 @@ final class Risks {
     }
 
     private String happens(Outcome outcome) {
-        String moved = changes(outcome) == 0 ? "" : "what ran there starts again";
+        String moved =
+                changes(outcome) == 0 ? "" : outcome.fenced().isEmpty() ? "services move or start again" : "what ran there starts again";
         String fenced = Count.form(outcome.fenced().size(), "the node is fenced", "the nodes are fenced");
         return outcome.fenced().isEmpty() ? moved : moved.isEmpty() ? fenced : fenced + "; " + moved;
     }

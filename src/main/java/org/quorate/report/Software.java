@@ -23,7 +23,7 @@ final class Software {
         review.design().topology().quorumDevice().ifPresent(device -> sentences.add("The quorum device is %s%s."
                 .formatted(device.host().orElse(device.name()), device.algorithm().map(", with the algorithm "::concat).orElse(""))));
         if (review.facts().sbd().isRunning()) {
-            sentences.add("sbd runs%s.".formatted(review.facts().sbd().disks().value().map(disks -> " with " + Names.listed(disks))
+            sentences.add("sbd is set up%s.".formatted(review.facts().sbd().disks().value().map(disks -> " with " + Names.listed(disks))
                     .orElse(review.facts().sbd().disks().isUnknown() ? "" : " without disks")));
         }
         if (!sentences.isEmpty()) {

@@ -35,8 +35,7 @@ final class Today {
         if (refusal.isPresent()) {
             table.row("The cluster is started", "No node comes up: " + refusal.get() + ".");
         } else {
-            List<String> idle =
-                    review.whatIf().next(review.whatIf().running(), List.of()).fates(Turn.IDLE).map(Fate::resource).distinct().toList();
+            List<String> idle = review.idle();
             if (!idle.isEmpty()) {
                 boolean isInMaintenance =
                         review.design().topology().cluster().property("maintenance-mode").filter(CibBoolean::isTrue).isPresent();

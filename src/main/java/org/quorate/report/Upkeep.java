@@ -24,12 +24,14 @@ final class Upkeep {
         if (steps.size() < 2) {
             return List.of();
         }
-        Table table = new Table().numbers("No.", 5).column("Node", 12).column("What moves away", 34).column("What stops", 13)
+        Table table = new Table().numbers("No.", 5).column("Node", 12).column("What moves", 34).column("What stops", 13)
                 .column("Meanwhile", 36);
         ClusterCommands commands = ClusterCommands.of(review.facts());
         int number = 1;
         for (Step step : steps) {
-            table.row(Table.number(Integer.toString(number++)), Table.rowHead(step.node().name()), away(step),
+            table.row(Table.number(Integer.toString(number++)), Table.rowHead(step.node().name()),
+                    List.of(away(step), step.movedBack().isEmpty() ? List.of()
+                            : List.of(Html.of("small", "when it is back: %s".formatted(names(step.movedBack()))))),
                     names(step.stopped()),
                     List.of((step.isHarmless() && step.unfenceable().isEmpty() ? Sign.OK : Sign.ONLY).html(),
                             Html.of("span", step.meanwhile())));

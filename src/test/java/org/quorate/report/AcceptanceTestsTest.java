@@ -141,4 +141,12 @@ class AcceptanceTestsTest {
                 "node1# ip6tables -I INPUT -p udp --dport 5500 -j DROP");
         assertThat(deeds(test(tests, "A cluster node is cut off from the others"))).allMatch(deed -> deed.contains("--dport 5405:5500"));
     }
+
+    @Test
+    void theNodeThatDiesRunsSomethingAndWhatIsStoppedIsNotAskedFor() {
+        List<AcceptanceTest> tests = tests(Designs.cluster().nodes(3).fenceEach().resource("web").location("web", "node2", "100")
+                .resource("old").meta("old", "target-role", "Stopped").design());
+        assertThat(deeds(test(tests, "A cluster node dies"))).containsExactly("node2# echo c > /proc/sysrq-trigger");
+        assertThat(lines(tests.getFirst().stages().getFirst())).anyMatch(line -> line.contains("every resource but old runs"));
+    }
 }

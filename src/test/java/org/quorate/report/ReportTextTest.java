@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
+import org.quorate.analysis.Origins;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.Finding;
@@ -38,6 +39,8 @@ import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 
 class ReportTextTest {
+
+    private static final Origins ALL = new Origins(true, true, true);
 
     private static Review review(Design design) {
         return Review.of(design, DesignText.print(design, Comments.NONE), new Checker(Rules.standard()));
@@ -197,7 +200,7 @@ class ReportTextTest {
         Design found =
                 Importer.into(design, Importer.read(List.of(new NamedText("crm", "property stonith-enabled=false\n")), false)).design();
 
-        assertThat(text(ReportText.html(review(design).since(found, "case.tgz", new Checker(Rules.standard())))))
+        assertThat(text(ReportText.html(review(design).since(found, ALL, List.of("case.tgz"), new Checker(Rules.standard())))))
                 .contains("once the changes are applied", "As found in case.tgz, the cluster has 1 error",
                         "network cards of node2 and node3 are not known", "192.0.2.11198.51.100.11");
     }
@@ -211,7 +214,7 @@ class ReportTextTest {
     void whatIsAcceptedLaterWasFoundAllTheSame() throws IOException, UnusableFileException {
         Design design = sosreport();
         Design accepted = design.withSettings(Settings.DEFAULT.withWaivers(List.of(new Settings.Waiver("FEN-38", Optional.empty(), "so"))));
-        assertThat(text(ReportText.html(review(accepted).since(accepted, "case.tgz", new Checker(Rules.standard())))))
+        assertThat(text(ReportText.html(review(accepted).since(accepted, ALL, List.of("case.tgz"), new Checker(Rules.standard())))))
                 .contains("the cluster has 0 errors and 3 warnings. The design changes nothing of it. 2 warnings are left")
                 .doesNotContain("changes are applied", "Apply the changes");
     }
@@ -235,7 +238,20 @@ class ReportTextTest {
                 primitive f stonith:fence_virsh params ip=192.0.2.1 username=u identity_file=/root/key pcmk_host_list="a b c"
                 primitive web ocf:pacemaker:Dummy params fake=%s
                 """;
-        assertThat(text(ReportText.html(review(imported(cluster.formatted("new"))).since(imported(cluster.formatted("old")), "crm.txt",
+        assertThat(text(ReportText.html(review(imported(cluster.formatted("new"))).since(imported(cluster.formatted("old")), ALL,
+                List.of("crm.txt"),
                 new Checker(Rules.standard()))))).contains("quorate diff crm.txt", "Pacemaker will restart web.", "Changes applied");
+    }
+
+    @Test
+    void aTieBreakerSaysWhichHalfGoesOn() {
+        assertThat(text(report(Designs.cluster().nodes(4).fenceEach().quorum("auto_tie_breaker", "1").design())))
+                .contains("enough for the side that has node1", "2 cluster nodes, with node1").doesNotContain("any 2 cluster nodes");
+    }
+
+    @Test
+    void withoutCorosyncConfNothingIsSimplyReady() throws IOException, UnusableFileException {
+        assertThat(text(report(imported(Files.readString(Path.of("src/test/resources/cases/sbd-disk.xml"))))))
+                .contains("once corosync.conf is reviewed", "if corosync.conf is as usual");
     }
 }

@@ -1,0 +1,50 @@
+package org.quorate.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.cli.Answer;
+
+/// From a cluster's files to what is handed over, with a remedy that renames the resource of a guest.
+class ReviewTest {
+
+    private static final String FOLDER = Path.of("samples/review-me").toAbsolutePath().toString();
+    private static final String CIB = FOLDER + "/cib.xml";
+
+    private String design = "";
+
+    @BeforeEach
+    void fix(@TempDir Path folder) {
+        design = folder.resolve("shop.yaml").toString();
+        Answer.to("fix", FOLDER, "REM-01", "NET-08", "-o", design);
+    }
+
+    @Test
+    void bothFilesAreComparedAndAMissingOneIsNamed() {
+        assertThat(Answer.to("export", design, "--format", "report", "--since", CIB, FOLDER + "/corosync.conf").out())
+                .contains("11 errors and 2 warnings", "totem consensus").doesNotContain("was not compared");
+        Answer half = Answer.to("export", design, "--format", "report", "--since", CIB);
+        assertThat(half.out()).contains("corosync.conf was not compared");
+        assertThat(half.err()).contains("Name all files of the cluster after --since.");
+    }
+
+    @Test
+    void theMachineStaysAndWhatRunsInItIsRestarted() {
+        assertThat(Answer.to("diff", FOLDER, design).out()).contains("Restart  postgres").doesNotContain("virtual machine db");
+    }
+
+    @Test
+    void theOldResourceGoesBeforeTheNewOneComes() {
+        assertThat(Answer.to("diff", FOLDER, design, "--format", "pcs").out()).containsSubsequence("resource remove db", "resource create");
+    }
+
+    @Test
+    void aPatternThatListsTheResourceFollows() throws IOException {
+        assertThat(Files.readString(Path.of(design))).contains("^(vm-web|vm-db)$");
+    }
+}
