@@ -2,7 +2,9 @@ package org.quorate.agents;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// What Pacemaker itself lets one set, with the versions that know it.
 ///
@@ -26,21 +28,26 @@ public enum OptionCatalogue {
 
         private final List<Parameter> parameters = MetadataJson.parameters(MetadataJson.read("/agents/options/"
                 + name().toLowerCase(Locale.ROOT).replace('_', '-') + ".json").orElseThrow(), Releases.PACEMAKER);
+        private final Map<String, Parameter> byName = parameters.stream().collect(Collectors.toMap(Parameter::name, each -> each, (first, _) -> first));
     }
 
     private final java.util.concurrent.atomic.AtomicReference<Content> content = new java.util.concurrent.atomic.AtomicReference<>();
 
     /// In alphabetical order.
     public List<Parameter> all() {
+        return content().parameters;
+    }
+
+    private Content content() {
         Content present = content.get();
         if (present == null) {
             present = new Content();
             content.set(present);
         }
-        return present.parameters;
+        return present;
     }
 
     public Optional<Parameter> find(String name) {
-        return all().stream().filter(option -> option.name().equals(name)).findFirst();
+        return Optional.ofNullable(content().byName.get(name));
     }
 }

@@ -42,6 +42,10 @@ public final class SecretParameters {
     }
 
     private static boolean hasSecret(String value) {
+        // without a sign between a name and its value, as most values are
+        if (value.indexOf('=') < 0 && value.indexOf(':') < 0 && !value.contains("--")) {
+            return false;
+        }
         Matcher named = WITHIN.matcher(value);
         while (named.find()) {
             if (isOpen(named.group(2))) {

@@ -16,6 +16,7 @@ public final class Durations {
     private static final Pattern PERIOD = Pattern.compile("P(?=\\S)((?:T?[+-]?\\d{1,9}[YMWDHS])*)(?:[\\s/].*)?", Pattern.DOTALL);
     private static final Pattern PART = Pattern.compile("(T?)([+-]?\\d+)([YMWDHS])");
     private static final long DAY = 86_400_000;
+    private static final int MOST_DIGITS = 12;
 
     private Durations() {
     }
@@ -31,8 +32,16 @@ public final class Durations {
     ///
     /// @return milliseconds; empty when the text is no length of time
     public static Optional<Long> timeout(String text) {
+        // nearly every one is whole seconds, and a check reads thousands
+        int digits = 0;
+        while (digits < text.length() && text.charAt(digits) >= '0' && text.charAt(digits) <= '9') {
+            digits++;
+        }
+        if (digits > 0 && digits <= MOST_DIGITS && text.length() == digits + 1 && text.charAt(digits) == 's') {
+            return Optional.of(Long.parseLong(text, 0, digits, 10) * 1000);
+        }
         Matcher form = FORM.matcher(text);
-        if (!form.matches() || form.group(1).length() > 12) {
+        if (!form.matches() || form.group(1).length() > MOST_DIGITS) {
             return Optional.empty();
         }
         long number = Long.parseLong(form.group(1));

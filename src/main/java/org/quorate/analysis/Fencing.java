@@ -28,6 +28,7 @@ public final class Fencing {
     private final Nodes nodes;
     private final SbdFacts sbd;
     private final List<FenceDevice> devices;
+    private final Lazy<Optional<FenceDevice>> watchdogWithList;
     private final boolean known;
     /// by node, as far as somebody has asked
     private final Map<String, List<FencingLevel>> levelsByNode = new ConcurrentHashMap<>();
@@ -37,6 +38,8 @@ public final class Fencing {
         this.nodes = nodes;
         this.sbd = sbd;
         this.devices = devices;
+        this.watchdogWithList = new Lazy<>(() -> devices.stream()
+                .filter(device -> device.agent() == FenceAgent.WATCHDOG && device.listed() && ignored(device).isEmpty()).findFirst());
         this.known = known;
     }
 
@@ -112,8 +115,7 @@ public final class Fencing {
     }
 
     private boolean isWatched(String node) {
-        return devices.stream().filter(device -> device.agent() == FenceAgent.WATCHDOG && device.listed() && ignored(device).isEmpty()).findFirst()
-                .map(device -> device.targets().stream().anyMatch(node::equalsIgnoreCase)).orElse(true);
+        return watchdogWithList.get().map(device -> device.targets().stream().anyMatch(node::equalsIgnoreCase)).orElse(true);
     }
 
     /// Whether devices that are used together report that a node is fenced, and none of them switches anything off.

@@ -108,7 +108,9 @@ public final class Links {
         List<Node> members = nodes.clusterNodes();
         BitSet up = new BitSet();
         IntStream.range(0, members.size()).filter(i -> outage.works(members.get(i))).forEach(up::set);
-        return partitions(up, (a, b) -> hear(members.get(a), members.get(b), outage)).partitions().stream()
+        List<BitSet> working = members.stream().map(member -> working(member, outage)).toList();
+        return partitions(up, (a, b) -> (count == 0 || working.get(a).intersects(working.get(b)))
+                && areSitesJoined(members.get(a), members.get(b), outage)).partitions().stream()
                 .map(group -> (Set<Node>) group.stream().mapToObj(members::get).collect(Collectors.toCollection(LinkedHashSet::new)))
                 .sorted(Comparator.comparingInt(group -> -group.stream().mapToInt(node -> votes.nodes().getOrDefault(node.name(), 0)).sum())).toList();
     }
@@ -176,11 +178,16 @@ public final class Links {
         return bits;
     }
 
-    /// Whether two nodes hear each other over some link.
-    public boolean hear(Node a, Node b, Outage outage) {
-        boolean link = count == 0 || IntStream.range(0, count).anyMatch(number -> works(a, number, outage) && works(b, number, outage));
+    /// The numbers of a node's links that work.
+    private BitSet working(Node node, Outage outage) {
+        BitSet working = new BitSet();
+        IntStream.range(0, count).filter(number -> works(node, number, outage)).forEach(working::set);
+        return working;
+    }
+
+    private boolean areSitesJoined(Node a, Node b, Outage outage) {
         List<SiteLink> between = between(a.machine(), b.machine());
-        return link && (between.isEmpty() || between.stream().anyMatch(siteLink -> outage.works(siteLink.id())));
+        return between.isEmpty() || between.stream().anyMatch(siteLink -> outage.works(siteLink.id()));
     }
 
     /// The connections between the sites of two places, each of them enough; none: the sites are one, or nothing is known.

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Resource;
 import org.quorate.model.Topology;
@@ -17,6 +18,8 @@ final class LocationIndex {
     private final Resources resources;
     private final Map<String, List<Entry>> byName = new HashMap<>();
     private final List<Entry> byPattern = new ArrayList<>();
+    /// those of them that fit a name
+    private final Map<String, List<Entry>> matched = new ConcurrentHashMap<>();
 
     private LocationIndex(Resources resources) {
         this.resources = resources;
@@ -52,7 +55,7 @@ final class LocationIndex {
         for (Resource part : parts) {
             byName.getOrDefault(part.name(), List.of()).forEach(entry -> found.put(entry.place(), entry.constraint()));
             if (!byPattern.isEmpty() && resources.parent(part.name()).isEmpty()) {
-                byPattern.stream().filter(entry -> finds(entry.constraint(), part.name()))
+                matched.computeIfAbsent(part.name(), name -> byPattern.stream().filter(entry -> finds(entry.constraint(), name)).toList())
                         .forEach(entry -> found.put(entry.place(), entry.constraint()));
             }
         }

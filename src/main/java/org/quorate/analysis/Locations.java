@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.function.Predicate;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Resource;
@@ -75,7 +74,7 @@ public final class Locations {
 
     /// The nodes on which a resource may start, in the order of [Nodes#all()].
     public List<Node> allowed(Resource resource) {
-        return nodes(resource, score -> score >= 0);
+        return table(resource).atLeast(0, nodes.all());
     }
 
     /// The cluster nodes on which a resource may start.
@@ -85,12 +84,7 @@ public final class Locations {
 
     /// The nodes to which constraints draw a resource, with a positive score.
     public List<Node> preferred(Resource resource) {
-        return nodes(resource, score -> score > 0);
-    }
-
-    private List<Node> nodes(Resource resource, Predicate<Integer> wanted) {
-        NodeScores table = table(resource);
-        return nodes.all().stream().filter(node -> table.on(node.name()).filter(wanted).isPresent()).toList();
+        return table(resource).atLeast(1, nodes.all());
     }
 
     private NodeScores table(Resource resource) {

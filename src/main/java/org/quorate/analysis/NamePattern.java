@@ -26,6 +26,9 @@ public final class NamePattern {
 
     /// `[[:alpha:]]` is `\p{Alpha}` in Java
     private static String translated(String regex) {
+        if (!regex.contains("[:")) {
+            return regex;
+        }
         String translated = regex;
         for (String name : new String[] {"Alpha", "Digit", "Alnum", "Upper", "Lower", "Space", "Punct", "XDigit"}) {
             translated = translated.replace("[:" + name.toLowerCase(Locale.ROOT) + ":]", "\\p{" + name + "}");

@@ -1,7 +1,9 @@
 package org.quorate.analysis;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,6 +37,18 @@ public final class NodeScores {
     public Optional<Integer> on(String node) {
         Integer place = places.get(node);
         return place == null || scores[place] == CLOSED ? Optional.empty() : Optional.of(scores[place]);
+    }
+
+    /// The nodes that are open and whose score is at least so high, in their order.
+    List<Node> atLeast(int score, List<Node> nodes) {
+        List<Node> found = new ArrayList<>();
+        for (Node node : nodes) {
+            Integer place = places.get(node.name());
+            if (place != null && scores[place] != CLOSED && scores[place] >= score) {
+                found.add(node);
+            }
+        }
+        return List.copyOf(found);
     }
 
     NodeScores copy() {

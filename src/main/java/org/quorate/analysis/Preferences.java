@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.CibRule;
 import org.quorate.model.LocationConstraint;
@@ -24,6 +25,8 @@ public final class Preferences {
     /// of what no constraint speaks of, and of what never runs on remote and guest nodes besides
     private final NodeScores everywhere;
     private final NodeScores onClusterNodes;
+    /// many resources have the same rules, such as that which keeps virtual machines on cluster nodes
+    private final Map<List<CibRule>, Map<String, Integer>> byRules = new ConcurrentHashMap<>();
 
     private Preferences(Facts facts) {
         this.facts = facts;
@@ -87,14 +90,16 @@ public final class Preferences {
             case LocationConstraint.OnNode(String name, Score score) -> facts.nodes().all().stream()
                     .filter(node -> node.name().equalsIgnoreCase(name)).findFirst()
                     .map(node -> Map.of(node.name(), score.orZero())).orElse(Map.of());
-            case LocationConstraint.ByRules(List<CibRule> all) -> {
-                Map<String, Integer> points = new LinkedHashMap<>();
-                // what is said of the promoted role does not keep a resource from starting
-                all.stream().filter(rule -> rule.role().filter(Actions::isPromoted).isEmpty()).forEach(rule -> facts.nodes().all().stream().filter(node -> rules.matches(rule, node))
-                        .forEach(node -> points.merge(node.name(), score(rule, node), Score::add)));
-                yield points;
-            }
+            case LocationConstraint.ByRules(List<CibRule> all) -> byRules.computeIfAbsent(all, this::points);
         };
+    }
+
+    private Map<String, Integer> points(List<CibRule> all) {
+        Map<String, Integer> points = new LinkedHashMap<>();
+        // what is said of the promoted role does not keep a resource from starting
+        all.stream().filter(rule -> rule.role().filter(Actions::isPromoted).isEmpty()).forEach(rule -> facts.nodes().all().stream().filter(node -> rules.matches(rule, node))
+                .forEach(node -> points.merge(node.name(), score(rule, node), Score::add)));
+        return points;
     }
 
     /// a node that matches but lacks the attribute of `score-attribute` is closed

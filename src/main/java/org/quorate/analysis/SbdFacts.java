@@ -29,6 +29,7 @@ public final class SbdFacts {
 
     private final Topology topology;
     private final Origins origins;
+    private final Supplier<Boolean> waits = new Lazy<>(() -> wanted().filter(value -> !value.strip().matches("[+-]?0+[a-z]*")).isPresent());
     private final Supplier<Boolean> byWatchdog = new Lazy<>(() -> waits() && isRunning() && disks().value().isEmpty());
 
     SbdFacts(Topology topology, Origins origins) {
@@ -168,7 +169,7 @@ public final class SbdFacts {
 
     /// Whether Pacemaker waits for watchdogs at all.
     public boolean waits() {
-        return wanted().filter(value -> !value.strip().matches("[+-]?0+[a-z]*")).isPresent();
+        return waits.get();
     }
 
     /// Whether Pacemaker has looked for sbd and found none: `have-watchdog=false`.

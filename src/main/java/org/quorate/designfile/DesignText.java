@@ -113,8 +113,7 @@ public final class DesignText {
         }
         DesignDocument.Read made = read.get().toDesign(reading);
         Design design = made.design();
-        Comments comments = document.comments().isEmpty() ? Comments.NONE
-                : CommentFitting.fit(root, document.comments(), tree(design), labels(reading), problems);
+        Comments comments = CommentFitting.fit(root, document.comments(), () -> tree(design), labels(reading), problems);
         return Optional.of(new Parsed(design, comments, problems.warnings(), migrated.get().from(), new Places(root, reading.elements()), made.shortForms()));
     }
 

@@ -42,7 +42,7 @@ final class Needs {
 
     static Optional<String> lacking(Rule rule, Facts facts) {
         Origins origins = facts.origins();
-        String concern = rule.id().replaceFirst("-.*", "");
+        String concern = rule.id().split("-", 2)[0];
         boolean cib = CIB_CONCERNS.contains(concern) && !BY_EITHER.contains(rule.id()) || QUORUM_BY_CIB.contains(rule.id());
         boolean corosync = COROSYNC_CONCERNS.contains(concern) && !cib || BY_VOTES.contains(rule.id());
         if (corosync && !origins.corosync()) {

@@ -3,11 +3,14 @@ package org.quorate.designfile.form;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.model.Element;
 
 /// The kinds of elements that a reference may lead to.
 record Kinds(List<Class<? extends Element>> kinds) {
+
+    private static final Pattern HUMP = Pattern.compile("(?<=[a-z])(?=[A-Z])");
 
     @SafeVarargs
     static Kinds of(Class<? extends Element>... kinds) {
@@ -25,6 +28,6 @@ record Kinds(List<Class<? extends Element>> kinds) {
 
     /// `virtual machine`
     static String word(Class<? extends Element> kind) {
-        return kind.getSimpleName().replaceAll("(?<=[a-z])(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
+        return HUMP.matcher(kind.getSimpleName()).replaceAll(" ").toLowerCase(Locale.ROOT);
     }
 }

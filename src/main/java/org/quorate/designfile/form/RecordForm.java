@@ -31,6 +31,7 @@ public final class RecordForm<R extends Record> implements Form<R>, Keyed {
     private final String description;
     private final Style style;
     private final List<Part> parts;
+    private final String tellingKey;
     private final Constructor<R> constructor;
     private final Map<String, Method> components = new LinkedHashMap<>();
 
@@ -41,6 +42,7 @@ public final class RecordForm<R extends Record> implements Form<R>, Keyed {
         this.description = description;
         this.style = style;
         this.parts = parts;
+        this.tellingKey = parts.getFirst().keys(Mapping.of(List.of(), Style.FLOW)).stream().findFirst().orElse("");
         Arrays.stream(type.getRecordComponents()).forEach(each -> components.put(each.getName(), each.getAccessor()));
         this.constructor = canonical(type);
         requireCompleteness();
@@ -98,7 +100,7 @@ public final class RecordForm<R extends Record> implements Form<R>, Keyed {
 
     /// The key that tells this record from others in one place.
     String tellingKey() {
-        return parts.getFirst().keys(Mapping.of(List.of(), Style.FLOW)).getFirst();
+        return tellingKey;
     }
 
     @Override

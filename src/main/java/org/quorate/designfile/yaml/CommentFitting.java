@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.designfile.yaml.Node.Entry;
 import org.quorate.designfile.yaml.Node.Mapping;
@@ -68,8 +69,13 @@ public final class CommentFitting {
     /// @param problems gets a warning for each comment that moves
     ///
     /// @param labels of items by their places, where the written tree may have other items than the one that was read
-    public static Comments fit(Node read, List<Comment> comments, Mapping written, Map<Place, String> labels, Problems problems) {
-        return new CommentFitting(written, labels, problems).fitted(read, comments);
+    public static Comments fit(Mapping read, List<Comment> comments, Supplier<Mapping> written, Map<Place, String> labels,
+            Problems problems) {
+        // most files have no other comments than those at their head, and writing the tree takes as long as reading it
+        if (comments.stream().allMatch(comment -> isBefore(comment.place(), read.place()))) {
+            return new Comments(comments.stream().map(Comment::text).toList(), Map.of(), List.of(), "");
+        }
+        return new CommentFitting(written.get(), labels, problems).fitted(read, comments);
     }
 
     /// The same for a text of which nothing stays as it is: with its empty lines, and with comments that end a list or mapping.

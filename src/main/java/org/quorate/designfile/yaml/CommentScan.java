@@ -46,12 +46,17 @@ final class CommentScan {
     }
 
     static List<Comment> of(String text, List<Span> scalars) {
-        return text.indexOf('#') < 0 ? List.of() : new CommentScan(text).comments(scalars);
+        int last = text.lastIndexOf('#');
+        return last < 0 ? List.of() : new CommentScan(text).comments(scalars, last);
     }
 
-    private List<Comment> comments(List<Span> scalars) {
+    /// @param last no comment begins behind it
+    private List<Comment> comments(List<Span> scalars, int last) {
         List<Comment> comments = new ArrayList<>();
         for (Span scalar : scalars) {
+            if (at > last) {
+                return comments;
+            }
             scanTo(scalar.start(), comments);
             if (scalar.hasHeader()) {
                 scanTo(endOfLine(), comments);

@@ -82,7 +82,12 @@ public sealed interface Node {
         }
 
         public Optional<Entry> entry(String key) {
-            return entries.stream().filter(entry -> entry.name().equals(key)).findFirst();
+            for (int i = 0; i < entries.size(); i++) {
+                if (entries.get(i).name().equals(key)) {
+                    return Optional.of(entries.get(i));
+                }
+            }
+            return Optional.empty();
         }
 
         public Optional<Node> value(String key) {

@@ -3,6 +3,7 @@ package org.quorate.importing.source;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
@@ -14,6 +15,7 @@ final class Packing {
     private static final int MOST_LAYERS = 3;
     /// an xz file says itself how much memory it takes; `xz -9` takes 65 MiB
     private static final int XZ_MEMORY_KIB = 128 << 10;
+    private static final int TAR_MARK = 257;
 
     private Packing() {
     }
@@ -35,6 +37,12 @@ final class Packing {
             }
         }
         return in;
+    }
+
+    /// Whether it has the mark of a tar or zip archive. Asking their readers costs each start of the program 30 ms.
+    static boolean mayBeArchive(InputStream in) throws IOException {
+        String first = new String(beginning(in, TAR_MARK + "ustar".length()), StandardCharsets.ISO_8859_1);
+        return first.startsWith("PK") || first.startsWith("ustar", TAR_MARK);
     }
 
     /// The first bytes, which stay to be read.

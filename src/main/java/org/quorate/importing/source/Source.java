@@ -108,7 +108,7 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
 
     public static Source read(String name, InputStream in) throws IOException, UnusableFileException {
         try (InputStream content = Packing.unpacked(in)) {
-            Optional<Source> archive = Archive.read(name, content);
+            Optional<Source> archive = Packing.mayBeArchive(content) ? Archive.read(name, content) : Optional.empty();
             return archive.isPresent() ? archive.get() : text(name, content);
         } catch (FileSystemException wrong) {
             throw wrong;
