@@ -55,7 +55,11 @@
     <dependency><groupId>org.fxmisc.richtext</groupId><artifactId>richtextfx</artifactId><version>0.11.7</version></dependency>
     <dependency><groupId>org.fxmisc.flowless</groupId><artifactId>flowless</artifactId><version>0.7.4</version></dependency>
     <dependency><groupId>org.reactfx</groupId><artifactId>reactfx</artifactId><version>2.0-M5</version></dependency>
-    <dependency><groupId>org.jgrapht</groupId><artifactId>jgrapht-core</artifactId><version>1.5.3</version></dependency>
+    <dependency>
+      <groupId>org.jgrapht</groupId><artifactId>jgrapht-core</artifactId><version>1.5.3</version>
+      <!-- for one measure of centrality -->
+      <exclusions><exclusion><groupId>org.apfloat</groupId><artifactId>apfloat</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.5</version></dependency>
@@ -115,7 +119,11 @@
         <version>3.15.0</version>
         <configuration>
           <parameters>true</parameters>
-          <compilerArgs><arg>-Xlint:all,-processing,-serial,-requires-automatic</arg></compilerArgs>
+          <compilerArgs>
+            <arg>-Xlint:all,-processing,-serial,-requires-automatic</arg>
+            <!-- strings are joined by plain code, which is quicker until it is compiled -->
+            <arg>-XDstringConcat=inline</arg>
+          </compilerArgs>
         </configuration>
       </plugin>
       <plugin>

@@ -4,6 +4,7 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassFileVersion;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
 import java.lang.reflect.Field;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -30,7 +31,7 @@ import javafx.css.Stylesheet;
 /// format before that of Java 8, since Java keeps none of these in its ahead-of-time cache; and without sealed packages, with which Java
 /// does not start from a cache once the jars have been moved. The program's style sheets are added in the form that JavaFX need not parse,
 /// and the native parts of JavaFX moved beside their jar, or it compares them with copies in the user's home at each start. The pictures of
-/// the layout library's documentation are left out.
+/// the layout library's documentation are left out, and the names of local variables; [PlainCode] writes out what Java would make at each start.
 ///
 /// `java -cp JAVAFX Jars.java JAR...`
 final class Jars {
@@ -48,7 +49,7 @@ final class Jars {
             all[i] = Path.of(jars[i]).toUri().toURL();
         }
         try (URLClassLoader loader = new URLClassLoader(all)) {
-            ClassFile format = ClassFile.of(ClassFile.ConstantPoolSharingOption.NEW_POOL,
+            ClassFile format = ClassFile.of(ClassFile.ConstantPoolSharingOption.NEW_POOL, ClassFile.DebugElementsOption.DROP_DEBUG,
                     ClassFile.ClassHierarchyResolverOption.of(ClassHierarchyResolver.ofResourceParsing(loader)));
             for (String jar : jars) {
                 if (isCompressed(jar)) {
@@ -137,18 +138,10 @@ final class Jars {
 
     private static byte[] renewed(byte[] content, ClassFile format) {
         ClassModel old = format.parse(content);
-        if (old.majorVersion() >= ClassFile.JAVA_8_VERSION) {
-            return content;
-        }
         try {
-            return format.build(old.thisClass().asSymbol(), fresh -> {
-                fresh.withVersion(ClassFile.JAVA_8_VERSION, 0);
-                old.forEach(part -> {
-                    if (!(part instanceof ClassFileVersion)) {
-                        fresh.with(part);
-                    }
-                });
-            });
+            ClassTransform atLeastJava8 = (fresh, part) -> fresh.with(
+                    part instanceof ClassFileVersion && old.majorVersion() < ClassFile.JAVA_8_VERSION ? ClassFileVersion.of(ClassFile.JAVA_8_VERSION, 0) : part);
+            return format.transformClass(old, new PlainCode(old).andThen(atLeastJava8));
         } catch (IllegalArgumentException unresolved) {
             // it names a class of a library that is not there, so nothing here can use it
             return content;
