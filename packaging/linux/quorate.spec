@@ -7,7 +7,7 @@ License: see /usr/share/doc/quorate/copyright
 Group: System/Management
 AutoReqProv: no
 Requires: bash, glibc >= 2.34
-Recommends: gtk3, mesa-libGL, libXtst, shared-mime-info
+Recommends: gtk3, mesa-libGL, libXtst, shared-mime-info, xdg-utils
 
 # the run time is stripped, and its files are meant to stay as they are
 %define __os_install_post %{nil}
@@ -38,4 +38,4 @@ cp -a %{quorate_root}/. %{buildroot}/
 
 %changelog
 * %{quorate_date} %{packager} - %{quorate_version}-1
-- What an upgrade changes stands in manual/docs/upgrades.md.
+- What an upgrade changes stands in manual/docs/upgrades.html.

@@ -18,6 +18,7 @@ import org.quorate.app.settings.Preferences;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.shell.WindowFrame;
 import org.quorate.app.theme.Theme;
+import org.quorate.profile.Manual;
 
 /// What concerns the window itself: panels, theme, help, closing.
 final class WindowCommands {
@@ -69,6 +70,7 @@ final class WindowCommands {
         actions.bind(Command.QUIT, () -> java.util.List.copyOf(Window.getWindows()).stream().filter(Stage.class::isInstance).forEach(WindowCommands::close));
         actions.bind(Command.FULL_SCREEN, Handler.toggle(stage::isFullScreen, () -> stage.setFullScreen(!stage.isFullScreen())));
         actions.bind(Command.PREFERENCES, () -> dialogs.choose("Preferences", new Preferences(program.settings(), program.keys()), java.util.List.of("Close")));
+        actions.bind(Command.MANUAL, new ManualOpener(Manual.page(), ManualOpener.ofDesktop(), dialogs, program.foreground())::open);
         actions.bind(Command.HELP_COMMANDS, this::help);
         actions.bind(Command.ABOUT, () -> dialogs.tell("Quorate", "A topology designer for Pacemaker clusters.\nVersion "
                 + java.util.Optional.ofNullable(DesignerWindow.class.getPackage().getImplementationVersion()).orElse("under development")));

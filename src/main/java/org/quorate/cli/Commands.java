@@ -14,11 +14,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Similar;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.lesson.Progress;
+import org.quorate.profile.Manual;
 import org.quorate.profile.Places;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -124,7 +126,8 @@ public final class Commands {
             }
         });
         line.addSubcommand(new CommandLine.HelpCommand());
-        line.getCommandSpec().usageMessage().footerHeading("%nExamples:%n").footer(Examples.first("new", "check", "simulate", "export"));
+        line.getCommandSpec().usageMessage().footerHeading("%nExamples:%n").footer(Stream.concat(Stream.of(Examples.first("new", "check", "simulate", "export")),
+                Manual.page().map(page -> "%nThe manual: " + page.toString().replace("%", "%%")).stream()).toArray(String[]::new));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setOut(new PrintWriter(streams.out(), true, StandardCharsets.UTF_8));
         line.setErr(new PrintWriter(streams.err(), true, StandardCharsets.UTF_8));

@@ -157,6 +157,7 @@ public enum Command {
 
     COMMAND_PALETTE(TOOLS, 0, "", "Command palette", "mdi2m-magnify", "Shortcut+Shift+P"),
 
+    MANUAL(HELP, 0, "", "Manual", "mdi2b-book-open-variant"),
     HELP_COMMANDS(HELP, 0, "", "Help and commands", "mdi2h-help-circle-outline", "F1"),
     ABOUT(HELP, 1, "", "About", "");
 

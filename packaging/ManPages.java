@@ -4,10 +4,10 @@ import org.quorate.cli.Commands;
 import picocli.CommandLine;
 import picocli.codegen.docgen.manpage.ManPageGenerator;
 
-/// Writes the text of the manual pages, as AsciiDoc: `java -cp ... Manual.java FOLDER`
-final class Manual {
+/// Writes the text of the manual pages, as AsciiDoc: `java -cp ... ManPages.java FOLDER`
+final class ManPages {
 
-    private Manual() {
+    private ManPages() {
     }
 
     public static void main(String[] folder) throws IOException {
