@@ -251,6 +251,11 @@ public final class Designs {
         return nodes.length == 0 ? this : param(name, "pcmk_host_list", String.join(",", nodes));
     }
 
+    /// The same with an address, without which no simulation uses a device.
+    public Designs fenceAt(String name, String agent, String... nodes) {
+        return fence(name, agent, nodes).param(name, "ip", name + ".example.org");
+    }
+
     /// `fence-NODE` for each cluster node and remote node: fence_ipmilan with address, user and a secret as password.
     public Designs fenceEach() {
         int number = 1;

@@ -31,12 +31,31 @@ public final class AgentPurpose {
                     + "|winlog)beat|promtail|grafana-alloy|alloy"
                     + "|fluent(d|-bit)|td-agent(-bit)?|nxlog|splunkforwarder|logwatch|smartd|mcelog|rasdaemon");
 
+    /// programs that clients connect to, by their agents and units
+    private static final Pattern SERVERS = Pattern.compile("apache2?|httpd|nginx|lighttpd|haproxy|ldirectord|varnish|squid3?|tomcat\\d*"
+            + "|jboss|mysqld?|mariadb|galera|pgsql(ms)?|postgresql(-[\\d.]+)?|pgbouncer|redis(-server)?|mongod|oracle|oralsnr|db2|ag"
+            + "|saphana(controller)?|sapinstance|sapdatabase|nfsserver|nfs(-kernel)?(-server)?|exportfs|smbd?|samba|iscsitarget|vsftpd"
+            + "|proftpd|named|bind9|slapd|postfix|dovecot|asterisk|kamailio|freeswitch|zabbix-?server|openvpn(-server)?");
+    private static final Pattern NOT_OF_THE_NAME = Pattern.compile("^.*/|@.*|\\.service$");
+    private static final Set<String> STORAGE = Set.of("Filesystem", "LVM", "LVM-activate", "ZFS", "Raid1", "mdraid", "crypt", "drbd",
+            "iscsi", "sfex", "sg_persist", "mpathpersist", "vdo-vol");
+
     private AgentPurpose() {
     }
 
     /// Whether it brings an address to a node, or leads the way to it.
     public static boolean isAddress(AgentName agent) {
         return ADDRESSES.contains(agent.type());
+    }
+
+    /// Whether it is known to be a program that clients connect to.
+    public static boolean isServer(AgentName agent) {
+        return SERVERS.matcher(plain(agent.type())).matches();
+    }
+
+    /// Whether it makes disks or files usable on a node.
+    public static boolean isStorage(AgentName agent) {
+        return STORAGE.contains(agent.type());
     }
 
     /// Whether it only reports, so that nothing depends on it: mails, alarms, metrics, logs that are sent on.
@@ -56,10 +75,12 @@ public final class AgentPurpose {
         };
     }
 
-    /// @param name a unit with or without its instance, `node_exporter@1.service`, or a path
     private static boolean isWatching(String name) {
-        return WATCHING_PROGRAMS
-                .matcher(name.toLowerCase(Locale.ROOT).replaceFirst(".*/", "").replaceFirst("\\.service$", "").replaceFirst("@.*", ""))
-                .matches();
+        return WATCHING_PROGRAMS.matcher(plain(name)).matches();
+    }
+
+    /// @param name a unit with or without its instance, `node_exporter@1.service`, or a path
+    private static String plain(String name) {
+        return NOT_OF_THE_NAME.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
     }
 }

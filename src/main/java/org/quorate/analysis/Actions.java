@@ -33,8 +33,10 @@ public final class Actions {
     private static final long NFS_LEASE = 92_000;
 
     private final List<NvSet> defaults;
+    private final Optional<String> onFail;
 
     Actions(List<NvSet> defaults) {
+        onFail = NvSet.text(defaults.stream().filter(set -> set.rule().isEmpty()).toList(), "on-fail");
         this.defaults = defaults.stream().filter(set -> set.pair(TIMEOUT).isPresent())
                 .sorted(Comparator.comparingInt(set -> -set.score().map(text -> new Score(text).orZero()).orElse(0))).toList();
     }
@@ -57,6 +59,11 @@ public final class Actions {
     public Optional<Long> timeout(Primitive primitive, Operation operation) {
         Optional<String> own = Optional.ofNullable(operation.options().get(TIMEOUT)).or(() -> NvSet.text(operation.meta(), TIMEOUT));
         return own.isPresent() ? own.map(Actions::millis) : byDefault(primitive.agent(), operation);
+    }
+
+    /// What is to happen when an operation fails, as it or the defaults for all say.
+    public Optional<String> onFail(Operation operation) {
+        return Optional.ofNullable(operation.options().get("on-fail")).or(() -> NvSet.text(operation.meta(), "on-fail")).or(() -> onFail);
     }
 
     /// What an agent waits at each stop, however little there is to do, in milliseconds: an NFS export can wait until its clients' leases

@@ -43,6 +43,7 @@ public final class AgentAttributes {
                     String.valueOf(number(parameters, "multiplier", 1)));
             case "HealthCPU", "HealthIOWait", "HealthSMART" ->
                     Map.of("#health-" + agent.substring("Health".length()).toLowerCase(Locale.ROOT), "green");
+            case "azure-events-az" -> Map.of("#health-azure", "0");
             case "SysInfo" -> Map.of("#health_disk", "green");
             case "storage-mon" -> Map.of("#health-" + instance, "green");
             case "pgsql" -> parameters.apply("rep_mode").filter(mode -> !mode.equals("none"))

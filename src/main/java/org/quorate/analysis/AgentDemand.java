@@ -2,37 +2,44 @@ package org.quorate.analysis;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.quorate.model.Primitive;
 
 /// Something without which an agent does not work, and that its metadata do not tell. Only what old and new agents both ask for is here.
 ///
-/// Source: resource-agents 4.12 and its sources of August 2026, the agents of these names; Pacemaker agents/ocf/controld.in
+/// Source: resource-agents 4.12 and its sources of August 2026, the agents of these names; Pacemaker agents/ocf/controld.in;
+/// drbd-utils scripts/drbd.ocf; PAF script/pgsqlms; SAPHanaSR ra/saphana-controller-lib
 public final class AgentDemand {
 
+    private static final Set<String> PROVIDERS = Set.of("heartbeat", "pacemaker", "linbit", "suse");
+    private static final String SID = "[A-Z][A-Z0-9]{2}";
     private static final String NUMBER = "\\s*\\d+\\s*";
     private static final String SEVERAL = "[2-9]|[1-9]\\d+";
     private static final String IPV4 = "[\\d.]+";
     private static final String IPV6 = ".*:.*";
     private static final String MEMBERS = "wsrep_cluster_address";
     private static final String REPLICATING = "a?sync";
+    private static final String NO_INSTANCE = "The agent finds no such instance of SAP.";
     private static final int LONGEST_LABEL = 15;
 
     private static final AgentDemand ROLES = start("a promotable clone around it", AgentSetting::lacksRoles);
     private static final AgentDemand GCOMM = form(MEMBERS, "(?s)\\s*gcomm://.*", "an address that begins with gcomm://");
     private static final AgentDemand ISCSI = oneOf("implementation", "iet", "tgt", "lio", "lio-t", "scst");
     private static final AgentDemand ONE_A_NODE = start("clone-node-max=1", it -> it.cloneHas("clone-node-max", SEVERAL));
-    private static final AgentDemand ONE_PROMOTED =
-            start("promoted-max=1", it -> it.cloneHas("promoted-max", SEVERAL) || it.cloneHas("master-max", SEVERAL));
+    private static final AgentDemand ONE_PROMOTED = start("promoted-max=1", it -> it.promoted() > 1);
 
     private final String text;
     private final Predicate<AgentSetting> broken;
     private final Optional<String> otherwise;
+    private final OptionalInt promoted;
 
-    private AgentDemand(String text, Predicate<AgentSetting> broken, Optional<String> otherwise) {
+    private AgentDemand(String text, Predicate<AgentSetting> broken, Optional<String> otherwise, OptionalInt promoted) {
         this.text = text;
         this.broken = broken;
         this.otherwise = otherwise;
+        this.promoted = promoted;
     }
 
     /// What is needed, after "needs".
@@ -45,9 +52,14 @@ public final class AgentDemand {
         return otherwise;
     }
 
+    /// How many instances are promoted at most without it; empty: as many as the clone asks for.
+    public OptionalInt promoted() {
+        return promoted;
+    }
+
     /// Those that a resource is known not to meet.
     public static List<AgentDemand> unmet(Resources resources, Primitive primitive) {
-        boolean isKnown = primitive.agent().provider().filter(name -> name.equals("heartbeat") || name.equals("pacemaker")).isPresent();
+        boolean isKnown = primitive.agent().provider().filter(PROVIDERS::contains).isPresent();
         List<AgentDemand> demands = isKnown ? of(primitive.agent().type()) : List.of();
         if (demands.isEmpty()) {
             return demands;
@@ -70,10 +82,13 @@ public final class AgentDemand {
                     .orElse("What a comma joins is taken for one name, which never answers."));
             case "azure-lb" -> List.of(number("port"));
             case "Filesystem" -> List.of(start("a cluster or network file system in a clone",
-                    it -> it.isCloned() && it.is("fstype", "ext3|ext4|reiserfs|xfs|jfs") && it.isOff("force_clones")));
+                    it -> it.isCloned() && it.is("fstype", "ext3|ext4|reiserfs|xfs|jfs") && it.isOff("force_clones")),
+                    start("server:/path as device for NFS", it -> it.is("fstype", "nfs4?") && it.isOther("device", ".*:.*")));
+            case "drbd" -> List.of(ONE_A_NODE, form("drbd_resource", "[-%+./0-9:=@A-Z_a-z]+", "the name of a DRBD resource"),
+                    start("promoted-max=2 at most", it -> it.promoted() > 2));
             case "LVM" -> List.of(start("exclusive=false in a clone", it -> it.isCloned() && it.isOn("exclusive")));
             case "LVM-activate" -> List.of(oneOf("vg_access_mode", "lvmlockd", "clvmd", "system_id", "tagging"),
-                    oneOf("activation_mode", "exclusive", "shared"));
+                    oneOf("activation_mode", "exclusive", "shared"), form("vgname", "[^/]*", "a name without a path"));
             case "Raid1" -> List.of(start("force_clones in a clone, which is safe for clustered arrays only",
                     it -> it.isCloned() && it.isOff("force_clones")));
             case "mdraid" -> List.of(form("md_dev", "/dev/\\S+", "one path below /dev"));
@@ -87,12 +102,18 @@ public final class AgentDemand {
                     start("a lun above 0 with tgt", it -> it.is("implementation", "tgt") && it.is("lun", "0")));
             case "controld" -> List.of(start("globally-unique=false", it -> it.cloneHas("globally-unique", "true")));
             case "pgsql" -> postgres();
+            case "pgsqlms" -> List.of(ONE_PROMOTED);
+            case "mariadb" -> List.of(ROLES);
+            case "SAPHana", "SAPHanaController", "SAPHanaTopology" -> List.of(
+                    form("SID", SID, "three capitals or digits").orElse(NO_INSTANCE),
+                    form("InstanceNumber", "\\d\\d", "two digits").orElse(NO_INSTANCE));
             case "galera" -> List.of(ROLES.orElse("The database runs only where it is promoted."),
-                    GCOMM.orElse("The first node is promoted, and no other can join it."));
+                    GCOMM.orElse("The first node is promoted, and no other can join it.").promoting(1));
             case "garbd" -> List.of(GCOMM, form(MEMBERS, "([^,]+:\\d+ *,?)+", "addresses that all have a port"));
             case "conntrackd" -> List.of(ROLES, ONE_A_NODE, ONE_PROMOTED);
             case "SAPInstance" -> List.of(start("ERS_InstanceName in a promotable clone",
-                    it -> it.isPromotable() && it.lacks("ERS_InstanceName")));
+                    it -> it.isPromotable() && it.lacks("ERS_InstanceName")),
+                    form("InstanceName", SID + "_[A-Z][^_]*\\d\\d_.+", "the name of the profile, SID_INSTANCE_HOST,").orElse(NO_INSTANCE));
             case "VirtualDomain" -> List.of(number("migration_speed"), number("migration_downtime"),
                     start("force_stop or snapshot, not both", it -> it.isOn("force_stop") && it.has("snapshot")),
                     start("backingfile for stateless", it -> it.isOn("stateless") && it.lacks("backingfile")));
@@ -102,6 +123,7 @@ public final class AgentDemand {
 
     private static List<AgentDemand> address() {
         return List.of(number("arp_interval"), number("arp_count"),
+                start("an address and not a name as ip", it -> it.is("ip", "[A-Za-z][A-Za-z0-9.-]*")),
                 start("1 to 32 or a dotted mask as cidr_netmask",
                         it -> it.is("ip", IPV4) && it.isOther("cidr_netmask", " *(0*([1-9]|[12]\\d|3[0-2])|\\d+(\\.\\d+){3}) *")),
                 start("1 to 128 as cidr_netmask",
@@ -123,17 +145,21 @@ public final class AgentDemand {
                 start("to stand outside of a promotable clone for rep_mode=slave", it -> it.is("rep_mode", "slave") && it.isPromotable()),
                 start("rep_mode=sync or async in a promotable clone",
                         it -> it.isPromotable() && (it.lacks("rep_mode") || it.is("rep_mode", "none")))
-                        .orElse("Each node runs a database of its own, and none can be promoted."),
+                        .orElse("Each node runs a database of its own, and none can be promoted.").promoting(0),
                 start("monitor_user for monitor_password", it -> it.has("monitor_password") && it.lacks("monitor_user")),
                 form("replication_slot_name", "[a-z0-9_]+", "small letters, digits and underscores"));
     }
 
     private AgentDemand orElse(String consequence) {
-        return new AgentDemand(text, broken, Optional.of(consequence));
+        return new AgentDemand(text, broken, Optional.of(consequence), promoted);
+    }
+
+    private AgentDemand promoting(int most) {
+        return new AgentDemand(text, broken, otherwise, OptionalInt.of(most));
     }
 
     private static AgentDemand start(String text, Predicate<AgentSetting> broken) {
-        return new AgentDemand(text, broken, Optional.empty());
+        return new AgentDemand(text, broken, Optional.empty(), OptionalInt.empty());
     }
 
     private static AgentDemand form(String parameter, String pattern, String words) {

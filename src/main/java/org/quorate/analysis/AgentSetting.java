@@ -61,6 +61,11 @@ record AgentSetting(List<NvSet> parameters, Resource outermost) {
         return outermost instanceof Clone clone && clone.isPromotable();
     }
 
+    /// How many instances are promoted; 0 without roles.
+    int promoted() {
+        return outermost instanceof Clone clone && clone.isPromotable() ? clone.promotedMax() : 0;
+    }
+
     /// What a bundle hands on is not judged.
     boolean lacksRoles() {
         return !isPromotable() && !(outermost instanceof Bundle);

@@ -74,7 +74,8 @@ public final class Colocations {
         leaders.put(leader(a), leader(b));
     }
 
-    private String leader(String name) {
+    /// One name for all resources that are tied to each other.
+    public String leader(String name) {
         String leader = name;
         for (String next = leaders.get(leader); next != null && !next.equals(leader); next = leaders.get(leader)) {
             leader = next;

@@ -170,8 +170,15 @@ public final class FenceAvailability {
     private List<Try> read(Node node) {
         return matrix.byDevice().filter(row -> row.node().equals(node)).findFirst().stream().flatMap(row -> row.ways().stream())
                 .map(way -> new Try(new Fencing.Step(way.level(), way.cells().stream().map(FencingMatrix.Cell::device).toList()),
-                        FenceFailure.of(way.verdict()),
+                        FenceFailure.of(way.verdict()).or(() -> unaddressed(way)),
                         way.cells().stream().map(cell -> use(cell.device(), node)).toList())).toList();
+    }
+
+    /// The matrix leaves this to FEN-15, so that the other rules go on judging a device that is not filled in yet.
+    private Optional<FenceFailure> unaddressed(FencingMatrix.Way way) {
+        return way.cells().stream().flatMap(cell -> fencing.device(cell.device()).stream())
+                .filter(device -> FenceLogin.lacking(device.primitive()).contains(FenceLogin.ADDRESS)).findFirst()
+                .map(device -> FenceFailure.of(Kind.NO_ADDRESS, device.name()));
     }
 
     private Use use(String name, Node target) {

@@ -26,6 +26,7 @@ public sealed interface FenceFailure {
         FENCING_DISABLED("fencing is disabled for the whole cluster"),
         NOT_COVERED("no device covers %s"),
         NO_SUCH_DEVICE("there is no fence device %s"),
+        NO_ADDRESS("%s has no address"),
         NO_EXECUTOR("nobody is left who reaches %s"),
         DEVICE_FAILED("%s has failed"),
         DEVICE_POWER("%s has no power from %s"),

@@ -41,8 +41,11 @@ public enum FenceLogin {
         return name().toLowerCase(java.util.Locale.ROOT);
     }
 
-    /// What a device's agent needs and none of the device's parameters says.
+    /// What a device's agent needs and none of the device's parameters says; nothing where its template is not known.
     public static List<FenceLogin> lacking(Primitive device) {
+        if (device.foreign().attributes().containsKey("template")) {
+            return List.of();
+        }
         return needs(device.agent()).stream().filter(need -> Stream.concat(Stream.of(need.parameter), need.others.stream())
                 .noneMatch(name -> NvSet.names(device.instanceAttributes(), name))).toList();
     }

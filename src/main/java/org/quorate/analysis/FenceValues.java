@@ -33,11 +33,14 @@ public final class FenceValues {
                 .filter(value -> option.getValue().stream().noneMatch(value::equalsIgnoreCase)).isPresent())
                 .map(option -> "%s needs one of %s as %s".formatted(device.name(), String.join(", ", option.getValue()), option.getKey()));
         FenceTimeouts.Limit limit = timeouts.ofPacemaker(device);
-        Stream<String> late = read(primitive, "delay").flatMap(Numbers::integer)
+        Stream<String> late = Stream.of("delay", "power_wait").flatMap(name -> read(primitive, name).flatMap(Numbers::integer)
                 .filter(delay -> delay * 1000L >= limit.millis() && primitive.parameter("pcmk_off_timeout").isEmpty())
-                .map(delay -> "%s waits %ds (delay), and is given up after %s (%s)".formatted(device.name(), delay,
-                        Durations.seconds(limit.millis()), limit.option())).stream();
-        return Stream.of(numbers, words, late).flatMap(each -> each);
+                .map(delay -> "%s waits %ds (%s), and is given up after %s (%s)".formatted(device.name(), delay, name,
+                        Durations.seconds(limit.millis()), limit.option())).stream());
+        Stream<String> urls =
+                Stream.of("ip", "ipaddr").filter(name -> read(primitive, name).filter(value -> value.contains("://")).isPresent())
+                        .map(name -> "%s needs an address or a name, and no URL, as %s".formatted(device.name(), name));
+        return Stream.of(numbers, words, late, urls).flatMap(each -> each);
     }
 
     /// A value that the agent hands to the library of fence-agents. All that are built on it have `shell_timeout`.

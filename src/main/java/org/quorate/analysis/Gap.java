@@ -25,8 +25,6 @@ public record Gap(String option, String taken) {
             gaps.add(new Gap("what else the cluster has of " + String.join(", ", parts), "nothing"));
         }
         facts.unseen().forEach(node -> gaps.add(new Gap("whether %s, which the CIB lacks, is up".formatted(node.name()), "up")));
-        AgentNeeds.withoutMajority(facts).forEach(each -> gaps.add(
-                new Gap("whether the agent promotes the last instance of " + each.name(), "yes, which RES-53 doubts")));
         SbdFacts sbd = facts.sbd();
         if (sbd.disks().isUnknown()) {
             boolean byDisk = facts.fencing().devices().stream().anyMatch(device -> device.agent() == FenceAgent.SBD);

@@ -63,6 +63,7 @@ public record Prerequisite(Primitive user, String what, Primitive bringer) {
             case "pgsql" -> Stream.concat(paths, unsaid(primitive, "pgdata", "/var/lib/pgsql/data"));
             case "mysql", "mariadb" -> Stream.concat(paths, unsaid(primitive, "datadir", "/var/lib/mysql"));
             case "IPsrcaddr" -> primitive.parameter("ipaddress").stream();
+            case "nfsnotify" -> Stream.concat(paths, primitive.parameter("source_host").stream());
             case "Route" -> primitive.parameter("source").stream();
             default -> paths;
         };

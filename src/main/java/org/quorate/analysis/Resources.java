@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Group;
+import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Tag;
@@ -138,5 +139,13 @@ public final class Resources {
 
     private Stream<Primitive> leaf(Resource resource) {
         return resource instanceof Primitive primitive ? Stream.of(primitive) : Stream.empty();
+    }
+
+    /// A meta attribute as it is set for a resource, for what it stands in, or for all.
+    ///
+    /// @param defaults the cluster's, for resources
+    public Optional<String> inherited(Resource resource, String name, List<NvSet> defaults) {
+        return Stream.concat(Stream.concat(Stream.of(resource), parent(resource.name()).stream()), Stream.of(outermost(resource)))
+                .flatMap(each -> NvSet.text(each.metaAttributes(), name).stream()).findFirst().or(() -> NvSet.text(defaults, name));
     }
 }

@@ -86,6 +86,10 @@ final class TextReport implements CheckReport {
         return (waiver.by().isEmpty() ? "" : "; by " + waiver.by()) + waiver.until().map(day -> "; until " + day).orElse("");
     }
 
+    private static boolean isCompletable(Checked design) {
+        return !Assumption.REST.of("none").apply(design.design()).equals(design.design());
+    }
+
     /// What is missing is asked for once, and not rule by rule: first what can be told at once, a file or an option.
     private static void unjudged(Checked design, PrintStream out) {
         Map<String, List<CheckResult.Unjudged>> byReason = design.result().unjudged().stream()
@@ -95,7 +99,8 @@ final class TextReport implements CheckReport {
             String rules = unjudged.stream().map(CheckResult.Unjudged::rule).collect(Collectors.joining(", "));
             Matcher option = OPTION.matcher(reason);
             if (unjudged.getFirst().ofFile()) {
-                out.printf("  not judged %s (%s; add the file)%n", reason, Count.of(unjudged.size(), "rule"));
+                out.printf("  not judged %s (%s; %s)%n", reason, Count.of(unjudged.size(), "rule"),
+                        isCompletable(design) && reason.startsWith("The cluster's") ? "add them, or --assume rest=none" : "add the file");
             } else if (option.matches() && Assumption.named(option.group(2)).isPresent()) {
                 out.printf("  not judged %s: --assume %s=... (%s)%n", option.group(1), option.group(2), rules);
             } else {

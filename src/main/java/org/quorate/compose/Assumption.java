@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.quorate.analysis.Facts;
+import org.quorate.model.Cluster;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Design;
 import org.quorate.model.Sbd;
 import org.quorate.model.edit.Changes;
@@ -31,7 +33,8 @@ public enum Assumption {
     HAVE_WATCHDOG("have-watchdog", Form.BOOLEAN, "sbd runs on the nodes"),
     STONITH_WATCHDOG_TIMEOUT("stonith-watchdog-timeout", Form.TIME, "after what time a lost node counts as reset by its watchdog"),
     STONITH_ENABLED("stonith-enabled", Form.BOOLEAN, "failed nodes are fenced"),
-    NO_QUORUM_POLICY("no-quorum-policy", Form.TEXT, "what nodes without quorum do with their resources");
+    NO_QUORUM_POLICY("no-quorum-policy", Form.TEXT, "what nodes without quorum do with their resources"),
+    REST("rest", Form.NONE, "none: of the parts that the files are silent about, such as constraints, the cluster has none");
 
     private final String option;
     private final Form form;
@@ -48,6 +51,7 @@ public enum Assumption {
         NUMBER("a whole number", "\\d{1,9}"),
         TIME("a time such as 10s", "-?\\d{1,9}\\s*[a-z]*"),
         TRANSPORT("knet, udp or udpu", "knet|udpu?"),
+        NONE("none", "none"),
         TEXT("a text", ".*");
 
         private final String words;
@@ -99,7 +103,14 @@ public enum Assumption {
             case CONCURRENT_FENCING, HAVE_WATCHDOG, STONITH_ENABLED -> design ->
                     Changes.property(design, option, Optional.of(Boolean.toString(isOn(value))));
             case STONITH_WATCHDOG_TIMEOUT, NO_QUORUM_POLICY -> design -> Changes.property(design, option, said);
+            case REST -> design -> Changes.cluster(design, Assumption::whole);
         };
+    }
+
+    /// Resources have parameters and operations, whether a text says them or not.
+    private static Cluster whole(Cluster cluster) {
+        return cluster.withUnknown(cluster.unknown().stream().filter(part -> !cluster.unknown().contains(ClusterPart.RESOURCES)
+                && (part == ClusterPart.PARAMETERS || part == ClusterPart.OPERATIONS)).toList());
     }
 
     private static boolean isOn(String value) {

@@ -170,7 +170,8 @@ public final class Importer {
         boolean design = file.text().lines().anyMatch(line -> line.matches("(design|intentions|topology|cluster|diagram|settings):.*"));
         return design ? new UnusableFileException(file.name(), List.of(new FileProblem(Severity.ERROR, 1, 0,
                 "it looks like a design, and the line by which a design begins is missing: quorate: 2.")))
-                : unusable(file, "it is no form of a cluster that Quorate knows: a CIB, a corosync.conf, 'pcs config', 'crm configure show'.");
+                : unusable(file, "it is no form of a cluster that Quorate knows: a CIB, a corosync.conf, 'pcs config', 'crm configure show', "
+                        + "pcs commands without a prompt.");
     }
 
     private static Design joined(Optional<CibParts> cib, Optional<CorosyncParts> corosync, List<FileProblem> problems) {

@@ -36,4 +36,9 @@ public record Clone(ElementId id, String name, Optional<String> description, Str
     public Clone withMetaAttributes(List<NvSet> newMetaAttributes) {
         return new Clone(id, name, description, child, instanceAttributes, newMetaAttributes, master, foreign);
     }
+
+    /// How many instances are promoted, if it is promotable.
+    public int promotedMax() {
+        return meta("promoted-max").or(() -> meta("master-max")).flatMap(Numbers::integer).orElse(1);
+    }
 }

@@ -65,6 +65,13 @@ public record Corosync(Optional<String> transport, List<Link> links, Map<String,
                 && Pattern.compile("\\{\\s*%s\\s*\\{%s: no}".formatted(Pattern.quote(node.value()), IN_CIB)).matcher(layout).find();
     }
 
+    /// Whether an imported file does not say a value that the design has, so that it is not written either.
+    ///
+    /// @param option `totem.version`; for one of a node, its name alone
+    public boolean leavesOut(String option, String value) {
+        return layout.contains("{" + option + ": " + value + "}");
+    }
+
     /// For the time after another CIB has been read.
     public Corosync withoutWhatTheCibLacked() {
         return withLayout(layout.replace("\n{" + IN_CIB + ": no}", ""));

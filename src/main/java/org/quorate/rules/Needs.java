@@ -31,11 +31,16 @@ final class Needs {
     private static final Map<Set<String>, Set<ClusterPart>> BY_PARTS = Map.of(
             Set.of("FEN-01", "FEN-20", "FEN-47", "NOD-01", "NOD-12", "NOD-13", "OPS-02", "OPS-03", "OPS-09", "OPS-10", "RES-01", "RES-12"),
             Set.of(),
-            Set.of("FEN-12", "FEN-14", "FEN-15", "FEN-32", "FEN-58", "OPS-11", "RES-17", "RES-18", "RES-20", "RES-21"),
+            Set.of("FEN-10", "FEN-11", "FEN-12", "FEN-14", "FEN-15", "FEN-32", "FEN-58", "FEN-59", "OPS-11", "RES-17", "RES-18", "RES-20",
+                    "RES-21"),
             Set.of(ClusterPart.PARAMETERS),
+            Set.of("RES-08", "RES-25", "RES-29", "RES-46"), Set.of(ClusterPart.RESOURCES, ClusterPart.PARAMETERS),
             Set.of("RES-24"), Set.of(ClusterPart.PARAMETERS, ClusterPart.OPERATIONS),
             Set.of("RES-04"), Set.of(ClusterPart.RESOURCES, ClusterPart.FENCE_DEVICES, ClusterPart.PARAMETERS, ClusterPart.TAGS),
             Set.of("RES-05"), Set.of(ClusterPart.NODES, ClusterPart.RESOURCES, ClusterPart.PARAMETERS));
+
+    /// the other rules for which it counts that an operation is not there
+    private static final Set<String> BY_OPERATIONS = Set.of("RES-14", "RES-23", "RES-60", "FEN-54", "FEN-55");
 
     private Needs() {
     }
@@ -65,7 +70,8 @@ final class Needs {
     private static boolean needs(Rule rule, boolean byCorosyncAlone, ClusterPart part) {
         return byCorosyncAlone ? part == ClusterPart.NODES || part == ClusterPart.QUORUM_DEVICES && rule.id().startsWith("QUO")
                 : BY_PARTS.entrySet().stream().filter(entry -> entry.getKey().contains(rule.id())).findAny()
-                        .map(entry -> entry.getValue().contains(part)).orElse(part.steers());
+                        .map(entry -> entry.getValue().contains(part))
+                        .orElse(part == ClusterPart.OPERATIONS ? BY_OPERATIONS.contains(rule.id()) : part.steers());
     }
 
     /// Whether a corosync.conf does without a list of nodes: over udp it may, and before corosync 3 `interface` could list their addresses.

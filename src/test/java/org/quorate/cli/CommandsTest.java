@@ -275,7 +275,7 @@ class CommandsTest {
               nodes: [{node: n1, machine: h1}, {node: n2, machine: h2}, {node: n3, machine: h3}]
               resources:
                 - {primitive: web, agent: "ocf:heartbeat:Dummy"}
-                - {primitive: fence-all, agent: "stonith:fence_vmware_rest", parameters: {pcmk_host_list: "n1 n2 n3"}}
+                - {primitive: fence-all, agent: "stonith:fence_vmware_rest", parameters: {ip: vcenter, pcmk_host_list: "n1 n2 n3"}}
               constraints:
                 - {location: l1, resource: web, node: n1, score: 100}
                 - {location: l2, resource: web, node: n2, score: 50}

@@ -13,8 +13,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.RealTool;
+import org.quorate.compose.Assumption;
 import org.quorate.export.change.Differences;
+import org.quorate.model.Clone;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Design;
+import org.quorate.model.Primitive;
 
 class PcsCommandsTest {
 
@@ -84,5 +88,40 @@ class PcsCommandsTest {
         assertThat(whole.topology().cluster().corosync().totem()).containsEntry("token", "5000");
         assertThat(Differences.between(whole, Importer.drifted(whole, Partial.read(setup)))).isEmpty();
         assertThat(Partial.findings(Partial.read(setup).design())).isSubsetOf(Partial.findings(whole));
+    }
+
+    @Test
+    void commandsOfOlderReleasesAndUpdates() throws Exception {
+        Design design = Partial.read("""
+                pcs cluster setup --name shop n1 n2
+                pcs resource create a ocf:pacemaker:Stateful --master
+                pcs resource create b ocf:pacemaker:Stateful state=/old
+                pcs resource master bs b notify=true
+                pcs resource update b state=/new
+                """).design();
+
+        assertThat(design.topology().all(Clone.class).filter(Clone::isPromotable).map(Clone::name)).containsExactly("a-master", "bs");
+        assertThat(design.topology().all(Primitive.class).flatMap(each -> each.parameter("state").stream())).containsExactly("/new");
+    }
+
+    @Test
+    void theRestCanBeToldToBeNothing() throws Exception {
+        Design design = Partial.read("""
+                pcs cluster setup shop n1 n2
+                pcs resource create ip ocf:heartbeat:IPaddr2 ip=192.0.2.9
+                pcs resource create web ocf:heartbeat:apache
+                """).design();
+
+        assertThat(Partial.findings(design)).noneMatch(finding -> finding.contains("RES-55"));
+        assertThat(Partial.findings(Assumption.REST.of("none").apply(design))).anyMatch(finding -> finding.contains("RES-55"))
+                .as("pcs adds the agent's operations").noneMatch(finding -> finding.contains("RES-23") || finding.contains("RES-24"));
+    }
+
+    @Test
+    void theConfigurationOfOneResourceIsNoCluster() throws Exception {
+        assertThat(
+                Partial.read("Resource: a (class=ocf provider=pacemaker type=Dummy)\n  Attributes: fake=1\n").design().topology().cluster()
+                        .unknown()).contains(ClusterPart.NODES, ClusterPart.FENCE_DEVICES, ClusterPart.CONSTRAINTS)
+                .doesNotContain(ClusterPart.RESOURCES);
     }
 }

@@ -47,7 +47,8 @@ final class SectionWords {
     }
 
     private static Part operation(Part operation, Words words) {
-        operation.set("name", words.next());
+        // crmsh writes this interval where none is typed
+        operation.set("name", words.next()).set("interval", "0");
         while (words.hasNext() && (!begins(words.peek()) || words.peek().startsWith(DESCRIPTION))) {
             String[] pair = words.next().split("=", 2);
             String value = pair.length > 1 ? pair[1] : "";

@@ -210,6 +210,7 @@ public final class PcsCommands {
 
     private void setup(Arguments words) {
         Arguments.require(draft.name().isEmpty());
+        Arguments.require(words.flag("--name").orElse("--name").equals("--name"));
         draft.name(words.next());
         draft.says(ClusterPart.NODES);
         draft.lacks(ClusterPart.QUORUM_DEVICES);

@@ -3,11 +3,14 @@ package org.quorate.importing.pcs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.finding.Severity;
 import org.quorate.importing.draft.CibDraft;
 import org.quorate.importing.draft.Part;
+import org.quorate.model.ClusterPart;
 
 /// The text of `pcs config`, of any version: what it prints tells how it is to be read.
 public final class PcsConfig {
@@ -21,12 +24,17 @@ public final class PcsConfig {
     private static final Pattern NONE = Pattern.compile("No .* (?:defined|set)|NO .*");
     private static final Pattern PROPERTY = Pattern.compile("([^:= ]+)(?:: |=)(.*)");
 
-    private final CibDraft draft = new CibDraft();
-    private final SetText sets = new SetText(draft);
-    private final ResourceText resources = new ResourceText(draft, sets);
+    private static final Set<String> RESOURCES = Set.of("Resource", "Group", "Clone", "Master", "Bundle");
+
+    private final CibDraft draft;
+    private final SetText sets;
+    private final ResourceText resources;
     private final List<String> nodes = new ArrayList<>();
 
-    private PcsConfig() {
+    private PcsConfig(CibDraft draft) {
+        this.draft = draft;
+        sets = new SetText(draft);
+        resources = new ResourceText(draft, sets);
     }
 
     /// Whether a text is this or a part of it.
@@ -35,8 +43,14 @@ public final class PcsConfig {
     }
 
     public static CibDraft read(String text) {
-        PcsConfig config = new PcsConfig();
-        Block.of(text.lines().toList()).forEach(config::section);
+        List<Block> blocks = Block.of(text.lines().toList());
+        // `pcs resource config` and `pcs stonith config` say nothing of the rest
+        PcsConfig config =
+                new PcsConfig(blocks.stream().map(Block::head).allMatch(RESOURCES::contains) ? CibDraft.ofParts() : new CibDraft());
+        blocks.forEach(config::section);
+        config.draft.section("resources").element().all().filter(each -> each.name().equals("primitive")).forEach(each -> config.draft
+                .says(each.attribute("class").equals(Optional.of("stonith")) ? ClusterPart.FENCE_DEVICES : ClusterPart.RESOURCES));
+        List.of(ClusterPart.PARAMETERS, ClusterPart.OPERATIONS).forEach(config.draft::says);
         if (!config.draft.name().isEmpty() && !text.contains("\nQuorum:")) {
             config.draft.tell(Severity.WARNING, (int) text.lines().count(),
                     "The text ends before its last section, Quorum; see whether all of it was copied.");

@@ -35,7 +35,15 @@ final class ResourceCommands {
             case "create" -> create(words, fences);
             case "meta" -> words.update(known(words.next()), "meta_attributes");
             case "utilization" -> words.update(known(words.next()), "utilization");
-            case "clone", "promotable" -> cloned(words.next(), verb, words);
+            case "clone", "promotable" -> cloned(words.next(), words.next(NO_KEYWORD), verb.equals("promotable"), words);
+            case "master" -> {
+                String name = words.next();
+                cloned(words.next(), Optional.of(name), true, words);
+            }
+            case "update" -> {
+                Part part = known(words.next());
+                words.update(part, words.take("meta") ? "meta_attributes" : "instance_attributes");
+            }
             case "group add" -> {
                 String group = words.next();
                 do {
@@ -74,13 +82,15 @@ final class ResourceCommands {
             switch (keyword) {
                 case "op" -> operations(part, words);
                 case "meta" -> words.set(part, "meta_attributes");
-                case "clone", "promotable" -> cloned(id, keyword, words);
+                case "clone", "promotable" -> cloned(id, words.next(NO_KEYWORD), keyword.equals("promotable"), words);
                 case "group" -> grouped(id, words.next());
                 case "bundle" -> move(id, known(words.next()), "bundle");
                 default -> Arguments.require(false);
             }
         }
         words.flag("--group").ifPresent(group -> grouped(id, group));
+        words.flag("--clone").ifPresent(_ -> cloned(id, Optional.empty(), false, words));
+        words.flag("--master").ifPresent(_ -> cloned(id, Optional.of(id + "-master"), true, words));
         words.flag("--disabled").ifPresent(_ -> part.the("meta_attributes").pair("target-role", "Stopped"));
     }
 
@@ -103,10 +113,10 @@ final class ResourceCommands {
         draft.move(id, into, into.children().size(), 0);
     }
 
-    private void cloned(String id, String kind, Arguments words) {
-        Part clone = make("clone", words.next(NO_KEYWORD).orElse(id + "-clone"));
+    private void cloned(String id, Optional<String> name, boolean isPromotable, Arguments words) {
+        Part clone = make("clone", name.orElse(id + "-clone"));
         move(id, clone, "clone");
-        if (kind.equals("promotable")) {
+        if (isPromotable) {
             clone.the("meta_attributes").pair("promotable", "true");
         }
         words.take("meta");

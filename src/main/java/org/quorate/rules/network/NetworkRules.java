@@ -29,6 +29,8 @@ public final class NetworkRules {
                 new Net16AddressesInTheirNetwork(),
                 new Net17LinksByTheirNumber(),
                 new Net18TokenOutlastsPauses(),
-                new Net19OneWordOnAddresses());
+                new Net19OneWordOnAddresses(),
+                new Net20OptionsFit(),
+                new Net21NodesMeet());
     }
 }

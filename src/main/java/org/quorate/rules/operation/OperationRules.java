@@ -22,6 +22,8 @@ public final class OperationRules {
                 new Ops09NumbersOfPacemaker(),
                 new Ops10SecretsAreNamed(),
                 new Ops11KnownWords(),
-                new Ops12OptionsInTheirPlace());
+                new Ops12OptionsInTheirPlace(),
+                new Ops13FailuresAreRecovered(),
+                new Ops14NothingStartsTwice());
     }
 }

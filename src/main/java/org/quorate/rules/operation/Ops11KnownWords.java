@@ -22,6 +22,7 @@ import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
 import org.quorate.model.Group;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
@@ -46,6 +47,11 @@ final class Ops11KnownWords implements Rule {
     private static final List<String> OPERATIONS = List.of("monitor", "start", "stop", "promote", "demote", "migrate_to", "migrate_from",
             "notify", "reload", "reload-agent", "validate-all", "meta-data");
 
+    private static final List<String> OF_OPERATIONS =
+            List.of("interval", "timeout", "on-fail", "role", "enabled", "start-delay", "interval-origin", "record-pending");
+    /// of agents that are in common use, whether the catalogue has them or not
+    private static final List<String> PROVIDERS = List.of("heartbeat", "pacemaker", "linbit", "percona", "rabbitmq", "openstack", "redhat",
+            "glusterfs", "lustre", "neutron");
     /// Source: corosync-qdevice(8)
     private static final List<String> ALGORITHMS = List.of("ffsplit", "lms", "2nodelms", "test");
 
@@ -65,7 +71,9 @@ final class Ops11KnownWords implements Rule {
         Corosync corosync = facts.topology().cluster().corosync();
         return Stream.of(options("quorum", corosync.quorum(), Remedy::removeQuorumOption, Remedy::setQuorumOption),
                 options("totem", corosync.totem(), Remedy::removeTotemOption, Remedy::setTotemOption),
-                defaults(facts.topology().cluster().resourceDefaults()), algorithm(facts), arbiter(facts),
+                defaults(facts.topology().cluster().resourceDefaults()),
+                ofOperations("The operation defaults have", names(facts.topology().cluster().operationDefaults()), List.of()),
+                algorithm(facts), arbiter(facts),
                 facts.topology().all(Resource.class).flatMap(resource -> words(resource, meant))).flatMap(problems -> problems);
     }
 
@@ -92,7 +100,7 @@ final class Ops11KnownWords implements Rule {
         return Stream.concat(attributes(resource), resource instanceof Primitive primitive
                 ? Stream.concat(
                         meant.computeIfAbsent(primitive.agent(), Ops11KnownWords::meant).map(right -> agent(primitive, right)).stream(),
-                        operations(primitive))
+                        Stream.concat(operations(primitive), optionsOfOperations(primitive)))
                 : Stream.of());
     }
 
@@ -145,7 +153,9 @@ final class Ops11KnownWords implements Rule {
         Optional<String> type = otherwise.isPresent() ? otherwise
                 : nearest(agent.type(), siblings.stream().map(AgentName::type).toList())
                         .filter(each -> isSlip(agent.type().replaceFirst("^(fence_|.*/)", ""), each.replaceFirst("^(fence_|.*/)", "")));
-        return type.map(each -> new AgentName(agent.standard(), agent.provider(), each)).or(() -> ofOtherProvider(agent));
+        return type.map(each -> new AgentName(agent.standard(), agent.provider(), each)).or(() -> ofOtherProvider(agent))
+                .or(() -> agent.provider().filter(name -> !PROVIDERS.contains(name)).flatMap(name -> nearest(name, PROVIDERS))
+                        .map(provider -> AgentName.ocf(provider, agent.type())));
     }
 
     /// One of this type whose provider was left out or misspelt.
@@ -164,7 +174,7 @@ final class Ops11KnownWords implements Rule {
         Problem problem =
                 Problem.of("%s has the agent %s, which is not known; probably %s is meant.".formatted(primitive.name(), agent, name),
                         primitive.id());
-        return (isProvider ? problem.as(Severity.ERROR) : problem)
+        return (isProvider && AgentCatalogue.bundled().isKnown(right) ? problem.as(Severity.ERROR) : problem)
                 .fix(Remedy.change("Use the agent " + name, primitive.id(), Primitive.class, each -> each.withAgent(right)));
     }
 
@@ -216,6 +226,21 @@ final class Ops11KnownWords implements Rule {
                                 "%s has the operation %s, which is not known; probably %s is meant.".formatted(primitive.name(), name,
                                         right),
                                 primitive.id())));
+    }
+
+    private static Stream<Problem> optionsOfOperations(Primitive primitive) {
+        return ofOperations("An operation of %s has".formatted(primitive.name()), primitive.operations().stream().flatMap(each -> Stream
+                .concat(each.options().keySet().stream(), Stream.concat(names(each.meta()), names(each.attributes())))),
+                List.of(primitive.id()));
+    }
+
+    private static Stream<Problem> ofOperations(String owner, Stream<String> names, List<ElementId> subjects) {
+        return names.filter(name -> !OF_OPERATIONS.contains(name)).distinct().flatMap(name -> nearest(name, OF_OPERATIONS).stream()
+                .map(right -> Problem.of("%s %s, which is no option; probably %s is meant.".formatted(owner, name, right), subjects)));
+    }
+
+    private static Stream<String> names(List<NvSet> sets) {
+        return sets.stream().flatMap(set -> set.pairs().stream()).map(Nv::name);
     }
 
     private static Optional<String> nearest(String word, List<String> known) {

@@ -32,9 +32,7 @@ record Promotion(Facts facts, Resource promoted) {
 
     /// Whether one instance is promoted, and not several.
     boolean isOne() {
-        return promoted instanceof Clone clone
-                && clone.meta("promoted-max").or(() -> clone.meta("master-max")).map(String::strip).filter(max -> !max.equals("1"))
-                        .isEmpty();
+        return promoted instanceof Clone clone && clone.promotedMax() == 1;
     }
 
     /// Whether a resource, or one that it is tied to, is colocated with the promoted instance or kept away from it.

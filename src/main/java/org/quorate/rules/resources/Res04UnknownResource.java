@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.model.Clone;
 import org.quorate.model.Constraint;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Resource;
@@ -23,9 +24,20 @@ final class Res04UnknownResource implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.topology().all(Constraint.class).flatMap(constraint -> constraint.resources().stream()
-                .filter(name -> !facts.resources().isReferable(name)).limit(1)
-                .map(name -> problem(facts, constraint, name)));
+        return facts.topology().all(Constraint.class).flatMap(constraint -> Stream.concat(
+                constraint.resources().stream().filter(name -> !facts.resources().isReferable(name))
+                        .map(name -> problem(facts, constraint, name)),
+                constraint.resources().stream().flatMap(name -> facts.resources().cloneOf(name).map(clone -> within(constraint, name, clone)).stream()))
+                .limit(1));
+    }
+
+    /// The instances are called `name:0` and so on, and have their plain name only from the history of a node.
+    ///
+    /// Source: lib/pacemaker/pcmk_sched_constraints.c (`pcmk__find_constraint_resource`); crm_verify
+    private static Problem within(Constraint constraint, String name, Clone clone) {
+        return Problem.of("The constraint %s speaks of %s, and not of its clone %s.".formatted(constraint.name(), name, clone.name()),
+                constraint.id(), clone.id())
+                .because("Pacemaker ignores it when the cluster starts (\"not a valid resource or tag\"), and later takes one instance for it.");
     }
 
     private static Problem problem(Facts facts, Constraint constraint, String name) {

@@ -58,6 +58,12 @@ final class Res44WhereItsAddressIs implements Rule {
     private record Brought(Primitive by, String address) {
     }
 
+    /// The addresses that a resource has to find on its node.
+    static Stream<String> ownAddresses(Primitive user) {
+        return user.instanceAttributes().stream().flatMap(set -> set.pairs().stream()).filter(pair -> OWN.contains(pair.name()))
+                .flatMap(pair -> named(pair).stream());
+    }
+
     /// The addresses in a value, without their ports.
     private static Set<String> named(Nv pair) {
         return pair.text().stream().flatMap(text -> Stream.of(text.split("[\\s,;]+")))

@@ -1,5 +1,6 @@
 package org.quorate.rules.resources;
 
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.AgentDemand;
 import org.quorate.analysis.Facts;
@@ -9,6 +10,8 @@ import org.quorate.rules.Rule;
 
 final class Res46AgentsAcceptIt implements Rule {
 
+    private static final Pattern QUOTED = Pattern.compile("[“”„‘’].*[“”″‘’′]");
+
     @Override
     public String id() {
         return "RES-46";
@@ -16,8 +19,16 @@ final class Res46AgentsAcceptIt implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.topology().all(Primitive.class)
-                .flatMap(primitive -> AgentDemand.unmet(facts.resources(), primitive).stream().map(demand -> problem(primitive, demand)));
+        return facts.topology().all(Primitive.class).flatMap(primitive -> Stream.concat(quoted(primitive),
+                AgentDemand.unmet(facts.resources(), primitive).stream().map(demand -> problem(primitive, demand))));
+    }
+
+    /// A command that is copied from a page on the web has them, and no shell takes them away.
+    private static Stream<Problem> quoted(Primitive primitive) {
+        return primitive.instanceAttributes().stream().flatMap(set -> set.pairs().stream())
+                .filter(pair -> pair.text().filter(text -> QUOTED.matcher(text).matches()).isPresent())
+                .map(pair -> Problem.of("%s of %s stands in typographic quotes, which the agent takes for a part of the value."
+                        .formatted(pair.name(), primitive.name()), primitive.id()));
     }
 
     private static Problem problem(Primitive primitive, AgentDemand demand) {

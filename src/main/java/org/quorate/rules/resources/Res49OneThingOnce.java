@@ -17,8 +17,6 @@ import org.quorate.rules.Rule;
 /// RES-17 and RES-25 say the same of virtual machines and addresses.
 final class Res49OneThingOnce implements Rule {
 
-    private static final Set<String> LOCAL = Set.of("ext3", "ext4", "xfs");
-
     @Override
     public String id() {
         return "RES-49";
@@ -50,7 +48,7 @@ final class Res49OneThingOnce implements Rule {
             case "iSCSILogicalUnit" ->
                     primitive.parameter("lun")
                             .flatMap(lun -> primitive.parameter("target_iqn").map(iqn -> "the LUN " + lun + " of " + iqn));
-            case "Filesystem" -> primitive.parameter("fstype").filter(LOCAL::contains).flatMap(_ -> primitive.parameter("device"))
+            case "Filesystem" -> primitive.parameter("device").filter(_ -> Mounts.isLocal(primitive))
                     .filter(device -> device.startsWith("/dev/")).map("the device "::concat);
             default -> Optional.empty();
         };

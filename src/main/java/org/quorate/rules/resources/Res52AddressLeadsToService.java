@@ -43,11 +43,12 @@ final class Res52AddressLeadsToService implements Rule {
     private static Optional<Problem> beforeExport(Facts facts, Group group) {
         List<Primitive> members = facts.resources().primitives(group).toList();
         List<Primitive> later = members.stream().dropWhile(each -> FloatingAddress.of(each).isEmpty()).toList();
-        return later.stream().filter(each -> each.agent().type().equals("exportfs")).findFirst()
+        return later.stream().filter(each -> Set.of("exportfs", "iSCSILogicalUnit").contains(each.agent().type())).findFirst()
                 .filter(_ -> facts.topology().all(Primitive.class).noneMatch(each -> each.agent().type().equals("portblock")))
                 .map(export -> Problem.of("%s answers clients while %s is not exported.".formatted(later.getFirst().name(), export.name()),
-                        group.id()).because("It starts earlier in %s, and stops later: at each move clients can get \"Stale file handle\"."
-                                .formatted(group.name())));
+                        group.id()).because("It starts earlier in %s, and stops later: at each move clients can get %s."
+                                .formatted(group.name(),
+                                        export.agent().type().equals("exportfs") ? "\"Stale file handle\"" : "I/O errors")));
     }
 
     /// RES-26 speaks of what waits for the promotion.
@@ -55,7 +56,7 @@ final class Res52AddressLeadsToService implements Rule {
         Resources resources = facts.resources();
         if (colocation.weight() <= 0 || colocation.withRole().filter(role -> !role.equalsIgnoreCase("Started")).isPresent()
                 || !(resources.find(colocation.with()).orElse(null) instanceof Clone clone) || !clone.isPromotable()
-                || !clone.meta("promoted-max").or(() -> clone.meta("master-max")).orElse("1").equals("1")) {
+                || clone.promotedMax() != 1) {
             return Optional.empty();
         }
         // beside an address for writers, another one may be for readers

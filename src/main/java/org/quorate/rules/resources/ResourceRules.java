@@ -64,6 +64,14 @@ public final class ResourceRules {
                 new Res51MigrationIsPossible(),
                 new Res52AddressLeadsToService(),
                 new Res53ReplicasHaveAMajority(),
-                new Res54BindMountsStopAlone());
+                new Res54BindMountsStopAlone(),
+                new Res55ServedTogether(),
+                new Res56CompanionsAreThere(),
+                new Res57ClonesFitTheirUse(),
+                new Res58ConstraintsHaveAnEffect(),
+                new Res59ServersWaitForFiles(),
+                new Res60PingAsksOutside(),
+                new Res61GroupsHoldOneService(),
+                new Res62SapRecovers());
     }
 }

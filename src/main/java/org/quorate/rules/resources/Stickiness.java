@@ -2,7 +2,6 @@ package org.quorate.rules.resources;
 
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
@@ -22,9 +21,6 @@ final class Stickiness {
 
     /// As it is set for a primitive, for what it stands in, or for all.
     static Optional<String> written(Facts facts, Primitive primitive) {
-        Optional<Resource> around = facts.resources().parent(primitive.name());
-        return NvSet.text(primitive.metaAttributes(), OPTION)
-                .or(() -> around.flatMap(each -> NvSet.text(each.metaAttributes(), OPTION)))
-                .or(() -> NvSet.text(facts.topology().cluster().resourceDefaults(), OPTION));
+        return facts.resources().inherited(primitive, OPTION, facts.topology().cluster().resourceDefaults());
     }
 }

@@ -9,8 +9,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.quorate.analysis.AgentDemand;
-import org.quorate.analysis.AgentNeeds;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.NodeIds;
 import org.quorate.analysis.Release;
@@ -19,7 +17,6 @@ import org.quorate.cib.outline.CibOutline;
 import org.quorate.model.Cluster;
 import org.quorate.model.Info;
 import org.quorate.model.NvSet;
-import org.quorate.model.Primitive;
 import org.quorate.model.Score;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
@@ -104,7 +101,7 @@ public final class SchedulingProblem {
 
     /// The CIB of a design as a running cluster has it, without a status.
     static XmlElement cib(Facts facts, Info info) {
-        XmlElement configuration = CibOutline.of(running(refusing(facts)), NodeIds.of(facts.topology())).configuration();
+        XmlElement configuration = CibOutline.of(running(AgentLimits.in(facts)), NodeIds.of(facts.topology())).configuration();
         Map<String, String> attributes = new HashMap<>();
         facts.topology().cluster().validateWith().ifPresent(name -> attributes.put("validate-with", name));
         attributes.put("crm_feature_set", Release.isThree(facts.topology(), info) ? "3.20.0" : "3.16.0");
@@ -112,41 +109,6 @@ public final class SchedulingProblem {
         configuration.all().filter(element -> element.name().equals("node")).flatMap(node -> node.attribute("id").stream()).findFirst()
                 .ifPresent(id -> attributes.put("dc-uuid", id));
         return new XmlElement("cib", attributes, List.of(configuration));
-    }
-
-    /// What its agent refuses to start stays stopped.
-    private static Topology refusing(Facts facts) {
-        Topology topology = facts.topology();
-        List<Primitive> refused = topology.all(Primitive.class).flatMap(primitive -> refusal(facts, primitive).stream()
-                .map(reason -> withMeta(withMeta(primitive, "target-role", "Stopped"), ResourceReading.REFUSAL, reason.name()))).toList();
-        return refused.isEmpty() ? topology : topology.withElements(topology.elements().with(refused));
-    }
-
-    private static Primitive withMeta(Primitive primitive, String name, String value) {
-        return primitive.withMetaAttributes(NvSet.with(primitive.metaAttributes(), name, Optional.of(Value.of(value))));
-    }
-
-    private static Optional<Reason> refusal(Facts facts, Primitive primitive) {
-        if (!facts.fencing().isEnabled() && AgentNeeds.isFencing(primitive.agent().type(), primitive::parameter)) {
-            return Optional.of(Reason.REFUSED);
-        }
-        if (AgentNeeds.lacksNotifications(facts, primitive)) {
-            return Optional.of(Reason.UNNOTIFIED);
-        }
-        if (isOnUnnamed(facts, primitive)) {
-            return Optional.of(Reason.UNNAMED);
-        }
-        return AgentDemand.unmet(facts.resources(), primitive).stream().filter(demand -> demand.otherwise().isEmpty()).findAny()
-                .map(_ -> Reason.MISCONFIGURED);
-    }
-
-    /// One refusal is one too many: the scheduler takes the agent's "not configured" for a word on all instances. Fewer instances than nodes may
-    /// all find a node that is named.
-    ///
-    /// Source: lib/pengine/unpack.c (`unpack_rsc_op`), and crm_simulate with such a failure
-    private static boolean isOnUnnamed(Facts facts, Primitive primitive) {
-        return !AgentNeeds.unnamed(facts, primitive).isEmpty()
-                && facts.resources().cloneOf(primitive.name()).filter(clone -> clone.meta("clone-max").isEmpty()).isPresent();
     }
 
     /// A DC with sbd on its node tells the scheduler that nodes have watchdogs, which are as good as a fence device.

@@ -66,7 +66,8 @@ final class Settling {
                 running[item.index] = isBlocked ? Activity.running(node, role).marked(Activity.Mark.BLOCKED) : Activity.running(node, role);
                 told.computeIfAbsent(node, _ -> new HashMap<>()).putAll(item.sets);
                 if (item.top().promotable && !item.withoutRoles) {
-                    told.computeIfAbsent(scored(item, node, assignment), _ -> new HashMap<>()).put("master-" + (item.unique ? item.id : item.base), role == Role.PROMOTED ? "10" : "5");
+                    told.computeIfAbsent(scored(item, node, assignment), _ -> new HashMap<>()).put("master-" + (item.unique ? item.id : item.base),
+                            role == Role.PROMOTED ? "10" : mayTakeOver(item, assignment) ? "5" : "-INFINITY");
                 }
             }
         }
@@ -79,6 +80,12 @@ final class Settling {
             seen.add(state.with(attributes));
         }
         return before.consistent(seen, List.of(running));
+    }
+
+    /// Whether an instance that is not promoted could be: some agents need the word of a second one that is not.
+    private boolean mayTakeOver(Item item, Assignment assignment) {
+        return !item.meta.containsKey(AgentLimits.NOT_ALONE) || problem.instances(item.base).stream().map(assignment::place)
+                .filter(placed -> placed != null && placed.runsOn().isPresent() && placed.role() != Role.PROMOTED).count() > 1;
     }
 
     /// The node that has a promotion score: the host of the container, if a bundle says so.

@@ -85,6 +85,10 @@ public sealed interface FateReason {
     record NeededStartsAnew(String resource) implements FateReason {
     }
 
+    /// It is well, and moves with something that has failed: a group or a colocation ties them.
+    record TakenAlong(String resource) implements FateReason {
+    }
+
     /// It runs on a remote node, and the node that held the connection has stopped it for want of quorum.
     record StoppedByHolder(String holder) implements FateReason {
     }
@@ -129,6 +133,7 @@ public sealed interface FateReason {
             case MachineUnreachable _ -> "machine-unreachable";
             case MachineRestarted _ -> "machine-restarted";
             case NeededStartsAnew _ -> "needed-starts-anew";
+            case TakenAlong _ -> "taken-along";
             case StoppedByHolder _ -> "stopped-by-holder";
             case NodeGone _ -> "node-gone";
             case CloneRunsOn _ -> "clone-runs-on";
@@ -170,6 +175,7 @@ public sealed interface FateReason {
             case MachineUnreachable _ -> Count.form(resources, "its machine", "their machines") + " cannot be reached";
             case MachineRestarted _ -> machineIs + " started again";
             case NeededStartsAnew(String resource) -> "%s to wait for %s, which starts anew".formatted(have, resource);
+            case TakenAlong(String resource) -> "%s to run with %s, which has failed there".formatted(have, resource);
             case StoppedByHolder(String holder) ->
                     "%s has stopped %s, since %s no quorum and held the connection".formatted(holder, them, have);
             case NodeGone(String node) -> "%s node %s is gone".formatted(its, node);

@@ -143,9 +143,16 @@ final class Fates {
         return switch (turn) {
             case RESTARTED -> Optional.of(judged.situation().failing().contains(instance) ? new FateReason.Recovered()
                     : from.map(interrupted::get).<FateReason>map(FateReason.StoppedByHolder::new).orElseGet(FateReason.MachineRestarted::new));
-            case MOVED -> from.filter(judged.situation().gone()::contains).map(FateReason.NodeGone::new);
+            case MOVED -> from.filter(judged.situation().gone()::contains).<FateReason>map(FateReason.NodeGone::new).or(() -> takenAlong(instance, from));
             default -> Optional.empty();
         };
+    }
+
+    private Optional<FateReason> takenAlong(String instance, Optional<String> from) {
+        Set<String> failing = judged.situation().failing();
+        return failing.contains(instance) ? Optional.empty() : failing.stream().sorted()
+                .filter(other -> Optional.ofNullable(before.get(other)).equals(from) && facts.colocations().areTied(instance, other))
+                .findFirst().map(FateReason.TakenAlong::new);
     }
 
     private Turn turn(String instance, Optional<String> from, Optional<String> to, Set<String> restarting) {

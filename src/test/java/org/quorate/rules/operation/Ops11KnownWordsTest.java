@@ -115,4 +115,17 @@ class Ops11KnownWordsTest {
                 .finds("vip has the agent %s, which is not known; probably ocf:heartbeat:IPaddr2 is meant.".formatted(agent))
                 .everyFixRemoves();
     }
+
+    @Test
+    void anOptionOfAnOperation() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("r").operation("r", "stop", "0s", "on_fail", "fence"))
+                .finds("An operation of r has on_fail, which is no option; probably on-fail is meant.");
+    }
+
+    @Test
+    void theProviderOfAnAgentThatTheCatalogueLacks() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("r", "ocf:precona:prm"))
+                .finds("r has the agent ocf:precona:prm, which is not known; probably ocf:percona:prm is meant.");
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("r", "ocf:percona:prm")).findsNothing();
+    }
 }

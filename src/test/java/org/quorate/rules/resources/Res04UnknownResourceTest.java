@@ -1,8 +1,8 @@
 package org.quorate.rules.resources;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Fix;
@@ -10,6 +10,7 @@ import org.quorate.model.Components;
 import org.quorate.model.Foreign;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Tag;
+import org.quorate.rules.Problem;
 import org.quorate.rules.RuleVerdict;
 
 class Res04UnknownResourceTest {
@@ -41,5 +42,13 @@ class Res04UnknownResourceTest {
         RuleVerdict.of(rule, designs).everyFixRemoves();
         assertThat(rule.check(designs.facts()).findFirst().orElseThrow().fixes()).allMatch(Fix::choice).extracting(Fix::label)
                 .containsExactly("Speak of rsc_SAP_QAS instead", "Speak of rsc_ip_HA1 instead", "Remove loc_QAS_never_on_a");
+    }
+
+    @Test
+    void whatStandsInACloneHasNoNameOfItsOwn() {
+        Designs design = Designs.cluster().nodes(2).resource("a").resource("b").clone("bs", "b");
+        RuleVerdict.of(rule, design.order("a", "bs")).findsNothing();
+        assertThat(rule.check(design.order("a", "b").facts()).map(Problem::message)).singleElement().asString()
+                .endsWith("speaks of b, and not of its clone bs.");
     }
 }

@@ -23,6 +23,13 @@ class Res46AgentsAcceptItTest {
             IPaddr2          | alone | ip=10.0.0.1 cidr_netmask=64                  | ip=fd00::1
             IPaddr2          | alone | ip=fe80::1                                   | nic=eth0
             IPaddr2          | alone | nic=enp0s31f6 iflabel=public                 | iflabel=front
+            IPaddr2          | alone | ip=www.example.org                           | ip=10.0.0.1
+            Filesystem       | alone | fstype=nfs device=/export                    | device=server:/export
+            LVM-activate     | alone | vgname=/dev/vg                               | vgname=vg
+            SAPHana          | roles | SID=HA1 InstanceNumber=0                     | InstanceNumber=00
+            SAPHanaTopology  | clone | SID=ha1                                      | SID=HA1
+            SAPInstance      | alone | InstanceName=HA1_ASCS00                      | InstanceName=HA1_ASCS00_host
+            drbd             | roles | drbd_resource=r0,r1                          | drbd_resource=r0
             ping             | clone | host_list=a,b                                | host_list=a
             Route            | alone | destination=default                          | gateway=10.0.0.1
             portblock        | alone | action=block tickle_dir=/t                   | action=unblock
@@ -70,5 +77,11 @@ class Res46AgentsAcceptItTest {
             design = design.param("r", pair.split("=", 2)[0], pair.split("=", 2)[1]);
         }
         return around.equals("alone") ? design : design.clone("c", "r").meta("c", "promotable", Boolean.toString(around.equals("roles")));
+    }
+
+    @Test
+    void quotesFromAWebPage() {
+        RuleVerdict.of(rule, design("apache", "alone", "configfile=”/etc/a.conf”"))
+                .finds("configfile of r stands in typographic quotes, which the agent takes for a part of the value.");
     }
 }

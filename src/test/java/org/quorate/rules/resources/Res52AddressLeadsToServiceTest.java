@@ -25,6 +25,7 @@ class Res52AddressLeadsToServiceTest {
     void exportsComeFirst() {
         RuleVerdict.of(rule, serving("exportfs").group("g", "ip", "s"))
                 .finds("ip answers clients while s is not exported.");
+        RuleVerdict.of(rule, serving("iSCSILogicalUnit").group("g", "ip", "s")).finds("ip answers clients while s is not exported.");
         RuleVerdict.of(rule, serving("exportfs").group("g", "s", "ip")).findsNothing();
         RuleVerdict.of(rule, serving("exportfs").resource("b", "ocf:heartbeat:portblock").group("g", "b", "ip", "s")).findsNothing();
     }

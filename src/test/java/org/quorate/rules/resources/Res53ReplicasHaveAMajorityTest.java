@@ -1,7 +1,5 @@
 package org.quorate.rules.resources;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -15,7 +13,6 @@ class Res53ReplicasHaveAMajorityTest {
         RuleVerdict.of(rule, group().meta("c", "clone-max", "2"))
                 .finds("ag has two instances, and needs three to fail over.");
         RuleVerdict.of(rule, group()).findsNothing();
-        assertThat(group().location("c", "witness", "-INFINITY").facts().gaps()).anyMatch(gap -> gap.text().contains("RES-53"));
     }
 
     private static Designs group() {

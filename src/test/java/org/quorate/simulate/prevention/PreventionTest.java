@@ -58,7 +58,7 @@ class PreventionTest {
     /// node1 cannot be fenced
     private static Designs five() {
         Designs designs = Designs.cluster().hosts(5);
-        List.of("node2", "node3", "node4", "node5").forEach(node -> designs.fence("fence-" + node, "fence_ipmilan", node));
+        List.of("node2", "node3", "node4", "node5").forEach(node -> designs.fenceAt("fence-" + node, "fence_ipmilan", node));
         return designs.resource("web").location("web", "node2", "100");
     }
 
@@ -95,7 +95,7 @@ class PreventionTest {
     /// whose device fails; another one could be
     private static Designs controlled() {
         return Designs.cluster().hosts(3).network("m", Network.Purpose.MANAGEMENT).switches("sw-m", "m").controller("host1", "10.8.0.1", "m", "sw-m")
-                .fence("apc", "fence_vmware_soap", "node1").fence("fence-node2", "fence_ipmilan", "node2").fence("fence-node3", "fence_ipmilan", "node3");
+                .fenceAt("apc", "fence_vmware_soap", "node1").fenceAt("fence-node2", "fence_ipmilan", "node2").fenceAt("fence-node3", "fence_ipmilan", "node3");
     }
 
     private static Designs outlets() {
@@ -129,10 +129,10 @@ class PreventionTest {
                 row("the other half", racks("A", "A", "B", "B"), "A", "Set auto_tie_breaker with the highest node id, so that of two halves the one with node4 goes on: quorum"),
                 row("a quorum device decides", racks("A", "A", "B", "B"), "B", "Add a quorum device (ffsplit) outside of B: quorum would be kept: 3 votes would be left, and 3 are needed"),
                 row("in a place of its own", racks("A", "A", "B", "B").rack("C"), "A", "Add a quorum device (ffsplit) in C: quorum would be kept"),
-                row("a watchdog behind the levels of a remote node", watched(web(3)).remote("r1").fence("fence-r1", "fence_ipmilan", "r1").level("r1", 1, "fence-r1")
+                row("a watchdog behind the levels of a remote node", watched(web(3)).remote("r1").fenceAt("fence-r1", "fence_ipmilan", "r1").level("r1", 1, "fence-r1")
                         .resource("backup").location("backup", "r1", "100"), "fence-r1 r1-host", "Give r1 a watchdog (fence_watchdog): r1 would be fenced by its own watchdog"),
                 row("a watchdog where there is none", web(3), "fence-node1 host1", "Fence node1 by watchdog (SBD without disks, stonith-watchdog-timeout): node1 would be fenced "),
-                row("the device that no level uses", web(3).fence("pdu", "fence_apc", "node1").level("node1", 1, "fence-node1"), "fence-node1 host1",
+                row("the device that no level uses", web(3).fenceAt("pdu", "fence_apc", "node1").level("node1", 1, "fence-node1"), "fence-node1 host1",
                         "Add a fencing level for node1 with pdu: node1 would be fenced by pdu after "),
                 row("no node waits for another that cannot be fenced", five(), "host1 host2", "Set concurrent-fencing=true, so that no node waits for the fencing of another: node2 would be fenced by fence-node2"),
                 row("power for the controller", powered(), "pdu1", "Power the management controller of host1 from B: node1 would be fenced by fence-node1 after "),
@@ -229,7 +229,7 @@ class PreventionTest {
 
     @Test
     void whereThereIsGraveHarmLesserHarmIsNoReason() throws UnclearEventException {
-        Designs designs = watched(racks("A", "B", "C")).remote("r1").place("r1-host", "B").fence("fence-r1", "fence_ipmilan", "r1").resource("backup").confine("backup", "r1")
+        Designs designs = watched(racks("A", "B", "C")).remote("r1").place("r1-host", "B").fenceAt("fence-r1", "fence_ipmilan", "r1").resource("backup").confine("backup", "r1")
                 .resource("web").location("web", "node2", "100");
         Advice advice = advice(designs.design(), "B");
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.Designs;
 import org.quorate.RealTool;
 import org.quorate.cli.Answer;
 
@@ -56,6 +57,14 @@ class FailedOperationsTest {
         Answer answer = Answer.to("simulate", open, "--do", "stop-fails:db", "--then", "standby:n1", "--engine", engine);
         assertThat(answer.out()).contains("blocked now", "pcs resource cleanup db");
         assertThat(answer.lines("moved")).noneMatch(line -> line.startsWith("db"));
+    }
+
+    @Test
+    void whatIsTakenAlongIsToldByWhat() {
+        Designs design = Designs.cluster().hosts(3).fenceEach().resource("data").resource("ui").location("data", "node1", "100")
+                .colocation("ui", "data", "INFINITY");
+        assertThat(Play.on(design).then("start-fails:ui@node1").fate("data").orElseThrow().why())
+                .isEqualTo("it has to run with ui, which has failed there");
     }
 
     @Test

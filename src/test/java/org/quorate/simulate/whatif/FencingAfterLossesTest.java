@@ -21,8 +21,8 @@ class FencingAfterLossesTest {
     /// two outlets a host, and the management controller if they fail
     static Designs outlets(boolean controllers) {
         Designs designs = Designs.cluster().feed("A").feed("B").pdu("pdu1", "A").pdu("pdu2", "B").hosts(3).fenceEach()
-                .fence("outlet1", "fence_apc").unit("outlet1", "pdu1").param("outlet1", "pcmk_host_map", "node1:1;node2:2;node3:3")
-                .fence("outlet2", "fence_apc").unit("outlet2", "pdu2").param("outlet2", "pcmk_host_map", "node1:1;node2:2;node3:3");
+                .fenceAt("outlet1", "fence_apc").unit("outlet1", "pdu1").param("outlet1", "pcmk_host_map", "node1:1;node2:2;node3:3")
+                .fenceAt("outlet2", "fence_apc").unit("outlet2", "pdu2").param("outlet2", "pcmk_host_map", "node1:1;node2:2;node3:3");
         for (int i = 1; i <= 3; i++) {
             designs.supplies("host" + i, "pdu1", "pdu2").level("node" + i, 1, "outlet1", "outlet2");
             if (controllers) {
@@ -42,12 +42,19 @@ class FencingAfterLossesTest {
     }
 
     static Designs libvirt() {
-        return machines().fence("virsh1", "fence_virsh").param("virsh1", "pcmk_host_map", "node1:vm1;node2:vm2").unit("virsh1", "hv1")
-                .fence("virsh2", "fence_virsh").param("virsh2", "pcmk_host_map", "node3:vm3;node4:vm4").unit("virsh2", "hv2");
+        return machines().fenceAt("virsh1", "fence_virsh").param("virsh1", "pcmk_host_map", "node1:vm1;node2:vm2").unit("virsh1", "hv1")
+                .fenceAt("virsh2", "fence_virsh").param("virsh2", "pcmk_host_map", "node3:vm3;node4:vm4").unit("virsh2", "hv2");
     }
 
     static Designs watchdogs() {
         return Designs.cluster().hosts(3).sbd().property("stonith-watchdog-timeout", "10s").resource("web").location("web", "node3", "100");
+    }
+
+    @Test
+    void aDeviceWithoutAnAddressFencesNobody() {
+        Outcome outcome = Play.on(Designs.cluster().hosts(3).fence("f", "fence_ipmilan", "node1")).then("host:host1");
+        assertThat(Play.fenced(outcome)).isEqualTo("node1 by nobody");
+        assertThat(outcome.timeline()).anyMatch(step -> step.text().contains("f has no address"));
     }
 
     @Test
@@ -127,7 +134,7 @@ class FencingAfterLossesTest {
 
     @Test
     void aManagerOfAllHypervisorsOrAWatchdogCanFenceThem() {
-        Outcome manager = Play.on(machines().fence("vcenter", "fence_vmware_rest").param("vcenter", "pcmk_host_map", "node1:vm1;node2:vm2;node3:vm3;node4:vm4")
+        Outcome manager = Play.on(machines().fenceAt("vcenter", "fence_vmware_rest").param("vcenter", "pcmk_host_map", "node1:vm1;node2:vm2;node3:vm3;node4:vm4")
                 .qdevice("ffsplit")).then("hv1");
         assertThat(Play.fenced(manager)).isEqualTo("node1 by node3 vcenter; node2 by node3 vcenter");
         assertThat(manager.fate("web").orElseThrow().to()).isPresent();

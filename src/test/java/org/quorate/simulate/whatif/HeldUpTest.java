@@ -21,7 +21,7 @@ class HeldUpTest {
     /// each resource prefers its node; node1 has no fence device
     private static Designs five() {
         Designs designs = Designs.cluster().hosts(5);
-        List.of("node2", "node3", "node4", "node5").forEach(node -> designs.fence("fence-" + node, "fence_ipmilan", node));
+        List.of("node2", "node3", "node4", "node5").forEach(node -> designs.fenceAt("fence-" + node, "fence_ipmilan", node));
         List.of("node1", "node2", "node3", "node4").forEach(node -> designs.resource("on-" + node).location("on-" + node, node, "100"));
         return designs;
     }
@@ -40,7 +40,7 @@ class HeldUpTest {
     @Test
     void nodesThatComeEarlierAreFencedAndWhatRanThereWaitsAllTheSame() {
         Designs designs = Designs.cluster().hosts(5);
-        List.of("node1", "node2", "node3", "node4").forEach(node -> designs.fence("fence-" + node, "fence_ipmilan", node));
+        List.of("node1", "node2", "node3", "node4").forEach(node -> designs.fenceAt("fence-" + node, "fence_ipmilan", node));
         designs.resource("web").location("web", "node1", "100");
         Outcome outcome = Play.on(designs).then("host:host1", "host:host5");
         assertThat(Play.fenced(outcome)).matches("node1 by node. fence-node1; node5 by nobody");
@@ -83,7 +83,7 @@ class HeldUpTest {
     @Test
     void aGuestOnAFencedHostWaitsWithWhatRunsInIt() {
         Designs designs = Designs.cluster().hosts(5).property("concurrent-fencing", "true");
-        List.of("node2", "node3", "node4", "node5").forEach(node -> designs.fence("fence-" + node, "fence_ipmilan", node));
+        List.of("node2", "node3", "node4", "node5").forEach(node -> designs.fenceAt("fence-" + node, "fence_ipmilan", node));
         designs.guest("vm1", "guest1").location("vm1", "node2", "100").resource("db").confine("db", "guest1");
         assertThat(Play.changes(Play.on(designs).then("host:host1", "host:host2"))).isEqualTo("vm1 node2>- BLOCKED; db guest1>- BLOCKED");
     }

@@ -45,6 +45,25 @@ class PromotionsTest {
     }
 
     @Test
+    void theLastReplicaOfSqlServerIsNotPromoted() {
+        Designs group = Designs.cluster().hosts(3).fenceEach().resource("db", "ocf:mssql:ag").clone("dbs", "db")
+                .meta("dbs", "promotable", "true").meta("dbs", "notify", "true").location("dbs", "node1", "100");
+        assertThat(roles(Play.on(group).then("host:host1"))).contains("PROMOTED promoted");
+        Outcome outcome = Play.on(group.location("dbs", "node3", "-INFINITY")).then("host:host1");
+        assertThat(outcome.fates()).anyMatch(fate -> fate.role().before()).noneMatch(fate -> fate.role().after());
+    }
+
+    @Test
+    void noOtherNodeJoinsAGaleraWithoutGcomm() {
+        Designs galera = Designs.cluster().hosts(3).fenceEach().resource("db", "ocf:heartbeat:galera").clone("dbs", "db")
+                .meta("dbs", "promotable", "true").meta("dbs", "master-max", "3");
+        assertThat(Play.on(galera.param("db", "wsrep_cluster_address", "gcomm://node1,node2,node3")).then("host:host3").fates())
+                .filteredOn(fate -> fate.role().before()).hasSize(3);
+        assertThat(Play.on(galera.param("db", "wsrep_cluster_address", "node1,node2,node3")).then("host:host3").fates())
+                .filteredOn(fate -> fate.role().before()).hasSize(1);
+    }
+
+    @Test
     void oneThatReturnsToItsPlaceMayTakeItBack() {
         Play play = Play.on(database());
         play.then("host:host1");
@@ -61,7 +80,7 @@ class PromotionsTest {
 
     @Test
     void aPromotionWaitsForAllFencing() {
-        Designs designs = Designs.cluster().hosts(3).fence("fence-node2", "fence_ipmilan", "node2").fence("fence-node3", "fence_ipmilan", "node3")
+        Designs designs = Designs.cluster().hosts(3).fenceAt("fence-node2", "fence_ipmilan", "node2").fenceAt("fence-node3", "fence_ipmilan", "node3")
                 .resource("db", "ocf:pacemaker:Stateful").clone("dbs", "db").meta("dbs", "promotable", "true").meta("dbs", "clone-max", "2")
                 .location("dbs", "node1", "100").location("dbs", "node2", "50");
         assertThat(roles(Play.on(designs).then("host:host1"))).isEqualTo("db:0 node1>- BLOCKED; db:1 node2>node2 KEPT");
@@ -70,7 +89,7 @@ class PromotionsTest {
     @Test
     void aServiceOfWhichNothingIsPromotedIsLost() {
         Design design = Designs.cluster().hosts(3).resource("db", "ocf:pacemaker:Stateful").clone("dbs", "db").meta("dbs", "promotable", "true")
-                .fence("fence-node2", "fence_ipmilan", "node2").fence("fence-node3", "fence_ipmilan", "node3").location("dbs", "node1", "100").design();
+                .fenceAt("fence-node2", "fence_ipmilan", "node2").fenceAt("fence-node3", "fence_ipmilan", "node3").location("dbs", "node1", "100").design();
         SweepResult swept = Sweep.of(Facts.of(design.topology()), WhatIf.of(Facts.of(design.topology())), false).run(1, (_, _) -> { }, () -> false);
         assertThat(swept.failures()).filteredOn(failure -> failure.failed().toString().contains("host1")).allSatisfy(failure -> assertThat(failure.lost()).containsExactly("dbs"));
     }

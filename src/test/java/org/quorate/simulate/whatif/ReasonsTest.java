@@ -30,6 +30,7 @@ class ReasonsTest {
                 new FateReason.StartedInVain("node1"), new FateReason.Recovered(), new FateReason.Unnoticed(Optional.empty()),
                 new FateReason.MachineDead(),
                 new FateReason.MachineUnreachable(), new FateReason.MachineRestarted(), new FateReason.NeededStartsAnew("dlm"),
+                new FateReason.TakenAlong("web"),
                 new FateReason.StoppedByHolder("node1"),
                 new FateReason.NodeGone("it.example"), new FateReason.CloneRunsOn("node1", false, 3, Optional.empty()),
                 new FateReason.TakesOver("db:0", "node1"), new FateReason.PromotedElsewhere("db:0", "node1"));
@@ -38,7 +39,7 @@ class ReasonsTest {
         assertThat(all).extracting(FateReason::word).containsExactly("banned", "nowhere-left", "no-cluster-node", "no-quorum",
                 "node-reset", "stop-fails", "nobody-may-fence", "may-still-run", "starts-wait", "failed",
                 "started-in-vain", "recovered", "unnoticed", "machine-dead",
-                "machine-unreachable", "machine-restarted", "needed-starts-anew",
+                "machine-unreachable", "machine-restarted", "needed-starts-anew", "taken-along",
                 "stopped-by-holder", "node-gone", "clone-runs-on", "takes-over", "promoted-elsewhere");
         assertThat(all).extracting(ReasonsTest::ofSeveral).contains(
                 "nowhere-left: no node is left for them",

@@ -27,7 +27,7 @@ class TimelineTest {
     }
 
     private static Designs levels() {
-        return three().fence("pdu", "fence_apc", "node1").level("node1", 1, "fence-node1").level("node1", 2, "pdu");
+        return three().fenceAt("pdu", "fence_apc", "node1").level("node1", 1, "fence-node1").level("node1", 2, "pdu");
     }
 
     private static List<TimelineStep> play(Designs designs, String... instants) {
@@ -118,7 +118,7 @@ class TimelineTest {
 
     @Test
     void aDeviceFencesOneNodeAtATime() {
-        Designs one = Designs.cluster().hosts(3).fence("pdu", "fence_apc", "node1", "node2", "node3").param("pdu", "pcmk_host_list", "node1 node2 node3");
+        Designs one = Designs.cluster().hosts(3).fenceAt("pdu", "fence_apc", "node1", "node2", "node3").param("pdu", "pcmk_host_list", "node1 node2 node3");
 
         assertThat(fenceTwo(one, "3.0")).extracting(TimelineTest::bar).containsExactly("Fence node2 8.5-16.5 DONE pdu", "Fence node3 16.5-24.5 DONE pdu");
         assertThat(fenceTwo(one, "3.0").getLast().origin()).endsWith("pdu fences one node at a time (pcmk_action_limit)");

@@ -106,7 +106,7 @@ class WhatIfTest {
                 row("a device fails, and then its target", three(), "fence-node1 then host1", "node2,node3+", "node1 by nobody", "web node1>- BLOCKED"),
                 row("the watchdog is the last resort", three().sbd().property("stonith-watchdog-timeout", "10s"), "fence-node1 then host1", "node2,node3+",
                         "node1 by itself watchdog", "web node1>node2 MOVED"),
-                row("a level that fails makes way for the next", three().fence("pdu", "fence_apc", "node1").level("node1", 1, "fence-node1").level("node1", 2, "pdu"),
+                row("a level that fails makes way for the next", three().fenceAt("pdu", "fence_apc", "node1").level("node1", 1, "fence-node1").level("node1", 2, "pdu"),
                         "fence-node1 host1", "node2,node3+", "node1 by node2 level 2 pdu", "web node1>node2 MOVED"),
                 row("a switch with a second ring is no loss", rings(), "sw1", "node1,node2,node3+", "", ""),
                 row("without any ring all are alone", rings(), "sw1 sw2", "node1- node2- node3-", "", "web node1>- LOST"),

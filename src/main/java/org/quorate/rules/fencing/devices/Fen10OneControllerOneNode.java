@@ -13,6 +13,7 @@ import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
+import org.quorate.text.Names;
 
 final class Fen10OneControllerOneNode implements Rule {
 
@@ -26,8 +27,18 @@ final class Fen10OneControllerOneNode implements Rule {
         Map<String, List<FenceDevice>> byController = facts.fencing().devices().stream()
                 .filter(device -> device.agent() == FenceAgent.CONTROLLER && device.address().isPresent())
                 .collect(Collectors.groupingBy(Fen10OneControllerOneNode::controller, LinkedHashMap::new, Collectors.toList()));
-        return byController.values().stream().filter(same -> same.stream().map(FenceDevice::targets).distinct().count() > 1)
-                .map(same -> problem(facts, same));
+        return byController.values().stream().flatMap(same -> same.stream().map(FenceDevice::targets).distinct().count() > 1
+                ? Stream.of(problem(facts, same)) : same.stream().flatMap(device -> forSeveral(facts, device).stream()));
+    }
+
+    /// A host map, `pcmk_host_argument` and rules can each give another controller for each node.
+    private static Optional<Problem> forSeveral(Facts facts, FenceDevice device) {
+        List<String> nodes = device.targets().stream().filter(target -> facts.nodes().find(target).isPresent()).toList();
+        boolean varies = !device.ports().isEmpty() || device.primitive().parameter("pcmk_host_argument").isPresent()
+                || device.primitive().instanceAttributes().stream().anyMatch(set -> set.rule().isPresent());
+        return nodes.size() < 2 || varies ? Optional.empty() : Optional.of(Problem.of("%s uses the controller at %s for %s."
+                .formatted(device.name(), device.address().orElseThrow(), Names.listed(nodes, 3)), device.primitive().id())
+                .because("It switches off the one machine behind it, whichever node is asked for."));
     }
 
     private static String controller(FenceDevice device) {

@@ -38,8 +38,7 @@ final class Fen15AddressAndLogin implements Rule {
     }
 
     private static List<String> lacking(FenceDevice device) {
-        boolean inTemplate = device.primitive().foreign().attributes().containsKey("template");
-        return inTemplate ? List.of() : FenceLogin.lacking(device.primitive()).stream().map(FenceLogin::word).toList();
+        return FenceLogin.lacking(device.primitive()).stream().map(FenceLogin::word).toList();
     }
 
     private static Optional<String> drawnAddress(Facts facts, FenceDevice device) {

@@ -29,6 +29,7 @@ public final class FenceDeviceRules {
                 new Fen54MeasuredMonitors(),
                 new Fen55TimeToFence(),
                 new Fen57TargetsByTheirId(),
-                new Fen58AgentsAcceptTheirValues());
+                new Fen58AgentsAcceptTheirValues(),
+                new Fen59DevicesAnswer());
     }
 }

@@ -20,6 +20,8 @@ public final class SbdRules {
                 new Fen44WatchdogOutlastsQdevice(),
                 new Fen45HardwareWatchdog(),
                 new Fen46SbdOnRemotes(),
-                new Fen52SbdRuns());
+                new Fen52SbdRuns(),
+                new Fen60NodesReturnInTime(),
+                new Fen61SbdAsksPacemaker());
     }
 }

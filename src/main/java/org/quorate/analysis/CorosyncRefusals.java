@@ -1,0 +1,101 @@
+package org.quorate.analysis;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Corosync;
+import org.quorate.model.Numbers;
+import org.quorate.text.Names;
+
+/// Options that corosync can read each by itself, and with which it does not start all the same.
+///
+/// Source: corosync 3.1 exec/totemconfig.c (`totem_config_validate`, `totem_volatile_config_validate`), exec/logconfig.c
+public final class CorosyncRefusals {
+
+    /// the shortest time that corosync takes, in ms
+    private static final int SHORTEST = 30;
+    private static final Pattern OTHER_VERSION = Pattern.compile("(?m)^\\s*version\\s*:\\s*([013-9]\\d*)\\s*$");
+    private static final List<String> SWITCH = List.of("yes", "no", "on", "off");
+    private static final Map<String, List<String>> LOGGING = Map.of("to_logfile", SWITCH, "to_syslog", SWITCH, "to_stderr", SWITCH,
+            "debug", List.of("on", "off", "trace"), "timestamp", List.of("on", "off", "hires"), "fileline", List.of("on", "off"));
+
+    private final Facts facts;
+    private final Corosync corosync;
+
+    private CorosyncRefusals(Facts facts) {
+        this.facts = facts;
+        corosync = facts.topology().cluster().corosync();
+    }
+
+    /// What is wrong, each as a clause.
+    public static Stream<String> of(Facts facts) {
+        CorosyncRefusals all = new CorosyncRefusals(facts);
+        return Stream.of(all.version(), all.names(), all.times(), all.family(), all.corosync.links().stream().flatMap(all::link),
+                all.logging()).flatMap(each -> each);
+    }
+
+    private Stream<String> version() {
+        return when(corosync.leavesOut("totem.version", "2") || OTHER_VERSION.matcher(corosync.layout()).find(),
+                "totem does not say version: 2");
+    }
+
+    private Stream<String> names() {
+        return facts.topology().all(ClusterNode.class).filter(_ -> facts.links().isKnet() && facts.links().count() > 1)
+                .filter(node -> node.addresses().stream().filter(address -> !address.isEmpty()).count() > 1
+                        && corosync.leavesOut("name", node.name()))
+                .limit(1).map(node -> "with several links each node needs a name, and %s has none".formatted(node.name()));
+    }
+
+    private Stream<String> times() {
+        Totem totem = facts.totem();
+        int tries = number("token_retransmits_before_loss_const").orElse(4);
+        return Stream.concat(
+                when(!corosync.totem().containsKey("token_retransmit") && totem.effective() / (tries + 0.2) < SHORTEST,
+                        "a token timeout of %d ms leaves less than %d ms for each of %d retransmits".formatted(totem.effective(), SHORTEST,
+                                tries)),
+                number("join").filter(join -> join > totem.consensus()).stream()
+                        .map(join -> "join (%d ms) is longer than consensus (%d ms)".formatted(join, totem.consensus())));
+    }
+
+    private Stream<String> family() {
+        String version = corosync.totem().getOrDefault("ip_version", "");
+        return facts.topology().all(ClusterNode.class).flatMap(node -> node.addresses().stream()).filter(Addresses::isNumeric)
+                .filter(address -> version.equals(address.contains(":") ? "ipv4" : "ipv6")).limit(1)
+                .map(address -> "ip_version is %s, and a node has the address %s".formatted(version, address));
+    }
+
+    private Stream<String> link(Corosync.Link link) {
+        boolean isMulticast = facts.links().transport().equals("udp");
+        List<ClusterNode> nodes = facts.topology().all(ClusterNode.class).toList();
+        int place = corosync.links().indexOf(link);
+        return Stream.of(
+                when(!isMulticast && Numbers.integer(link.options().get("ttl")).filter(ttl -> ttl != 1).isPresent(),
+                        "link %d has a ttl, which only the transport udp takes".formatted(link.number())),
+                Stream.ofNullable(link.options().get("mcastaddr"))
+                        .filter(address -> isMulticast && !"yes".equals(link.options().get("broadcast"))
+                                && Addresses.isIn(address, address.contains(":") ? "ff00::/8" : "224.0.0.0/4").equals(Optional.of(false)))
+                        .map("mcastaddr %s is no multicast address"::formatted),
+                when(facts.links().isKnet() && !corosync.layout().isEmpty() && place > 0 && !nodes.isEmpty()
+                        && nodes.stream().allMatch(node -> node.addresses().size() > place && node.addresses().get(place).isEmpty()),
+                        "link %d has an interface section, and no node has an address on it".formatted(link.number())))
+                .flatMap(each -> each);
+    }
+
+    private Stream<String> logging() {
+        return corosync.logging().entrySet().stream().flatMap(option -> Stream.ofNullable(LOGGING.get(option.getKey()))
+                .filter(words -> !words.contains(option.getValue()))
+                .map(words -> "%s in logging is \"%s\", and none of %s".formatted(option.getKey(), option.getValue(),
+                        Names.listed(words, words.size()))));
+    }
+
+    private Optional<Integer> number(String option) {
+        return Numbers.integer(corosync.totem().get(option));
+    }
+
+    private static Stream<String> when(boolean isSo, String text) {
+        return isSo ? Stream.of(text) : Stream.empty();
+    }
+}

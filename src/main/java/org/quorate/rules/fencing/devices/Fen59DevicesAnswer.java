@@ -1,0 +1,64 @@
+package org.quorate.rules.fencing.devices;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.OwnAddresses;
+import org.quorate.finding.Severity;
+import org.quorate.model.NvSet;
+import org.quorate.model.Primitive;
+import org.quorate.rules.Problem;
+import org.quorate.rules.Rule;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+final class Fen59DevicesAnswer implements Rule {
+
+    @Override
+    public String id() {
+        return "FEN-59";
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        List<FenceDevice> devices = facts.fencing().devices().stream().filter(FenceDevice::enabled).toList();
+        List<Primitive> old = devices.stream().map(FenceDevice::primitive)
+                .filter(each -> each.agent().type().equals("fence_ipmilan") && lacks(each, "lanplus")).toList();
+        return Stream.concat(devices.stream().flatMap(device -> own(facts, device).or(() -> unheard(device)).stream()),
+                old.isEmpty() ? Stream.empty() : Stream.of(Problem.alike(old, Fen59DevicesAnswer::withoutLanplus)));
+    }
+
+    /// With a port of its own it may be a program on the node that stands in for a controller.
+    private static Optional<Problem> own(Facts facts, FenceDevice device) {
+        return device.address().filter(_ -> device.agent() == FenceAgent.CONTROLLER && lacks(device.primitive(), "ipport"))
+                .flatMap(address -> OwnAddresses.of(facts).holder(address)
+                        .map(holder -> Problem.of("%s asks %s, which is %s and no management controller.".formatted(device.name(), address,
+                                holder), device.primitive().id()).because("A controller has an address of its own.")));
+    }
+
+    private static Optional<Problem> unheard(FenceDevice device) {
+        Primitive primitive = device.primitive();
+        String text = switch (primitive.agent().type()) {
+            case "fence_vmware_soap", "fence_vmware_rest", "fence_rhevm" -> lacks(primitive, "ssl", "ssl_secure", "ssl_insecure")
+                    ? "speaks plain HTTP, which its server does not take: it has none of ssl, ssl_secure and ssl_insecure" : "";
+            case "fence_azure_arm" -> lacks(primitive, "msi", "username", "login") ? "cannot log in: it has neither msi nor username" : "";
+            case "fence_scsi", "fence_mpath" -> primitive.parameter("devices").filter(list -> list.contains("/dev/drbd")).isPresent()
+                    ? "reserves a DRBD device, which knows no SCSI reservations" : "";
+            default -> "";
+        };
+        return text.isEmpty() ? Optional.empty() : Optional.of(Problem.of("%s %s.".formatted(device.name(), text), primitive.id()));
+    }
+
+    private static Problem withoutLanplus(List<Primitive> devices) {
+        return Problem.of("%s %s IPMI 1.5, which many controllers refuse: lanplus is not set.".formatted(
+                Names.listed(devices.stream().map(Primitive::name).toList(), 3), Count.form(devices.size(), "speaks", "speak")),
+                devices.stream().map(Primitive::id).toList()).as(Severity.INFO);
+    }
+
+    private static boolean lacks(Primitive device, String... parameters) {
+        return Stream.of(parameters).noneMatch(name -> NvSet.names(device.instanceAttributes(), name));
+    }
+}

@@ -1,0 +1,57 @@
+package org.quorate.rules.fencing.sbd;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Durations;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.SbdFacts;
+import org.quorate.finding.Severity;
+import org.quorate.model.CibBoolean;
+import org.quorate.model.Sbd;
+import org.quorate.model.VirtualMachine;
+import org.quorate.rules.Problem;
+import org.quorate.rules.Rule;
+
+final class Fen60NodesReturnInTime implements Rule {
+
+    private static final String DELAY = "SBD_DELAY_START";
+    /// in less no machine of the kind has started again, in ms
+    private static final long VIRTUAL_BOOT = 20_000;
+    private static final long BOOT = 60_000;
+
+    @Override
+    public String id() {
+        return "FEN-60";
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        return facts.topology().cluster().sbd().filter(_ -> facts.fencing().isEnabled()).stream()
+                .flatMap(sbd -> Stream.of(early(facts, sbd), clean(facts, sbd)).flatMap(Optional::stream));
+    }
+
+    /// Source: sbd(8) and src/sbd.sysconfig (`SBD_DELAY_START`)
+    private static Optional<Problem> early(Facts facts, Sbd sbd) {
+        SbdFacts known = facts.sbd();
+        boolean isVirtual = facts.platform().isPresent() || facts.nodes().clusterNodes().stream()
+                .anyMatch(node -> facts.topology().find(node.machine(), VirtualMachine.class).isPresent());
+        Optional<Long> waited = known.hasDisks() ? known.messageWait() : Optional.of(known.waitMillis()).filter(_ -> known.waits());
+        String written = sbd.options().getOrDefault(DELAY, "no");
+        return waited.flatMap(wait -> {
+            long fenced = facts.totem().detection() + facts.fenceDelays().longest() + wait;
+            long own = known.hasDisks() ? wait : 2 * known.watchdogTimeout();
+            long delay = CibBoolean.isTrue(written) ? own : Durations.millis(written).orElse(0L);
+            return fenced - delay <= (isVirtual ? VIRTUAL_BOOT : BOOT) ? Optional.empty() : Optional.of(Problem
+                    .of("A node that boots in less than %s is back before its fencing has ended: that takes %s, and %s is %s."
+                            .formatted(Durations.seconds(fenced - delay), Durations.seconds(fenced), DELAY, written))
+                    .because("It is then told that it has been fenced, and Pacemaker stops there.")
+                    .as(isVirtual ? Severity.WARNING : Severity.INFO));
+        });
+    }
+
+    private static Optional<Problem> clean(Facts facts, Sbd sbd) {
+        return Optional.ofNullable(sbd.options().get("SBD_STARTMODE")).filter(mode -> mode.equals("clean") && facts.sbd().hasDisks())
+                .map(_ -> Problem.of("A fenced node stays out of the cluster until somebody clears its slot: SBD_STARTMODE is clean.")
+                        .as(Severity.INFO));
+    }
+}

@@ -1,0 +1,24 @@
+package org.quorate.rules.fencing.sbd;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.model.CibBoolean;
+import org.quorate.rules.Problem;
+import org.quorate.rules.Rule;
+
+final class Fen61SbdAsksPacemaker implements Rule {
+
+    @Override
+    public String id() {
+        return "FEN-61";
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        return facts.topology().cluster().sbd().flatMap(sbd -> Optional.ofNullable(sbd.options().get("SBD_PACEMAKER")))
+                .filter(value -> CibBoolean.isFalse(value) && facts.sbd().hasDisks()).stream()
+                .map(value -> Problem.of("All nodes reset themselves when they lose the SBD disks: SBD_PACEMAKER is %s.".formatted(value))
+                        .because("sbd then does not ask whether a node is well and has quorum."));
+    }
+}

@@ -1,0 +1,55 @@
+package org.quorate.rules.network;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Addresses;
+import org.quorate.analysis.Facts;
+import org.quorate.finding.Severity;
+import org.quorate.model.ClusterNode;
+import org.quorate.rules.Problem;
+import org.quorate.rules.Rule;
+
+final class Net21NodesMeet implements Rule {
+
+    @Override
+    public String id() {
+        return "NET-21";
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        List<ClusterNode> nodes = facts.topology().all(ClusterNode.class).toList();
+        Stream<Problem> listed = nodes.stream().filter(_ -> nodes.size() > 1).flatMap(node -> node.addresses().stream()
+                .filter(Net21NodesMeet::isLoopback).limit(1)
+                .map(address -> Problem.of("No other node reaches %s at %s, a loopback address.".formatted(node.name(), address),
+                        node.id())));
+        Stream<Problem> bound = facts.topology().cluster().corosync().links().stream()
+                .filter(_ -> nodes.stream().allMatch(node -> node.addresses().isEmpty()))
+                .flatMap(link -> Stream.ofNullable(link.options().get("bindnetaddr"))).filter(Net21NodesMeet::isLoopback)
+                .map(address -> Problem.of("Each node is a cluster of its own: bindnetaddr is %s, a loopback address.".formatted(address)));
+        return Stream.of(listed, bound, nodes.stream().skip(1).flatMap(node -> crossed(nodes.getFirst(), node).stream()))
+                .flatMap(each -> each);
+    }
+
+    private static boolean isLoopback(String address) {
+        return address.equals("localhost")
+                || Stream.of("127.0.0.0/8", "::1/128").anyMatch(net -> Addresses.isIn(address, net).orElse(false));
+    }
+
+    /// The size of the networks is not known, so that this is a guess.
+    private static Optional<Problem> crossed(ClusterNode first, ClusterNode node) {
+        List<String> ones = first.addresses();
+        List<String> others = node.addresses();
+        return ones.size() < 2 || others.size() < 2 || areNear(ones.get(0), others.get(0)) || !areNear(ones.get(0), others.get(1))
+                || !areNear(ones.get(1), others.get(0)) ? Optional.empty()
+                        : Optional.of(Problem
+                                .of("%s has %s on its first link and %s on its second, and %s has these networks the other way round."
+                                        .formatted(node.name(), others.get(0), others.get(1), first.name()), node.id())
+                                .as(Severity.WARNING));
+    }
+
+    private static boolean areNear(String one, String other) {
+        return Addresses.isIn(one, other + (other.contains(":") ? "/64" : "/24")).orElse(false);
+    }
+}

@@ -1,0 +1,38 @@
+package org.quorate.rules.operation;
+
+import java.util.stream.Stream;
+import org.quorate.agents.AgentPurpose;
+import org.quorate.analysis.Facts;
+import org.quorate.model.CibBoolean;
+import org.quorate.model.Cluster;
+import org.quorate.model.Primitive;
+import org.quorate.rules.Problem;
+import org.quorate.rules.Remedy;
+import org.quorate.rules.Rule;
+
+final class Ops14NothingStartsTwice implements Rule {
+
+    private static final String PROBES = "enable-startup-probes";
+
+    @Override
+    public String id() {
+        return "OPS-14";
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        Cluster cluster = facts.topology().cluster();
+        Stream<Problem> blind = cluster.property(PROBES).filter(CibBoolean::isFalse).stream()
+                .map(_ -> Problem
+                        .of("The cluster starts resources without looking whether they run already: %s is false.".formatted(PROBES))
+                        .fix(Remedy.removeProperty(PROBES)));
+        Stream<Problem> hasty = facts.topology().all(Primitive.class)
+                .filter(each -> facts.fencing().isEnabled() && facts.resources().cloneOf(each.name()).isEmpty()
+                        && (AgentPurpose.isStorage(each.agent()) || each.agent().type().equals("VirtualDomain")))
+                .flatMap(each -> facts.resources().inherited(each, "requires", cluster.resourceDefaults())
+                        .filter(value -> value.equals("nothing") || value.equals("quorum"))
+                        .map(value -> Problem.of("%s starts again before its lost node is fenced: it has requires=%s."
+                                .formatted(each.name(), value), each.id())).stream());
+        return Stream.concat(blind, hasty);
+    }
+}

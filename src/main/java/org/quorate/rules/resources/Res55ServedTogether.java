@@ -1,0 +1,101 @@
+package org.quorate.rules.resources;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.agents.AgentPurpose;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Prerequisite;
+import org.quorate.analysis.Resources;
+import org.quorate.analysis.ToldAttributes;
+import org.quorate.model.Bundle;
+import org.quorate.model.Clone;
+import org.quorate.model.ColocationConstraint;
+import org.quorate.model.Group;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+import org.quorate.rules.Problem;
+import org.quorate.rules.Rule;
+
+/// RES-38 and RES-44 speak of services whose parameters say which files and addresses are theirs.
+final class Res55ServedTogether implements Rule {
+
+    @Override
+    public String id() {
+        return "RES-55";
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        List<Stack> stacks = Stack.all(facts);
+        Set<Primitive> named = Prerequisite.all(facts.topology()).map(Prerequisite::bringer).collect(Collectors.toSet());
+        Set<String> spoken = facts.topology().all(Primitive.class).filter(each -> FloatingAddress.of(each).isEmpty())
+                .flatMap(Res44WhereItsAddressIs::ownAddresses).collect(Collectors.toSet());
+        return Stream.of(
+                unused(facts, stacks, each -> AgentPurpose.isAddress(each.agent()),
+                        each -> FloatingAddress.of(each).filter(address -> !spoken.contains(address)).isPresent(), _ -> true),
+                unused(facts, stacks, each -> AgentPurpose.isStorage(each.agent()),
+                        each -> Mounts.isLocal(each) && !named.contains(each), each -> isSingle(facts, each)),
+                facts.colocations().constraints().stream().flatMap(each -> weak(facts, each).stream())).flatMap(each -> each);
+    }
+
+    /// What serves nothing, while a service has none of its kind.
+    private static Stream<Problem> unused(Facts facts, List<Stack> stacks, Predicate<Primitive> kind, Predicate<Primitive> offered,
+            Predicate<Primitive> mayUse) {
+        List<Primitive> services = stacks.stream().filter(stack -> !stack.has(kind)).flatMap(stack -> stack.parts().stream())
+                .filter(each -> isService(facts, each) && mayUse.test(each)).toList();
+        return stacks.stream().filter(Stack::isBare)
+                .flatMap(stack -> stack.parts().stream().filter(each -> offered.test(each) && isFree(facts, each)).limit(1))
+                .flatMap(offer -> services.stream()
+                        .filter(each -> !Collections.disjoint(facts.locations().allowed(each), facts.locations().allowed(offer))).limit(1)
+                        .map(service -> problem(facts, offer, service)));
+    }
+
+    /// A program of one's own that runs once is taken for a server.
+    private static boolean isService(Facts facts, Primitive primitive) {
+        return !(facts.resources().outermost(primitive) instanceof Bundle) && (AgentPurpose.isServer(primitive.agent())
+                || Set.of("systemd", "service", "lsb").contains(primitive.agent().standard()) && !AgentPurpose.isWatcher(primitive)
+                        && isSingle(facts, primitive));
+    }
+
+    private static boolean isSingle(Facts facts, Primitive primitive) {
+        Resource whole = facts.resources().outermost(primitive);
+        return whole instanceof Primitive || whole instanceof Group;
+    }
+
+    /// Whether it has a choice of nodes, and no attribute that a service may set makes it.
+    private static boolean isFree(Facts facts, Primitive primitive) {
+        return isSingle(facts, primitive) && facts.locations().allowed(primitive).size() > 1
+                && facts.locations().of(facts.resources().outermost(primitive)).stream().flatMap(ToldAttributes::asked)
+                        .allMatch(attribute -> attribute.startsWith("#") || attribute.contains("ping"));
+    }
+
+    private static Problem problem(Facts facts, Primitive offer, Primitive service) {
+        Resource whole = facts.resources().outermost(service);
+        String text = !(whole instanceof Clone clone) ? "Nothing keeps %s and %s on one node."
+                : clone.isPromotable() ? "Nothing keeps %s on the node where %s is promoted."
+                : "Nothing moves %s off a node where %s has failed.";
+        return Problem.of(text.formatted(offer.name(), whole.name()), offer.id(), whole.id())
+                .because("%s runs with no service, and %s with no %s.".formatted(offer.name(), whole.name(),
+                        Mounts.isLocal(offer) ? "file system" : "address"));
+    }
+
+    /// A wish that is weaker than the one to stay.
+    private static Optional<Problem> weak(Facts facts, ColocationConstraint colocation) {
+        if (colocation.weight() <= 0 || facts.colocations().areTied(colocation.resource(), colocation.with())) {
+            return Optional.empty();
+        }
+        Resources resources = facts.resources();
+        return resources.find(colocation.resource()).map(resources::outermost)
+                .filter(follower -> Stickiness.of(facts, follower) > colocation.weight())
+                .filter(_ -> colocation.resources().stream().flatMap(name -> resources.find(name).stream()).map(resources::primitives)
+                        .anyMatch(parts -> parts.allMatch(each -> AgentPurpose.isAddress(each.agent()) || Mounts.isLocal(each))))
+                .map(follower -> Problem.of("%s stays behind when %s moves: %s weighs %d, and the stickiness is %d.".formatted(
+                        follower.name(), colocation.with(), colocation.name(), colocation.weight(), Stickiness.of(facts, follower)),
+                        colocation.id(), follower.id()));
+    }
+}

@@ -1,0 +1,78 @@
+package org.quorate.rules.resources;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.model.Bundle;
+import org.quorate.model.CibRule;
+import org.quorate.model.Clone;
+import org.quorate.model.ColocationSetConstraint;
+import org.quorate.model.Constraint;
+import org.quorate.model.LocationConstraint;
+import org.quorate.model.OrderSetConstraint;
+import org.quorate.model.Resource;
+import org.quorate.model.ResourceSet;
+import org.quorate.model.Score;
+import org.quorate.rules.Problem;
+import org.quorate.rules.Rule;
+
+/// RES-34 speaks of a colocation without a score.
+final class Res58ConstraintsHaveAnEffect implements Rule {
+
+    @Override
+    public String id() {
+        return "RES-58";
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        return Stream.concat(facts.topology().all(Constraint.class).flatMap(constraint -> switch (constraint) {
+            case ColocationSetConstraint colocation -> loose(constraint, colocation.sets());
+            case OrderSetConstraint order when order.kind().filter("Serialize"::equalsIgnoreCase).isEmpty() ->
+                    loose(constraint, order.sets());
+            case LocationConstraint location when location.place() instanceof LocationConstraint.ByRules(List<CibRule> rules) ->
+                    rules.stream().flatMap(rule -> flaw(facts, rule).stream()).limit(1)
+                            .map(flaw -> Problem.of("A rule of %s %s.".formatted(location.name(), flaw), location.id()));
+            default -> Stream.empty();
+        }), facts.resources().topLevel().flatMap(whole -> evenly(facts, whole).stream()));
+    }
+
+    private static Stream<Problem> loose(Constraint constraint, List<ResourceSet> sets) {
+        return sets.size() != 1 || sets.getFirst().isSequential() || sets.getFirst().option("kind").isPresent() ? Stream.empty()
+                : Stream.of(Problem.of("%s has no effect: its only set has sequential=false.".formatted(constraint.name()), constraint.id())
+                        .because("The members of such a set depend on other sets, and not on each other."));
+    }
+
+    private static Optional<String> flaw(Facts facts, CibRule rule) {
+        List<CibRule.NodeExpression> asked = rule.expressions().stream().filter(CibRule.NodeExpression.class::isInstance)
+                .map(CibRule.NodeExpression.class::cast).toList();
+        boolean isTwice = rule.booleanOp().filter("or"::equalsIgnoreCase).isEmpty() && asked.stream()
+                .filter(each -> each.attribute().equals("#uname") && each.operation().equals("eq")).flatMap(each -> each.value().stream())
+                .map(name -> name.toLowerCase(Locale.ROOT)).distinct().count() > 1;
+        return isTwice ? Optional.of("holds for no node: it asks for two names, and joins them by \"and\"")
+                : asked.stream().map(CibRule.NodeExpression::attribute)
+                        .filter(name -> Set.of("uname", "kind").contains(name) && facts.toldAttributes().unknown().contains(name))
+                        .findFirst()
+                        .map(name -> "asks for the attribute %s, which no node has; Pacemaker's own is #%s".formatted(name, name));
+    }
+
+    /// pcs gives each preference INFINITY, unless it is told another score.
+    private static Optional<Problem> evenly(Facts facts, Resource whole) {
+        List<LocationConstraint> locations = facts.locations().of(whole);
+        if (locations.size() < 2 || !facts.locations().isSymmetric() || whole instanceof Clone || whole instanceof Bundle
+                || !facts.locations().isLookedForEverywhere(whole)) {
+            return Optional.empty();
+        }
+        List<Node> allowed = facts.locations().allowed(whole);
+        boolean isEven = allowed.size() == facts.nodes().all().size() && allowed.size() > 1
+                && allowed.stream().allMatch(node -> facts.locations().score(whole, node).orElse(0) >= Score.LIMIT);
+        return !isEven ? Optional.empty() : Optional.of(Problem
+                .of("%s prefers every node with INFINITY, and so none.".formatted(whole.name()),
+                        locations.stream().map(Constraint::id).toList())
+                .because("A first choice needs a higher score than the others, and nothing adds to INFINITY."));
+    }
+}

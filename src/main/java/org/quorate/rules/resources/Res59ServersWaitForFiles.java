@@ -1,0 +1,48 @@
+package org.quorate.rules.resources;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.agents.AgentPurpose;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Prerequisite;
+import org.quorate.model.Primitive;
+import org.quorate.rules.Problem;
+import org.quorate.rules.Rule;
+
+/// RES-47 speaks of services whose parameters say which files are theirs.
+final class Res59ServersWaitForFiles implements Rule {
+
+    @Override
+    public String id() {
+        return "RES-59";
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        Set<Primitive> told = Prerequisite.all(facts.topology()).filter(need -> need.bringer().agent().type().equals("Filesystem"))
+                .map(Prerequisite::user).collect(Collectors.toSet());
+        Map<String, List<Primitive>> mounts = facts.topology().all(Primitive.class).filter(Mounts::isLocal)
+                .collect(Collectors.groupingBy(mount -> facts.colocations().leader(mount.name())));
+        return facts.topology().all(Primitive.class)
+                .filter(each -> !mounts.isEmpty() && AgentPurpose.isServer(each.agent()) && !told.contains(each))
+                .flatMap(server -> problem(facts, server, mounts.getOrDefault(facts.colocations().leader(server.name()), List.of()))
+                        .stream());
+    }
+
+    /// Which of several file systems it needs is not known.
+    private static Optional<Problem> problem(Facts facts, Primitive server, List<Primitive> mounts) {
+        if (mounts.isEmpty() || mounts.stream().anyMatch(mount -> facts.startOrder().isBefore(mount, server))) {
+            return Optional.empty();
+        }
+        Primitive mount = mounts.getFirst();
+        boolean isReversed = facts.startOrder().isBefore(server, mount);
+        return Optional.of(Problem.of("%s runs with %s, and %s before that is mounted.".formatted(server.name(), mount.name(),
+                isReversed ? "starts" : "may start"), server.id(), mount.id())
+                .because(isReversed ? "Members of a group start from the first to the last, and an order has its first one start first."
+                        : "No order says that it waits. A colocation does not."));
+    }
+}

@@ -1,0 +1,53 @@
+package org.quorate.rules.resources;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Actions;
+import org.quorate.analysis.Durations;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.OwnAddresses;
+import org.quorate.model.AgentName;
+import org.quorate.model.Numbers;
+import org.quorate.model.Primitive;
+import org.quorate.rules.Problem;
+import org.quorate.rules.Rule;
+import org.quorate.text.Names;
+
+final class Res60PingAsksOutside implements Rule {
+
+    @Override
+    public String id() {
+        return "RES-60";
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        List<Primitive> pings =
+                facts.topology().all(Primitive.class).filter(each -> each.agent().equals(AgentName.ocf("pacemaker", "ping")))
+                        .toList();
+        return pings.stream().flatMap(ping -> {
+            List<String> hosts = ping.parameter("host_list").filter(list -> !list.isBlank())
+                    .map(list -> List.of(list.strip().split("\\s+"))).orElse(List.of());
+            return hosts.isEmpty() ? Stream.empty() : Stream.concat(inward(facts, ping, hosts).stream(), slow(facts, ping, hosts).limit(1));
+        });
+    }
+
+    private static Optional<Problem> inward(Facts facts, Primitive ping, List<String> hosts) {
+        return !hosts.stream().allMatch(host -> OwnAddresses.of(facts).holder(host).isPresent()) ? Optional.empty()
+                : Optional.of(Problem.of("%s asks only the cluster itself (%s).".formatted(ping.name(), Names.listed(hosts, 3)), ping.id())
+                        .because("A node that is cut off still answers itself, and one whose peer has died seems cut off."));
+    }
+
+    /// Without fping the agent asks one host after the other: a packet each second, and then the timeout. Where it has no timeout, it
+    /// makes one that fits.
+    private static Stream<Problem> slow(Facts facts, Primitive ping, List<String> hosts) {
+        int attempts = ping.parameter("attempts").flatMap(Numbers::integer).orElse(3);
+        return ping.parameter("timeout").flatMap(Numbers::integer).stream().map(timeout -> hosts.size() * (attempts - 1L + timeout) * 1000)
+                .flatMap(needed -> Actions.monitors(ping).flatMap(monitor -> facts.actions().timeout(ping, monitor).stream())
+                        .filter(given -> given <= needed)
+                        .map(given -> Problem.of("%s takes up to %s when no host answers, and its monitor has %s.".formatted(ping.name(),
+                                Durations.seconds(needed), Durations.seconds(given)), ping.id())
+                                .because("The monitor then fails, and does not report that the node is cut off.")));
+    }
+}

@@ -1,0 +1,64 @@
+package org.quorate.rules.resources;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Resources;
+import org.quorate.finding.Severity;
+import org.quorate.model.CibBoolean;
+import org.quorate.model.Primitive;
+import org.quorate.rules.Problem;
+import org.quorate.rules.Rule;
+
+/// RES-39 speaks of the order of the central services and their replicator.
+final class Res62SapRecovers implements Rule {
+
+    @Override
+    public String id() {
+        return "RES-62";
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        Map<String, List<Primitive>> systems =
+                facts.topology().all(Primitive.class).filter(each -> each.agent().type().equals("SAPInstance")
+                        && facts.resources().cloneOf(each.name()).isEmpty())
+                        .collect(Collectors.groupingBy(each -> instance(each).replaceFirst("_.*", ""),
+                                LinkedHashMap::new, Collectors.toList()));
+        return Stream.concat(systems.values().stream().flatMap(system -> together(facts, system).stream()),
+                facts.topology().all(Primitive.class).filter(each -> Set.of("SAPHana", "SAPHanaController").contains(each.agent().type()))
+                        .flatMap(Res62SapRecovers::hana));
+    }
+
+    private static String instance(Primitive primitive) {
+        return primitive.parameter("InstanceName").orElse("");
+    }
+
+    private static Optional<Problem> together(Facts facts, List<Primitive> system) {
+        Resources resources = facts.resources();
+        return system.stream().filter(each -> instance(each).matches(".*_A?SCS\\d.*")).findFirst().flatMap(central -> system.stream()
+                .filter(each -> instance(each).matches(".*_ERS\\d.*")).findFirst()
+                .filter(replicator -> !Collections.disjoint(facts.locations().allowed(central), facts.locations().allowed(replicator))
+                        && facts.colocations().all().stream().filter(each -> each.weight() < 0)
+                                .noneMatch(each -> Stream.of(central, replicator)
+                                        .allMatch(one -> each.resources().stream()
+                                                .anyMatch(name -> resources.isIn(name, resources.outermost(one))))))
+                .map(replicator -> Problem.of("Nothing keeps %s away from %s: the locks and their copy may be on one node."
+                        .formatted(replicator.name(), central.name()), replicator.id(), central.id())));
+    }
+
+    private static Stream<Problem> hana(Primitive hana) {
+        Stream<String> register = hana.parameter("AUTOMATED_REGISTER").filter(CibBoolean::isTrue).isPresent() ? Stream.empty()
+                : Stream.of(
+                        "After a takeover %s stays stopped on the former primary until that is registered: AUTOMATED_REGISTER is off.");
+        Stream<String> local = hana.parameter("PREFER_SITE_TAKEOVER").filter(CibBoolean::isFalse).stream()
+                .map(_ -> "A primary of %s that fails is started again where it is, without a takeover: PREFER_SITE_TAKEOVER is false.");
+        return Stream.concat(register, local).map(text -> Problem.of(text.formatted(hana.name()), hana.id()).as(Severity.INFO));
+    }
+}

@@ -1,0 +1,70 @@
+package org.quorate.simulate.schedule;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.analysis.AgentDemand;
+import org.quorate.analysis.AgentNeeds;
+import org.quorate.analysis.Facts;
+import org.quorate.model.Clone;
+import org.quorate.model.NvSet;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+import org.quorate.model.Topology;
+import org.quorate.model.Value;
+
+/// Writes into a configuration what its agents will not do, so that any scheduler plans without it.
+final class AgentLimits {
+
+    /// The meta attribute of a primitive whose agent promotes no instance that is alone.
+    static final String NOT_ALONE = "promoted-by-majority";
+
+    private AgentLimits() {
+    }
+
+    static Topology in(Facts facts) {
+        Topology topology = facts.topology();
+        Set<Primitive> pairs = AgentNeeds.withoutMajority(facts).collect(Collectors.toSet());
+        List<Resource> limited = topology.all(Primitive.class).flatMap(primitive -> refusal(facts, primitive)
+                .map(reason -> withMeta(withMeta(primitive, "target-role", "Stopped"), ResourceReading.REFUSAL, reason.name()))
+                .or(() -> pairs.contains(primitive) ? Optional.of(withMeta(primitive, NOT_ALONE, "true")) : fewerPromoted(facts, primitive))
+                .stream()).toList();
+        return limited.isEmpty() ? topology : topology.withElements(topology.elements().with(limited));
+    }
+
+    private static Optional<Resource> fewerPromoted(Facts facts, Primitive primitive) {
+        return facts.resources().cloneOf(primitive.name()).filter(Clone::isPromotable)
+                .flatMap(clone -> AgentDemand.unmet(facts.resources(), primitive).stream()
+                        .flatMap(demand -> demand.promoted().stream().boxed()).filter(most -> most < clone.promotedMax())
+                        .min(Comparator.naturalOrder()).map(most -> withMeta(clone, "promoted-max", most.toString())));
+    }
+
+    private static Resource withMeta(Resource resource, String name, String value) {
+        return resource.withMetaAttributes(NvSet.with(resource.metaAttributes(), name, Optional.of(Value.of(value))));
+    }
+
+    private static Optional<Reason> refusal(Facts facts, Primitive primitive) {
+        if (!facts.fencing().isEnabled() && AgentNeeds.isFencing(primitive.agent().type(), primitive::parameter)) {
+            return Optional.of(Reason.REFUSED);
+        }
+        if (AgentNeeds.lacksNotifications(facts, primitive)) {
+            return Optional.of(Reason.UNNOTIFIED);
+        }
+        if (isOnUnnamed(facts, primitive)) {
+            return Optional.of(Reason.UNNAMED);
+        }
+        return AgentDemand.unmet(facts.resources(), primitive).stream().filter(demand -> demand.otherwise().isEmpty()).findAny()
+                .map(_ -> Reason.MISCONFIGURED);
+    }
+
+    /// One refusal is one too many: the scheduler takes the agent's "not configured" for a word on all instances. Fewer instances than
+    /// nodes may all find a node that is named.
+    ///
+    /// Source: lib/pengine/unpack.c (`unpack_rsc_op`), and crm_simulate with such a failure
+    private static boolean isOnUnnamed(Facts facts, Primitive primitive) {
+        return !AgentNeeds.unnamed(facts, primitive).isEmpty()
+                && facts.resources().cloneOf(primitive.name()).filter(clone -> clone.meta("clone-max").isEmpty()).isPresent();
+    }
+}

@@ -1,0 +1,39 @@
+package org.quorate.rules.fencing.devices;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.Designs;
+import org.quorate.rules.Problem;
+import org.quorate.rules.RuleVerdict;
+
+class Fen59DevicesAnswerTest {
+
+    private final Fen59DevicesAnswer rule = new Fen59DevicesAnswer();
+
+    @Test
+    void theNodeIsNotItsController() {
+        RuleVerdict.of(rule, device("fence_ilo4").param("f", "ip", "node1"))
+                .finds("f asks node1, which is the node node1 and no management controller.");
+        RuleVerdict.of(rule, device("fence_ilo4").param("f", "ip", "node1-bmc")).findsNothing();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fence_ipmilan, lanplus", "fence_vmware_rest, ssl_insecure", "fence_azure_arm, msi"})
+    void aDefaultThatDevicesRefuse(String agent, String parameter) {
+        assertThat(rule.check(device(agent).facts())).singleElement().extracting(Problem::message).asString().contains(parameter);
+        RuleVerdict.of(rule, device(agent).param("f", parameter, "1")).findsNothing();
+    }
+
+    @Test
+    void reservationsOnDrbd() {
+        RuleVerdict.of(rule, device("fence_scsi").param("f", "devices", "/dev/drbd0"))
+                .finds("f reserves a DRBD device, which knows no SCSI reservations.");
+    }
+
+    private static Designs device(String agent) {
+        return Designs.cluster().nodes(2).fence("f", agent, "node1");
+    }
+}

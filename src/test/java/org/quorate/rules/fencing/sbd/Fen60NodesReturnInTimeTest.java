@@ -1,0 +1,31 @@
+package org.quorate.rules.fencing.sbd;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
+import org.quorate.finding.Severity;
+import org.quorate.rules.RuleVerdict;
+
+class Fen60NodesReturnInTimeTest {
+
+    private final Fen60NodesReturnInTime rule = new Fen60NodesReturnInTime();
+
+    @Test
+    void aVirtualMachineBootsSoonerThanItIsFenced() {
+        RuleVerdict.of(rule, slow().resource("probe", "ocf:heartbeat:azure-lb")).as(Severity.WARNING);
+        RuleVerdict.of(rule, slow()).as(Severity.INFO);
+        RuleVerdict.of(rule, slow().sbdOption("SBD_DELAY_START", "yes")).findsNothing();
+        RuleVerdict.of(rule, slow().sbdOption("SBD_DELAY_START", "130")).findsNothing();
+    }
+
+    @Test
+    void aSlotThatSomebodyHasToClear() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd("/dev/a").sbdOption("SBD_STARTMODE", "clean"))
+                .finds("A fenced node stays out of the cluster until somebody clears its slot: SBD_STARTMODE is clean.");
+    }
+
+    private static Designs slow() {
+        return Designs.cluster().nodes(3).sbd("/dev/a")
+                .cluster(cluster -> cluster.withSbd(cluster.sbd().map(sbd -> sbd.withHeader(Map.of("msgwait", 120)))));
+    }
+}

@@ -1,0 +1,18 @@
+package org.quorate.rules.fencing.sbd;
+
+import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
+import org.quorate.rules.RuleVerdict;
+
+class Fen61SbdAsksPacemakerTest {
+
+    private final Fen61SbdAsksPacemaker rule = new Fen61SbdAsksPacemaker();
+
+    @Test
+    void onlyTheDisksCount() {
+        Designs design = Designs.cluster().nodes(3).sbd("/dev/a");
+        RuleVerdict.of(rule, design).findsNothing();
+        RuleVerdict.of(rule, design.sbdOption("SBD_PACEMAKER", "no"))
+                .finds("All nodes reset themselves when they lose the SBD disks: SBD_PACEMAKER is no.");
+    }
+}

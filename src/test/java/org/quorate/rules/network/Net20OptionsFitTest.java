@@ -1,0 +1,67 @@
+package org.quorate.rules.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.Designs;
+import org.quorate.RealTool;
+import org.quorate.analysis.Facts;
+import org.quorate.corosync.CorosyncImport;
+import org.quorate.corosync.CorosyncParts;
+import org.quorate.rules.Problem;
+
+class Net20OptionsFitTest {
+
+    private static final String SOUND = """
+            totem {
+            version: 2
+            cluster_name: c
+            #totem
+            }
+            nodelist {
+            node {
+            ring0_addr: 127.0.0.1
+            ring1_addr: 127.0.1.1
+            name: one
+            nodeid: 1
+            }
+            }
+            logging {
+            #logging
+            }
+            """;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            version: 2 | # none                                          | totem does not say version: 2
+            version: 2 | version: 3                                      | totem does not say version: 2
+            name: one  | # none                                          | each node needs a name
+            '#totem'   | join: 4000                                      | longer than consensus (3600 ms)
+            '#totem'   | join: 3600                                      |
+            '#totem'   | token_retransmits_before_loss_const: 100        | less than 30 ms
+            '#totem'   | token_retransmits_before_loss_const: 99         |
+            '#totem'   | ip_version: ipv6                                | a node has the address 127.0.0.1
+            '#totem'   | ip_version: ipv6-4                              |
+            '#totem'   | interface {;linknumber: 0;ttl: 5;}              | has a ttl
+            '#totem'   | interface {;linknumber: 0;ttl: 1;}              |
+            '#totem'   | interface {;linknumber: 2;mcastport: 5409;}     | no node has an address on it
+            '#logging' | debug: yes                                      | debug in logging
+            '#logging' | to_syslog: true                                 | to_syslog in logging
+            '#logging' | to_syslog: on                                   |
+            """)
+    void refusesWhatCorosyncRefuses(String old, String changed, String reason, @TempDir Path folder) throws Exception {
+        String text = SOUND.replace(old, changed.replace(';', '\n'));
+        CorosyncParts parts = CorosyncImport.parts("corosync.conf", text, false);
+        Facts facts = Designs.cluster().with(parts.nodes().getFirst()).corosync(_ -> parts.corosync()).facts();
+        List<String> found = new Net20OptionsFit().check(facts).map(Problem::message).toList();
+
+        assertThat(found).hasSize(reason == null ? 0 : 1).allMatch(message -> message.contains(reason));
+        Path file = Files.writeString(folder.resolve("corosync.conf"), text);
+        assertThat(RealTool.require("corosync").run(folder, "-t", "-c", file.toString()).exit() == 0).isEqualTo(found.isEmpty());
+    }
+}

@@ -1,0 +1,37 @@
+package org.quorate.rules.operation;
+
+import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
+import org.quorate.finding.Severity;
+import org.quorate.rules.RuleVerdict;
+
+class Ops13FailuresAreRecoveredTest {
+
+    private final Ops13FailuresAreRecovered rule = new Ops13FailuresAreRecovered();
+
+    @Test
+    void aMonitorThatLeadsToNothing() {
+        RuleVerdict.of(rule, service().operation("r", "monitor", "10s", "on-fail", "block"))
+                .finds("Nothing restarts or moves r after a failure: the monitor has on-fail=block.");
+        RuleVerdict.of(rule, service().operation("r", "monitor", "10s", "on-fail", "restart")).findsNothing();
+    }
+
+    @Test
+    void aFailedStopThatBlocks() {
+        Designs design = service().operation("r", "stop", "0s", "on-fail", "block");
+        RuleVerdict.of(rule, design).as(Severity.INFO);
+        RuleVerdict.of(rule, design.property("stonith-enabled", "false")).findsNothing();
+    }
+
+    @Test
+    void aFailureThatIsNeverForgotten() {
+        Designs design = service().resourceDefault("migration-threshold", "1");
+        RuleVerdict.of(rule, design)
+                .finds("One failure keeps r off a node until a cleanup: migration-threshold is 1, without a failure-timeout.");
+        RuleVerdict.of(rule, design.meta("r", "failure-timeout", "10min")).findsNothing();
+    }
+
+    private static Designs service() {
+        return Designs.cluster().nodes(2).resource("r");
+    }
+}

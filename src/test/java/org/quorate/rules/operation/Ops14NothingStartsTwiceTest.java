@@ -1,0 +1,25 @@
+package org.quorate.rules.operation;
+
+import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
+import org.quorate.rules.RuleVerdict;
+
+class Ops14NothingStartsTwiceTest {
+
+    private final Ops14NothingStartsTwice rule = new Ops14NothingStartsTwice();
+
+    @Test
+    void withoutProbes() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).property("enable-startup-probes", "false"))
+                .finds("The cluster starts resources without looking whether they run already: enable-startup-probes is false.")
+                .everyFixRemoves();
+    }
+
+    @Test
+    void storageThatDoesNotWaitForFencing() {
+        Designs design = Designs.cluster().nodes(2).resourceDefault("requires", "quorum").resource("r");
+        RuleVerdict.of(rule, design).findsNothing();
+        RuleVerdict.of(rule, design.resource("fs", "ocf:heartbeat:Filesystem"))
+                .finds("fs starts again before its lost node is fenced: it has requires=quorum.");
+    }
+}

@@ -1,0 +1,57 @@
+package org.quorate.rules.resources;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
+import org.quorate.model.CibRule;
+import org.quorate.model.ColocationSetConstraint;
+import org.quorate.model.Foreign;
+import org.quorate.model.LocationConstraint;
+import org.quorate.model.ResourceSet;
+import org.quorate.model.Score;
+import org.quorate.rules.RuleVerdict;
+
+class Res58ConstraintsHaveAnEffectTest {
+
+    private final Res58ConstraintsHaveAnEffect rule = new Res58ConstraintsHaveAnEffect();
+
+    @Test
+    void aSetOnItsOwnThatIsNotSequential() {
+        RuleVerdict.of(rule, set("false")).finds("c has no effect: its only set has sequential=false.");
+        RuleVerdict.of(rule, set("true")).findsNothing();
+    }
+
+    @Test
+    void rulesThatHoldNowhere() {
+        RuleVerdict.of(rule, ruled("#uname", "and"))
+                .finds("A rule of l holds for no node: it asks for two names, and joins them by \"and\".");
+        RuleVerdict.of(rule, ruled("uname", "or"))
+                .finds("A rule of l asks for the attribute uname, which no node has; Pacemaker's own is #uname.");
+        RuleVerdict.of(rule, ruled("#uname", "or")).findsNothing();
+    }
+
+    @Test
+    void everyNodeIsTheFirstChoice() {
+        RuleVerdict.of(rule, two().location("a", "node1", "INFINITY").location("a", "node2", "INFINITY"))
+                .finds("a prefers every node with INFINITY, and so none.");
+        RuleVerdict.of(rule, two().location("a", "node1", "INFINITY").location("a", "node2", "50")).findsNothing();
+    }
+
+    private static Designs set(String sequential) {
+        return two().with(new ColocationSetConstraint(Designs.id("c"), "c", Optional.of(Score.INFINITY), Optional.empty(),
+                List.of(ResourceSet.of(List.of("a", "b"), Map.of("sequential", sequential))), Foreign.NONE));
+    }
+
+    private static Designs ruled(String attribute, String joined) {
+        CibRule names = new CibRule(Optional.empty(), Optional.of("100"), Optional.empty(), Optional.of(joined), Optional.empty(),
+                List.of(CibRule.NodeExpression.of(attribute, "eq", "node1"), CibRule.NodeExpression.of(attribute, "eq", "node2")));
+        return two().with(new LocationConstraint(Designs.id("l"), "l", new LocationConstraint.Named("a"), Optional.empty(),
+                new LocationConstraint.ByRules(List.of(names)), Optional.empty(), Foreign.NONE));
+    }
+
+    private static Designs two() {
+        return Designs.cluster().nodes(2).resource("a").resource("b");
+    }
+}

@@ -1,0 +1,28 @@
+package org.quorate.rules.resources;
+
+import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
+import org.quorate.rules.RuleVerdict;
+
+class Res59ServersWaitForFilesTest {
+
+    private final Res59ServersWaitForFiles rule = new Res59ServersWaitForFiles();
+
+    @Test
+    void theOrderOfAGroup() {
+        RuleVerdict.of(rule, both().group("g", "s", "fs")).finds("s runs with fs, and starts before that is mounted.");
+        RuleVerdict.of(rule, both().group("g", "fs", "s")).findsNothing();
+    }
+
+    @Test
+    void aColocationIsNoOrder() {
+        RuleVerdict.of(rule, both().colocation("s", "fs", "INFINITY")).finds("s runs with fs, and may start before that is mounted.");
+        RuleVerdict.of(rule, both().colocation("s", "fs", "INFINITY").order("fs", "s")).findsNothing();
+        RuleVerdict.of(rule, both()).findsNothing();
+    }
+
+    private static Designs both() {
+        return Designs.cluster().nodes(2).resource("s", "systemd:httpd").resource("fs", "ocf:heartbeat:Filesystem")
+                .param("fs", "fstype", "xfs");
+    }
+}
