@@ -71,7 +71,8 @@ public final class Companions {
     private Optional<Lack> locks(Primitive user) {
         // cman runs dlm itself
         boolean isCman = facts.topology().cluster().property("cluster-infrastructure").equals(Optional.of("cman"));
-        return lack(!has("controld") && !isCman, user, "a clone of ocf:pacemaker:controld", "It does not start without the lock manager dlm.");
+        return lack(!has("controld") && !isCman, user, "a clone of ocf:pacemaker:controld",
+                "It does not start without the lock manager dlm.");
     }
 
     private Optional<Lack> volume(Primitive mount) {
