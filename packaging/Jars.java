@@ -30,13 +30,17 @@ import javafx.css.Stylesheet;
 /// Writes jars anew for a quick start: not compressed, which a package does better for all of them together; and with no class in a
 /// format before that of Java 8, since Java keeps none of these in its ahead-of-time cache; and without sealed packages, with which Java
 /// does not start from a cache once the jars have been moved. The program's style sheets are added in the form that JavaFX need not parse,
-/// and the native parts of JavaFX moved beside their jar, or it compares them with copies in the user's home at each start. The pictures of
-/// the layout library's documentation are left out, and the names of local variables; [PlainCode] writes out what Java would make at each start.
+/// and the native parts of JavaFX moved beside their jar, or it compares them with copies in the user's home at each start.
+/// [PlainCode] writes out what Java would make at each start. Left out are files that nothing here uses, the names of local variables, and the
+/// line numbers of libraries.
 ///
-/// `java -cp JAVAFX Jars.java JAR...`
+/// `java -cp JAVAFX Jars.java PROGRAM LIBRARY...`
 final class Jars {
 
     private static final Pattern NATIVE = Pattern.compile("[^/]+\\.(so|dylib)");
+    /// pictures of the layout library's manual, encodings for reading Chinese, Japanese and Korean PDF files, and other looks
+    private static final Pattern UNUSED = Pattern.compile("images/.*|org/apache/fontbox/cmap/(?!Identity)[^.]+"
+            + "|atlantafx/base/theme/(nord|cupertino|dracula).*ss");
     private static final Pattern OWN_STYLES = Pattern.compile("org/quorate/app/.*\\.css");
     private static final Pattern SEALED = Pattern.compile("(?mi)^Sealed:.*\\R");
 
@@ -49,11 +53,12 @@ final class Jars {
             all[i] = Path.of(jars[i]).toUri().toURL();
         }
         try (URLClassLoader loader = new URLClassLoader(all)) {
-            ClassFile format = ClassFile.of(ClassFile.ConstantPoolSharingOption.NEW_POOL, ClassFile.DebugElementsOption.DROP_DEBUG,
+            ClassFile ofProgram = ClassFile.of(ClassFile.ConstantPoolSharingOption.NEW_POOL, ClassFile.DebugElementsOption.DROP_DEBUG,
                     ClassFile.ClassHierarchyResolverOption.of(ClassHierarchyResolver.ofResourceParsing(loader)));
+            ClassFile ofLibraries = ofProgram.withOptions(ClassFile.LineNumbersOption.DROP_LINE_NUMBERS);
             for (String jar : jars) {
                 if (isCompressed(jar)) {
-                    renew(Path.of(jar), format);
+                    renew(Path.of(jar), jar.equals(jars[0]) ? ofProgram : ofLibraries);
                 }
             }
         }
@@ -72,7 +77,7 @@ final class Jars {
         try (ZipFile old = new ZipFile(jar.toFile());
                 OutputStream out = Files.newOutputStream(fresh);
                 ZipOutputStream written = new ZipOutputStream(out)) {
-            List<? extends ZipEntry> entries = old.stream().filter(entry -> !entry.getName().startsWith("images/"))
+            List<? extends ZipEntry> entries = old.stream().filter(entry -> !UNUSED.matcher(entry.getName()).matches())
                     .sorted(Comparator.comparing(entry -> !entry.getName().startsWith("META-INF"))).toList();
             for (ZipEntry entry : entries) {
                 byte[] content = old.getInputStream(entry).readAllBytes();
