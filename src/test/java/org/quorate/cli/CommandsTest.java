@@ -74,6 +74,13 @@ class CommandsTest {
     }
 
     @Test
+    void aCheckWithoutOptionsHasTheirDefaults() {
+        for (String design : List.of("samples/review-me", "samples/stretched-two-site.yaml", "samples/nothing.yaml")) {
+            assertThat(run("check", design)).isEqualTo(run("check", "--", design));
+        }
+    }
+
+    @Test
     void filesOpenTheWindowAndEverythingElseIsACommand() {
         assertThat(Commands.isCommand(List.of())).isFalse();
         assertThat(Commands.isCommand(List.of("samples/two-node-qdevice.yaml"))).isFalse();
