@@ -130,7 +130,7 @@ final class Verdicts {
     }
 
     private static String text(@org.jspecify.annotations.Nullable Verdict verdict, String key) {
-        return verdict != null ? verdict.text() : key.startsWith("fencing ") ? "works" : "";
+        return verdict != null ? verdict.text() : key.startsWith("fencing ") ? "there is a way" : "";
     }
 
     /// The nodes that can be fenced, by name.

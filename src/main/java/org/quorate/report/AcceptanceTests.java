@@ -184,7 +184,9 @@ public final class AcceptanceTests {
                 .ifPresent(vm -> trials.add(trial("A guest's machine crashes", new Event.Crash(Part.of(vm.id())))));
         List<Node> members = review.facts().nodes().clusterNodes();
         // one on which something runs, so that a failover is seen
-        Predicate<Node> isIdle = node -> running(placement, each -> node.name().equals(placement.get(each.name()))).findAny().isEmpty();
+        Predicate<Node> isIdle =
+                node -> running(placement, each -> !each.isRemoteConnection() && node.name().equals(placement.get(each.name()))).findAny()
+                        .isEmpty();
         members.stream().min(Comparator.comparing(isIdle::test)).ifPresent(node -> {
             trials.add(trial("A cluster node dies", new Event.Fail(Part.of(node.machine().orElse(node.element())))));
             if (members.size() > 1) {
@@ -292,7 +294,8 @@ public final class AcceptanceTests {
             List<TimelineStep> later = steps.stream().filter(step -> step.kind() != Kind.FENCING).toList();
             Line shot = new Line("Either %s or %s is fenced; which one is chance.".formatted(Ranges.of(survivor), Ranges.of(fenced)),
                     last(shots, TimelineStep::typical), last(shots, TimelineStep::bound));
-            return later.isEmpty() ? List.of(shot) : List.of(shot, new Line("What ran there runs on the side that is left.",
+            // where the prediction lets the side with the services win, it has no time for the other outcome
+            return review.services().isEmpty() ? List.of(shot) : List.of(shot, new Line("What ran there runs on the side that is left.",
                     last(later, TimelineStep::typical), last(later, TimelineStep::bound)));
         });
     }

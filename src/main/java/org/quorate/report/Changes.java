@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Nodes;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.Consequence;
 import org.quorate.diff.Reasons;
@@ -88,7 +90,8 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, List<S
         }
         long gains = all.stream().filter(Consequence::isGain).count();
         section.add(
-                Html.of("p", (all.isEmpty() ? "" : "Better in %s, worse in %d. ".formatted(Count.of(gains, "point"), all.size() - gains))
+                Html.of("p", (all.isEmpty() ? "" : "Of findings, quorum, fencing and single failures, %s better and %d worse. "
+                        .formatted(Count.of(gains, "is", "are"), all.size() - gains))
                         + objects()));
         if (all.isEmpty()) {
             section.add(Html.of("p", "No finding and no single failure has become better or worse."));
@@ -103,7 +106,8 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, List<S
         for (boolean isGain : List.of(false, true)) {
             List<String> rest =
                     all.stream().skip(MOST).filter(each -> each.isGain() == isGain)
-                            .map(each -> each.before().isEmpty() || each.now().isEmpty() ? each.before() + each.now()
+                            .map(each -> each.before().isEmpty() || each.now().isEmpty()
+                                    ? rules.page(each.topic()).map(page -> page.id() + ": ").orElse("") + each.before() + each.now()
                                     : topic(each, rules) + ".")
                             .distinct().toList();
             if (!rest.isEmpty()) {
@@ -178,6 +182,7 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, List<S
         if (lines.isEmpty()) {
             lines.add(Html.of("li", "By the prediction, no resource stops or moves."));
         }
+        newAddresses().forEach(text -> lines.add(Html.of("li", text)));
         comparison.script(Optional.empty()).leftOut().forEach(work -> lines.add(Html.of("li", "By hand: " + work.message())));
         String command = "quorate diff %s DESIGN --format pcs%s".formatted(sources.size() == 1 ? word(sources.getFirst()) : "FOLDER",
                 comparison.hazards().isEmpty() ? "" : " --allow-unsafe");
@@ -187,6 +192,15 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, List<S
                                 .formatted(sources.size() == 1 ? "" : ", FOLDER has the cluster's files"),
                         " They come before the acceptance tests."),
                 Html.of("ul", lines));
+    }
+
+    /// No script gives a machine its address.
+    private Stream<String> newAddresses() {
+        Nodes old = Facts.of(comparison.before().topology()).nodes();
+        return Facts.of(comparison.after().topology()).nodes().all().stream().flatMap(node -> old.find(node.name()).stream()
+                .flatMap(earlier -> Inventory.addresses(comparison.after().topology(), node).stream()
+                        .filter(address -> !Inventory.addresses(comparison.before().topology(), earlier).contains(address)))
+                .map(address -> "By hand, before: see that %s answers at %s.".formatted(node.name(), address)));
     }
 
     /// Which objects differ, by what has happened to them.

@@ -71,9 +71,12 @@ final class Foundations {
         if (isEqual && (row.quorate() || votes.tieNode().isEmpty() || 2 * row.left() != votes.expected())) {
             return row.lost();
         }
-        String some = row.lost().replace("any cluster node", "one cluster node").replace("any ", "");
+        if (isEqual) {
+            int others = review.quorum().byCount().indexOf(row) - 1;
+            return votes.tieNode().orElseThrow() + (others == 0 ? "" : " and %d more".formatted(others));
+        }
         return row.left() == votes.expected() || row.left() == 0 ? row.lost()
-                : some + (isEqual ? ", with " + votes.tieNode().orElseThrow() : ", at worst");
+                : row.lost().replace("any cluster node", "one cluster node").replace("any ", "") + ", at worst";
     }
 
     /// Down to the first loss of quorum; of many losses the first and the last ones.

@@ -101,7 +101,7 @@ class AcceptanceTestsTest {
         Designs random = Designs.cluster().hosts(2).fenceEach().param("fence-node1", "pcmk_delay_max", "15s")
                 .param("fence-node2", "pcmk_delay_max", "15s").resource("db", "ocf:heartbeat:pgsql");
         assertThat(lines(test(tests(random.design()), "A cluster node is cut off from the others").stages().getFirst()))
-                .first().isEqualTo("Either node1 or node2 is fenced; which one is chance.");
+                .containsExactly("Either node1 or node2 is fenced; which one is chance.", "What ran there runs on the side that is left.");
     }
 
     @Test

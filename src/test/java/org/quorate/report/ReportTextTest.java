@@ -26,6 +26,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.importing.source.Source;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Info;
@@ -246,12 +247,23 @@ class ReportTextTest {
     @Test
     void aTieBreakerSaysWhichHalfGoesOn() {
         assertThat(text(report(Designs.cluster().nodes(4).fenceEach().quorum("auto_tie_breaker", "1").design())))
-                .contains("enough for the side that has node1", "2 cluster nodes, with node1").doesNotContain("any 2 cluster nodes");
+                .contains("enough for the side that has node1", "node1 and 1 more").doesNotContain("any 2 cluster nodes");
     }
 
     @Test
     void withoutCorosyncConfNothingIsSimplyReady() throws IOException, UnusableFileException {
         assertThat(text(report(imported(Files.readString(Path.of("src/test/resources/cases/sbd-disk.xml"))))))
                 .contains("once corosync.conf is reviewed", "if corosync.conf is as usual");
+    }
+
+    @Test
+    void aNewAddressIsWorkForHands() throws IOException, UnusableFileException {
+        Design found = sosreport();
+        ClusterNode node = found.topology().named(ClusterNode.class, "node2").orElseThrow();
+        Design moved = found.withTopology(
+                found.topology()
+                        .withElements(found.topology().elements().with(node.withAddresses(List.of("192.0.2.12", "198.51.100.99")))));
+        assertThat(text(ReportText.html(review(moved).since(found, new Checker(Rules.standard())))))
+                .contains("see that node2 answers at 198.51.100.99", "--allow-unsafe").doesNotContain("answers at 192.0.2.12");
     }
 }
