@@ -83,7 +83,7 @@ public final class ReportText {
                 foundations.fencing(), foundations.accepted(), foundations.notes(), foundations.unknown(), foundations.ground(),
                 review.changes().map(Changes::values).orElse(List.of()),
                 review.changes().filter(_ -> !review.isRefused()).map(Changes::applying).orElse(List.of()),
-                new Inventory(review).section(), Software.of(review), figure.join(), review.isRefused() ? List.of() : Checklist.of(review),
+                new Inventory(review).section(), figure.join(), Software.of(review), review.isRefused() ? List.of() : Checklist.of(review),
                 tests.join(), upkeep.join(), signatures(review, front.hasRisks()));
     }
 

@@ -11,7 +11,7 @@ import org.quorate.model.Primitive;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
-/// The inventory's second part: what runs on the machines.
+/// What runs on the machines.
 final class Software {
 
     private Software() {
@@ -36,6 +36,9 @@ final class Software {
                 .forEach((agent, names) -> table.row(Ranges.of(names), Html.of("td", agent.toString()).styled("m")));
         if (!table.isEmpty()) {
             section.add(table.html("prepare"));
+        }
+        if (!section.isEmpty()) {
+            section.addFirst(Html.of("h2", "Software and services"));
         }
         return section;
     }
