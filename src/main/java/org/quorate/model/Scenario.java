@@ -3,8 +3,10 @@ package org.quorate.model;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Events, and what is to come of them: a test of the design.
 ///
@@ -43,6 +45,13 @@ public record Scenario(String name, String description, List<List<String>> steps
             unfenceable = List.copyOf(unfenceable);
         }
 
+        private Expectation without(Set<String> gone) {
+            Map<String, String> left = new java.util.LinkedHashMap<>();
+            runs.forEach((resource, node) -> left.put(resource, gone.contains(node) ? ANY : node));
+            left.keySet().removeIf(resource -> names(resource, gone));
+            return new Expectation(quorate, left, kept(stopped, gone), kept(fenced, gone), kept(unfenceable, gone), nobodyFenced, within);
+        }
+
         private Expectation speakingOf(String old, String name) {
             Map<String, String> swapped = new java.util.LinkedHashMap<>();
             runs.forEach((resource, node) -> swapped.put(swap(resource, old, name), swap(node, old, name)));
@@ -53,6 +62,20 @@ public record Scenario(String name, String description, List<List<String>> steps
     /// The same with another name for what was called so.
     public Scenario speakingOf(String old, String newName) {
         return new Scenario(name, description, steps.stream().map(step -> swapped(step, old, newName)).toList(), expected.speakingOf(old, newName));
+    }
+
+    /// The same without what it expects of things that are gone; empty when one of them takes part in its events.
+    public Optional<Scenario> without(Set<String> gone) {
+        return steps.stream().flatMap(List::stream).anyMatch(event -> names(event, gone)) ? Optional.empty()
+                : Optional.of(new Scenario(name, description, steps, expected.without(gone)));
+    }
+
+    private static List<String> kept(List<String> words, Set<String> gone) {
+        return words.stream().filter(each -> !names(each, gone)).toList();
+    }
+
+    private static boolean names(String words, Set<String> any) {
+        return Stream.of(words.split("[:+/]")).anyMatch(any::contains);
     }
 
     private static List<String> swapped(List<String> words, String old, String name) {

@@ -21,6 +21,7 @@ import org.quorate.compose.Offer;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
+import org.quorate.text.Count;
 
 /// Undo, redo, delete, cut, copy, paste.
 public final class EditCommands {
@@ -123,8 +124,10 @@ public final class EditCommands {
 
     private void delete(Deletion deletion, Edit edit) {
         OwnStep done = OwnStep.commit(session, edit);
-        if (deletion.all().size() > 1) {
-            notices.say(deletion.all().size() + " objects deleted.", Map.of("Undo", () -> takeBack(done)));
+        int scenarios = deletion.design().scenarios().size() - session.design().scenarios().size();
+        if (deletion.all().size() > 1 || scenarios > 0) {
+            notices.say(Count.of(deletion.all().size(), "object") + " deleted" + (scenarios == 0 ? "." : ", and " + Count.of(scenarios, "scenario") + " that cannot be played any more."),
+                    Map.of("Undo", () -> takeBack(done)));
         }
     }
 

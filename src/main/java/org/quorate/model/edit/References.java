@@ -36,11 +36,12 @@ import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
+import org.quorate.model.ResourceSet;
+import org.quorate.model.Scenario;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
-import org.quorate.model.ResourceSet;
 import org.quorate.model.Tag;
 import org.quorate.model.Template;
 import org.quorate.model.Unmodelled;
@@ -52,6 +53,7 @@ final class References {
     private final Predicate<ElementId> lost;
     private final Set<String> resources = new HashSet<>();
     private final Set<String> nodes = new HashSet<>();
+    private final Set<ElementId> units = new HashSet<>();
     private final Set<String> roles = new HashSet<>();
     /// all CIB ids of whatever goes, for tags
     private final Set<String> cibIds = new HashSet<>();
@@ -65,6 +67,9 @@ final class References {
         for (ElementId id : ids) {
             elements.find(id).ifPresent(references::addNames);
         }
+        elements.of(Pdu.class).forEach(pdu -> references.units.add(pdu.id()));
+        // a node that two elements state is there as long as one of them is
+        elements.stream().filter(element -> !ids.contains(element.id())).flatMap(element -> node(element).stream()).forEach(references.nodes::remove);
         return references;
     }
 
@@ -80,13 +85,19 @@ final class References {
         if (!(element instanceof ClusterNode) && element instanceof ClusterElement) {
             cibIds.add(element.name());
         }
-        switch (element) {
-            case ClusterNode node -> nodes.add(node.name());
-            case AclRole role -> roles.add(role.name());
-            case Primitive primitive when primitive.isRemoteConnection() -> nodes.add(primitive.name());
-            case Primitive primitive -> primitive.guestNode().ifPresent(nodes::add);
-            default -> { }
+        if (element instanceof AclRole) {
+            roles.add(element.name());
         }
+        node(element).ifPresent(nodes::add);
+    }
+
+    /// The name of the node that an element makes.
+    private static Optional<String> node(Element element) {
+        return switch (element) {
+            case ClusterNode node -> Optional.of(node.name());
+            case Primitive primitive -> primitive.isRemoteConnection() ? Optional.of(primitive.name()) : primitive.guestNode();
+            default -> Optional.empty();
+        };
     }
 
     /// Whether an element cannot be without what goes.
@@ -95,7 +106,8 @@ final class References {
             case SiteLink link -> lost.test(link.from()) || lost.test(link.to());
             case ClusterNode node -> node.machine().filter(lost).isPresent();
             case RemoteNodeEntry entry -> nodes.contains(entry.name());
-            case Primitive primitive -> primitive.machine().filter(lost).isPresent() || primitive.template().filter(resources::contains).isPresent();
+            case Primitive primitive -> primitive.machine().filter(lost).isPresent() || primitive.template().filter(resources::contains).isPresent()
+                    || isIdle(primitive);
             case Group group -> !group.members().isEmpty() && resources.containsAll(group.members());
             case Clone clone -> resources.contains(clone.child());
             case Constraint constraint -> isFatalFor(constraint);
@@ -105,6 +117,21 @@ final class References {
             case Site _, Rack _, PowerFeed _, Pdu _, Network _, Switch _, Host _, VirtualMachine _, SharedStorage _,
                  QuorumDevice _, Template _, AclRole _, AclTarget _, AclGroup _, Alert _, Unmodelled _, Note _ -> false;
         };
+    }
+
+    /// A fence device without its last target would be asked to fence anybody. That of a PDU stays with the PDU, for its next hosts.
+    private boolean isIdle(Primitive primitive) {
+        return !nodes.isEmpty() && primitive.isFenceDevice() && HostLists.namesOnly(primitive, nodes)
+                && primitive.wiring().flatMap(wiring -> kept(wiring.unit())).filter(units::contains).isEmpty();
+    }
+
+    /// Those that play nothing that goes, without what they expect of it.
+    List<Scenario> kept(List<Scenario> scenarios, Elements before) {
+        Set<String> names = new HashSet<>();
+        before.stream().filter(element -> lost.test(element.id())).forEach(element -> names.add(element.name()));
+        before.stream().filter(element -> !lost.test(element.id())).forEach(element -> names.remove(element.name()));
+        names.addAll(nodes);
+        return scenarios.stream().flatMap(scenario -> scenario.without(names).stream()).toList();
     }
 
     /// a constraint with sets can be without one resource, but not without all
@@ -140,7 +167,7 @@ final class References {
                     storage.luns().stream().map(lun -> lun.withUsers(kept(lun.users()))).toList(),
                     keptSupplies(storage.supplies()), keptPorts(storage.ports()));
             case QuorumDevice device -> device.withPlace(kept(device.place()));
-            case Primitive primitive -> primitive.withWiring(primitive.wiring().map(wiring ->
+            case Primitive primitive -> (primitive.isFenceDevice() && !nodes.isEmpty() ? HostLists.without(primitive, nodes) : primitive).withWiring(primitive.wiring().map(wiring ->
                     new Primitive.Wiring(kept(wiring.unit()), kept(wiring.power()), keptPort(wiring.port()))));
             case Group group -> group.withMembers(keptNames(group.members()));
             case FencingLevel level -> level.withDevices(keptNames(level.devices()));

@@ -19,7 +19,7 @@ public final class Removal {
     }
 
     /// What goes when these go: their constraints, the virtual machines' resources, clones and groups that would be
-    /// empty, fencing levels without devices. The order is that of the design.
+    /// empty, fencing levels without devices, fence devices without targets. The order is that of the design.
     public static Set<ElementId> closure(Design design, Collection<ElementId> ids) {
         Elements elements = design.topology().elements();
         Set<ElementId> gone = new HashSet<>(ids);
@@ -57,6 +57,6 @@ public final class Removal {
             }
         }
         return design.withTopology(design.topology().withElements(Elements.of(rest)).withCluster(lost.droppedFrom(design.topology().cluster())))
-                .withDiagram(design.diagram().without(gone));
+                .withDiagram(design.diagram().without(gone)).withScenarios(lost.kept(design.scenarios(), elements));
     }
 }

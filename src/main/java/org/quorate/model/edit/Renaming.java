@@ -33,7 +33,7 @@ import org.quorate.model.Value;
 /// Giving an element another name wherever it is spoken of.
 ///
 /// A resource's name stands in groups, clones, bundles, constraints, tags, ACLs and fencing levels, a template's in primitives and constraints; a node's name in location constraints and
-/// their `#uname` expressions, fencing levels, node entries, and in fence devices' `pcmk_host_list` and `pcmk_host_map`.
+/// their `#uname` expressions, fencing levels, node entries, and in fence devices' [HostLists].
 /// Scenarios speak of anything by its name. The resource of a remote node has the node's name, so renaming it does both.
 public final class Renaming {
 
@@ -153,8 +153,7 @@ public final class Renaming {
             case FencingLevel level when level.target() instanceof FencingLevel.NodeTarget(String node) && node.equals(old) ->
                     level.withTarget(new FencingLevel.NodeTarget(name));
             case RemoteNodeEntry entry when entry.name().equals(old) -> entry.withName(name);
-            case Primitive primitive when primitive.isFenceDevice() -> primitive.withInstanceAttributes(
-                    hostMapRenamed(hostListRenamed(primitive.instanceAttributes(), old, name), old, name));
+            case Primitive primitive when primitive.isFenceDevice() -> HostLists.renamed(primitive, old, name);
             default -> element;
         };
     }
@@ -176,21 +175,5 @@ public final class Renaming {
                  CibRule.ForeignExpression _ -> expression;
         }).toList();
         return rule.withExpressions(expressions);
-    }
-
-    /// names in `pcmk_host_list` are separated by blanks, commas or semicolons
-    private static List<NvSet> hostListRenamed(List<NvSet> sets, String old, String name) {
-        return NvSet.text(sets, "pcmk_host_list")
-                .map(list -> list.replaceAll("(^|[\\s,;])" + java.util.regex.Pattern.quote(old) + "(?=$|[\\s,;])",
-                        "$1" + java.util.regex.Matcher.quoteReplacement(name)))
-                .map(list -> NvSet.with(sets, "pcmk_host_list", Optional.of(Value.of(list)))).orElse(sets);
-    }
-
-    /// `pcmk_host_map` is `node:port[,port];node:port`
-    private static List<NvSet> hostMapRenamed(List<NvSet> sets, String old, String name) {
-        return NvSet.text(sets, "pcmk_host_map")
-                .map(map -> map.replaceAll("(^|[;\\s])" + java.util.regex.Pattern.quote(old) + "(?=:)",
-                        "$1" + java.util.regex.Matcher.quoteReplacement(name)))
-                .map(map -> NvSet.with(sets, "pcmk_host_map", Optional.of(Value.of(map)))).orElse(sets);
     }
 }

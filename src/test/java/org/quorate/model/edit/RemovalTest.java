@@ -3,6 +3,8 @@ package org.quorate.model.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -10,11 +12,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
+import org.quorate.model.Scenario;
+import org.quorate.template.Templates;
 
 class RemovalTest {
 
@@ -22,7 +27,6 @@ class RemovalTest {
         return Edit.remove("Delete", List.of(ids)).apply(design);
     }
 
-    /// A fence device keeps its targets: that one of them is unknown is for rule FEN-09 to say.
     @ParameterizedTest
     @MethodSource("org.quorate.model.edit.DesignsWithEverything#all")
     void nothingElseRefersToWhatIsGone(Design design) {
@@ -32,8 +36,8 @@ class RemovalTest {
             assertThat(DesignsWithEverything.ids(after.topology())).as("ids without " + element.id()).isSubsetOf(there);
             assertThat(after.diagram().spots().keySet()).isSubsetOf(there);
             Set<String> spokenOf =
-                    after.topology().elements().stream().filter(each -> !(each instanceof Primitive primitive && primitive.isFenceDevice()))
-                            .flatMap(each -> DesignsWithEverything.texts(each).stream()).collect(Collectors.toSet());
+                    after.topology().elements().stream().flatMap(each -> DesignsWithEverything.texts(each).stream())
+                            .collect(Collectors.toSet());
             spokenOf.retainAll(names(design));
             assertThat(spokenOf).as("names without " + element.id()).isSubsetOf(names(after));
         }
@@ -65,5 +69,40 @@ class RemovalTest {
         assertThat(after.topology().named(Group.class, "shop").orElseThrow().members()).containsExactly("ip");
         assertThat(names(design)).contains("twice").hasSize(names(after).size() + 5);
         assertThat(Removal.closure(after, List.of(Designs.id("ip")))).contains(Designs.id("shop"));
+    }
+
+    private static Design threeNodes() {
+        return Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+    }
+
+    private static Optional<String> parameter(Design design, String device, String name) {
+        return design.topology().named(Primitive.class, device).orElseThrow().parameter(name);
+    }
+
+    @Test
+    void fenceDevicesForgetANodeThatGoes() {
+        Design after = without(threeNodes(), ElementId.of("node1"), ElementId.of("node3"));
+        assertThat(parameter(after, "watchdog", "pcmk_host_list")).contains("node2,remote1,remote2");
+        assertThat(parameter(after, "fence-pdu-a1", "pcmk_host_map")).contains("remote1:2");
+        assertThat(after.topology().named(Primitive.class, "fence-node1")).as("it has nobody left to fence").isEmpty();
+        assertThat(parameter(after, "fence-pdu-c1", "pcmk_host_map")).as("it stays with its PDU").isEmpty();
+    }
+
+    @Test
+    void delaysByNodeFollowTheNodes() {
+        Design design = Designs.cluster().nodes(3).fence("all", "fence_ipmilan", "node1", "node2", "node3")
+                .param("all", "pcmk_delay_base", "node1:5s;node2:0;node3:1s").design();
+        ElementId second = design.topology().named(ClusterNode.class, "node2").orElseThrow().id();
+        assertThat(parameter(without(design, second), "all", "pcmk_delay_base")).contains("node1:5s;node3:1s");
+        assertThat(parameter(Edit.rename(second, "b").apply(design), "all", "pcmk_delay_base")).contains("node1:5s;b:0;node3:1s");
+    }
+
+    @Test
+    void scenariosGoWithWhatTheyPlayAndExpectNothingOfWhatIsGone() {
+        Design after = without(threeNodes(), ElementId.of("node2"));
+        assertThat(after.scenarios()).extracting(Scenario::name).contains("A cluster node dies")
+                .doesNotContain("A node is on standby when another dies");
+        assertThat(after.scenarios()).filteredOn(scenario -> scenario.name().equals("A rack loses its power")).singleElement()
+                .satisfies(scenario -> assertThat(scenario.expected().fenced()).containsExactly("remote2"));
     }
 }
