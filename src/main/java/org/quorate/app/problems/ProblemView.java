@@ -98,13 +98,13 @@ final class ProblemView {
     }
 
     private Node remedy(Row row, Finding finding) {
-        return finding.fixes().stream().findFirst().<Node>map(fix -> link(label(fix), () -> acts.remedy().accept(row)))
+        return finding.fixes().stream().findFirst().<Node>map(fix -> link(label(finding, fix), () -> acts.remedy().accept(row)))
                 .orElseGet(() -> link(RemedyPart.command(finding).map(Command::text).orElse("What to do, or accept it…"),
                         () -> acts.remedy().accept(row)));
     }
 
-    private static String label(Fix fix) {
-        return fix.choice() ? "Choose…" : fix.label();
+    private static String label(Finding finding, Fix fix) {
+        return !fix.choice() ? fix.label() : finding.fixes().size() == 1 ? fix.label() + "…" : "Choose a remedy…";
     }
 
     private static Hyperlink link(String text, Runnable run) {

@@ -1,14 +1,19 @@
 package org.quorate.rules.domains;
 
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Votes;
 import org.quorate.finding.Severity;
+import org.quorate.model.ElementId;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.prevention.Precautions;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.quorum.VoteState;
@@ -50,7 +55,8 @@ final class Dom01QuorumSurvivesDomain implements Rule {
 
     private static Stream<Problem> problem(Facts facts, QuorumOutlook outlook, FailureDomain domain) {
         Votes votes = facts.votes();
-        VoteState after = outlook.after(facts.failureDomains().outage(domain));
+        Outage outage = facts.failureDomains().outage(domain);
+        VoteState after = outlook.after(outage);
         if (after.isQuorate()) {
             return Stream.empty();
         }
@@ -58,6 +64,22 @@ final class Dom01QuorumSurvivesDomain implements Rule {
         Problem problem = Problem.of("The loss of %s takes quorum: %s left together, and %d are needed."
                 .formatted(domain, left == 1 ? "1 vote is" : left + " votes are", votes.quorum()), domain.element())
                 .because("Quorum is %d of %d expected votes.".formatted(votes.quorum(), votes.expected()));
+        for (Edit edit : Precautions.forQuorum(facts, outage, changed -> survives(facts, changed, domain))) {
+            problem = problem.choice(edit);
+        }
         return Stream.of(domain.kind() == FailureDomain.Kind.SITE ? problem.as(Severity.WARNING) : problem);
+    }
+
+    /// A host that moves must not take the trouble along.
+    private static boolean survives(Facts before, Facts changed, FailureDomain domain) {
+        Set<ElementId> fatal = fatal(changed);
+        return !fatal.contains(domain.element()) && fatal(before).containsAll(fatal);
+    }
+
+    private static Set<ElementId> fatal(Facts facts) {
+        QuorumOutlook outlook = QuorumOutlook.of(facts);
+        return facts.failureDomains().all().stream()
+                .filter(domain -> isShared(facts, domain) && !outlook.after(facts.failureDomains().outage(domain)).isQuorate())
+                .map(FailureDomain::element).collect(Collectors.toSet());
     }
 }

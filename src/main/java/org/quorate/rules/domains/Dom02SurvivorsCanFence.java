@@ -1,6 +1,8 @@
 package org.quorate.rules.domains;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -8,8 +10,10 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.prevention.Precautions;
 
 final class Dom02SurvivorsCanFence implements Rule {
 
@@ -26,19 +30,30 @@ final class Dom02SurvivorsCanFence implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.fencing().isEnabled() ? facts.failureDomains().all().stream().flatMap(domain -> problem(facts, domain)) : Stream.empty();
+        Map<FailureDomain, List<Node>> stuck = new LinkedHashMap<>();
+        if (facts.fencing().isEnabled()) {
+            facts.failureDomains().all().forEach(domain -> stuck.put(domain, stuck(facts, facts.failureDomains().outage(domain))));
+        }
+        // one remedy for all: a cluster has watchdogs or has none
+        List<Node> all = facts.nodes().all().stream().filter(node -> stuck.values().stream().anyMatch(nodes -> nodes.contains(node))).toList();
+        return stuck.entrySet().stream().filter(entry -> !entry.getValue().isEmpty()).map(entry -> problem(facts, entry.getKey(), entry.getValue(), all));
     }
 
-    private static Stream<Problem> problem(Facts facts, FailureDomain domain) {
+    private static Problem problem(Facts facts, FailureDomain domain, List<Node> stuck, List<Node> all) {
         Outage outage = facts.failureDomains().outage(domain);
-        List<Node> stuck = facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST && !outage.works(node))
-                .filter(node -> facts.fencing().isCovered(node) && !facts.fenceAvailability().canFence(node, outage)).toList();
-        boolean survivors = facts.nodes().clusterNodes().stream().anyMatch(outage::works);
-        if (stuck.isEmpty() || !survivors) {
-            return Stream.empty();
-        }
-        return Stream.of(Problem.of("When %s fails, nobody can fence %s: every fence path fails too."
+        Problem problem = Problem.of("When %s fails, nobody can fence %s: every fence path fails too."
                         .formatted(domain, stuck.stream().map(Node::name).collect(Collectors.joining(", "))),
-                Stream.concat(Stream.of(domain.element()), stuck.stream().map(Node::element)).toList()));
+                Stream.concat(Stream.of(domain.element()), stuck.stream().map(Node::element)).toList());
+        for (Edit edit : Precautions.forFencing(facts, outage, all, changed -> stuck(changed, changed.faultTree().outage(outage.failed())).isEmpty())) {
+            problem = problem.choice(edit);
+        }
+        return problem;
+    }
+
+    /// Nobody waits for fencing where no cluster node is left.
+    private static List<Node> stuck(Facts facts, Outage outage) {
+        return facts.nodes().clusterNodes().stream().noneMatch(outage::works) ? List.of()
+                : facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST && !outage.works(node))
+                .filter(node -> facts.fencing().isCovered(node) && !facts.fenceAvailability().canFence(node, outage)).toList();
     }
 }

@@ -13,9 +13,12 @@ import org.quorate.analysis.FenceWiring;
 import org.quorate.analysis.Node;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.Equipment;
 import org.quorate.model.FencingLevel;
+import org.quorate.model.Host;
 import org.quorate.model.NvSet;
 import org.quorate.model.Pdu;
+import org.quorate.model.PowerSupply;
 import org.quorate.model.Primitive;
 import org.quorate.model.Value;
 import org.quorate.model.edit.Changes;
@@ -23,29 +26,33 @@ import org.quorate.model.edit.Edit;
 
 /// What a node's new outlets mean for its fencing: the devices of the new PDUs take the places of those of the old ones; where a new PDU
 /// has no device, the level goes.
-final class Rewiring {
+public final class Rewiring {
 
     private final Node node;
     private final Map<ElementId, Optional<ElementId>> units = new LinkedHashMap<>();
 
-    Rewiring(Node node) {
+    public Rewiring(Node node) {
         this.node = node;
     }
 
     /// @param unit empty: no PDU takes its place
-    void replace(ElementId old, Optional<ElementId> unit) {
+    public void replace(ElementId old, Optional<ElementId> unit) {
         units.put(old, unit);
     }
 
-    Design in(Design design) {
+    /// @param design in which the node's host has its new supplies
+    public Design in(Design design) {
         Facts facts = Facts.of(design.topology());
         Map<String, Optional<String>> devices = new LinkedHashMap<>();
         units.forEach((old, unit) -> device(facts, old).filter(device -> device.reach(node.name()) == FenceDevice.Reach.YES)
                 .ifPresent(device -> devices.put(device.name(), unit.flatMap(id -> device(facts, id)).map(FenceDevice::name))));
         Design wired = design;
-        for (Map.Entry<String, Optional<String>> entry : devices.entrySet()) {
-            wired = targets(wired, entry.getKey(), false);
-            wired = entry.getValue().isPresent() ? targets(wired, entry.getValue().get(), true) : wired;
+        for (String old : devices.keySet()) {
+            wired = targets(wired, old, Optional.empty());
+        }
+        for (ElementId unit : units.values().stream().flatMap(Optional::stream).distinct().toList()) {
+            Optional<FenceDevice> device = device(facts, unit).filter(each -> devices.containsValue(Optional.of(each.name())));
+            wired = device.isPresent() ? switched(wired, unit, device.get()) : wired;
         }
         for (FencingLevel level : facts.fencing().levels(node.name())) {
             wired = level.target() instanceof FencingLevel.NodeTarget ? level(wired, level, devices) : wired;
@@ -66,26 +73,40 @@ final class Rewiring {
                 : Changes.element(design, level.id(), FencingLevel.class, each -> each.withDevices(names));
     }
 
-    private Design targets(Design design, String device, boolean added) {
-        return design.topology().named(Primitive.class, device).map(primitive -> Edit.put("", mapped(primitive, added)).apply(design)).orElse(design);
+    /// The host's supplies at a PDU get the outlets after the last one that is in use, and the PDU's device switches them.
+    private Design switched(Design design, ElementId unit, FenceDevice device) {
+        Stream<String> drawn = design.topology().elements().stream().filter(Equipment.class::isInstance)
+                .flatMap(each -> ((Equipment) each).supplies().stream()).filter(supply -> supply.source().equals(Optional.of(unit)))
+                .flatMap(supply -> supply.outlet().stream());
+        int last = Stream.concat(drawn, device.ports().values().stream().flatMap(List::stream)).filter(port -> port.matches("\\d{1,4}"))
+                .mapToInt(Integer::parseInt).max().orElse(0);
+        Host host = design.topology().find(node.machine(), Host.class).orElseThrow();
+        List<PowerSupply> supplies = new ArrayList<>();
+        List<String> outlets = new ArrayList<>();
+        for (PowerSupply supply : host.supplies()) {
+            boolean here = supply.source().equals(Optional.of(unit));
+            if (here) {
+                outlets.add(supply.outlet().isPresent() ? supply.outlet().get() : Integer.toString(++last));
+            }
+            supplies.add(here ? new PowerSupply(supply.source(), Optional.of(outlets.getLast())) : supply);
+        }
+        return targets(Edit.put("", host.withSupplies(supplies)).apply(design), device.name(), Optional.of(String.join(",", outlets)));
     }
 
-    /// `node1:1;node2:2`, with the next outlet that is free, or the list of names where there is no map
-    private Primitive mapped(Primitive device, boolean added) {
-        boolean byMap = device.parameter("pcmk_host_map").isPresent();
+    /// @param outlets those of the node; empty: the device fences it no longer
+    private Design targets(Design design, String device, Optional<String> outlets) {
+        return design.topology().named(Primitive.class, device).map(primitive -> Edit.put("", mapped(primitive, outlets)).apply(design)).orElse(design);
+    }
+
+    /// `node1:1;node2:2`, or the list of names where there is no map
+    private Primitive mapped(Primitive device, Optional<String> outlets) {
+        boolean byMap = device.parameter("pcmk_host_map").isPresent() || device.parameter("pcmk_host_list").isEmpty();
         String parameter = byMap ? "pcmk_host_map" : "pcmk_host_list";
         List<String> others = Stream.of(device.parameter(parameter).orElse("").split(byMap ? "[;\\s]+" : "[,;\\s]+"))
                 .filter(entry -> !entry.isEmpty() && !entry.split("[:=]", 2)[0].equalsIgnoreCase(node.name())).collect(Collectors.toCollection(ArrayList::new));
-        if (added) {
-            others.add(byMap ? node.name() + ":" + (highest(others) + 1) : node.name());
-        }
+        outlets.ifPresent(own -> others.add(byMap ? node.name() + ":" + own : node.name()));
         String text = String.join(byMap ? ";" : ",", others);
         return device.withInstanceAttributes(
                 NvSet.with(device.instanceAttributes(), parameter, Optional.of(text).filter(each -> !each.isEmpty()).map(Value::of)));
-    }
-
-    private static int highest(List<String> entries) {
-        return entries.stream().flatMap(entry -> Stream.of(entry.replaceFirst("^[^:=]*[:=]", "").split(","))).filter(port -> port.matches("\\d{1,4}"))
-                .mapToInt(Integer::parseInt).max().orElse(0);
     }
 }

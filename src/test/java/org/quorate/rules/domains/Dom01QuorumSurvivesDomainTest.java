@@ -1,7 +1,11 @@
 package org.quorate.rules.domains;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.Facts;
+import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.model.Network;
 import org.quorate.rules.RuleVerdict;
@@ -45,5 +49,13 @@ class Dom01QuorumSurvivesDomainTest {
     void nothingIsSaidOfPlaces() {
         RuleVerdict.of(rule, Designs.cluster().hosts(3))
                 .lacks("The design does not say in which sites and racks, at which feeds and switches the hosts are.");
+    }
+
+    @Test
+    void twoRacksNeedAThirdPlace() {
+        Designs designs = Designs.cluster().rack("A").rack("B").hosts(3).place("host1", "A").place("host2", "A").place("host3", "B");
+        RuleVerdict.of(rule, designs).everyFixRemoves();
+        assertThat(rule.check(Facts.of(designs.design().topology())).flatMap(problem -> problem.fixes().stream())).allMatch(Fix::choice)
+                .extracting(Fix::label).containsExactly("Add a quorum device (lms) outside of A", "Put node1 into a rack of its own");
     }
 }

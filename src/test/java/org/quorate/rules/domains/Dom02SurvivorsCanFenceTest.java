@@ -1,8 +1,13 @@
 package org.quorate.rules.domains;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.Facts;
+import org.quorate.finding.Fix;
 import org.quorate.model.Network;
 import org.quorate.model.Switch;
 import org.quorate.rules.RuleVerdict;
@@ -36,5 +41,23 @@ class Dom02SurvivorsCanFenceTest {
                         "When power feed B fails, nobody can fence node2: every fence path fails too.");
         RuleVerdict.of(rule, Designs.cluster().feed("A").feed("B").hosts(2).supplies("host1", "A", "B").supplies("host2", "B",
                 "A").fenceEach()).findsNothing();
+    }
+
+    @Test
+    void oneRemedyIsForAllRacks() {
+        RuleVerdict.of(rule, rackWithController("B")).everyFixRemoves();
+        assertThat(remedies(rackWithController("B"))).hasSize(2)
+                .containsOnly("Fence node1, node2 and node3 by watchdog (SBD without disks, stonith-watchdog-timeout)");
+    }
+
+    @Test
+    void twoNodesGetWatchdogsOnlyWithAQuorumDevice() {
+        Designs two = Designs.cluster().rack("A").rack("B").hosts(2).place("host1", "A").place("host2", "B").fenceEach();
+        RuleVerdict.of(rule, two).everyFixRemoves();
+        assertThat(remedies(two)).isNotEmpty().allMatch(label -> label.startsWith("Add a quorum device (ffsplit) at a place of its own, and fence"));
+    }
+
+    private List<String> remedies(Designs designs) {
+        return rule.check(Facts.of(designs.design().topology())).flatMap(problem -> problem.fixes().stream()).map(Fix::label).toList();
     }
 }
