@@ -5,29 +5,29 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import javafx.application.Application;
 import javafx.application.Platform;
 import javafx.stage.Stage;
-import org.quorate.app.dialog.WindowDialogs;
 import org.quorate.app.action.Keys;
+import org.quorate.app.dialog.WindowDialogs;
 import org.quorate.app.files.OpenFiles;
 import org.quorate.app.recovery.RecoveryFolder;
-import org.quorate.profile.Places;
 import org.quorate.app.settings.SettingsFile;
+import org.quorate.app.task.Threads;
 import org.quorate.app.theme.Themes;
 import org.quorate.app.welcome.Portraits;
 import org.quorate.importing.source.RunningCluster;
 import org.quorate.lesson.Attempts;
 import org.quorate.lesson.Progress;
+import org.quorate.profile.Places;
 import org.quorate.rules.Rules;
 
 /// The JavaFX application: what all windows share, and the first of them.
 public final class DesignerApplication extends Application {
 
-    private final ExecutorService background = Executors.newFixedThreadPool(2, Thread.ofPlatform().daemon().name("quorate-", 1).factory());
-    private final ExecutorService writer = Executors.newSingleThreadExecutor(Thread.ofPlatform().name("quorate-recovery").factory());
+    private final ExecutorService background = Threads.background();
+    private final ExecutorService writer = Threads.writer();
 
     @Override
     public void start(Stage stage) {

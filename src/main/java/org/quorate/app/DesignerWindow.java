@@ -1,6 +1,5 @@
 package org.quorate.app;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -11,42 +10,35 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Node;
 import javafx.scene.Scene;
-import javafx.scene.input.KeyCombination;
-import javafx.scene.input.MouseEvent;
-import javafx.scene.input.TransferMode;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
 import javafx.stage.Window;
-import org.quorate.app.action.Action;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
 import org.quorate.app.action.Menus;
 import org.quorate.app.canvas.CanvasView;
-import org.quorate.app.canvas.PaletteDrag;
 import org.quorate.app.compare.CompareMode;
 import org.quorate.app.compare.Version;
 import org.quorate.app.control.Typing;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.edit.EditCommands;
 import org.quorate.app.edit.LayoutCommands;
+import org.quorate.app.edit.PowerCard;
 import org.quorate.app.edit.Wizards;
 import org.quorate.app.files.DiskWatch;
 import org.quorate.app.files.FileCommands;
 import org.quorate.app.files.Opened;
-import org.quorate.app.files.RecentMenu;
 import org.quorate.app.files.ReportCommand;
 import org.quorate.app.finder.Finder;
-import org.quorate.app.lesson.LessonCards;
 import org.quorate.app.lesson.LessonMaker;
 import org.quorate.app.lesson.LessonMode;
 import org.quorate.app.lesson.LessonsMenu;
 import org.quorate.app.palette.PaletteTarget;
 import org.quorate.app.palette.QuickAdd;
 import org.quorate.app.picture.PictureCommands;
-import org.quorate.app.preview.PreviewPanel;
 import org.quorate.app.recovery.Autosave;
 import org.quorate.app.recovery.RecoveryOffer;
 import org.quorate.app.settings.Settings;
@@ -58,23 +50,19 @@ import org.quorate.app.shell.Toolbar;
 import org.quorate.app.shell.WindowFrame;
 import org.quorate.app.shell.WindowIcons;
 import org.quorate.app.status.StatusItems;
+import org.quorate.app.welcome.PlanChoice;
 import org.quorate.app.welcome.TemplateChoice;
-import org.quorate.app.welcome.WelcomePage;
 import org.quorate.app.whatif.WhatIfMode;
-import org.quorate.compose.PaletteItem;
-import org.quorate.designfile.DesignFile;
 import org.quorate.drawing.Link;
 import org.quorate.drawing.TitleBlock;
 import org.quorate.finding.Finding;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.lesson.Lessons;
-import org.quorate.model.AgentName;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Names;
 import org.quorate.report.Review;
 import org.quorate.rules.CheckResult;
-import org.quorate.text.Count;
 
 /// One window with one design: puts its parts together.
 public final class DesignerWindow {
@@ -99,7 +87,7 @@ public final class DesignerWindow {
     private final CompareMode compare;
     private final LessonMode lesson;
     private final ReportCommand reports;
-    private Optional<WelcomePage> welcome = Optional.empty();
+    private final StartPage start;
     /// whether the page at the start is shown, which needs no toolbar
     private final BooleanProperty welcomed = new SimpleBooleanProperty();
     private Optional<String> opening = Optional.empty();
@@ -111,15 +99,17 @@ public final class DesignerWindow {
         work = Workspace.of(program);
         dialogs = program.dialogs().apply(stage, program.themes());
         files = new FileCommands(work.session(), work.store(), dialogs, work.tasks(), program.running(), watcher());
+        start = new StartPage(program, work, files, file -> open(List.of(file)), this::learn);
         autosave = new Autosave(work.session(), work.store(), program.recovery(), program.writer(), program.clock());
         canvas = new CanvasView(work.session(), work.selection(), program.themes(), work.tasks());
         work.check().listen(() -> work.check().value().ifPresent(result -> canvas.showFindings(result.findings())));
-        panels = Panels.of(work, paletteTarget(), new Panels.Requests(this::go, this::choose, canvas::reveal, canvas::seek, this::reveal, this::why, this::saveText, this::makeRoom));
+        ExportSaving exports = new ExportSaving(work.store(), dialogs, notices);
+        panels = Panels.of(work, paletteTarget(), new Panels.Requests(this::go, this::choose, canvas::reveal, canvas::seek, this::reveal, this::why, exports::save, this::makeRoom));
         work.check().listen(this::keepPortrait);
         frame = new WindowFrame(canvas.node(), panels.side(), panels.lower(), panels.right());
         whatIf = new WhatIfMode(work.session(), work.selection(), work.tasks(), work.actions(), canvas, frame, dialogs);
         reports = new ReportCommand(work.store(), program.rules(), work.tasks(), dialogs, notices);
-        compare = new CompareMode(work.session(), work.store(), work.tasks(), work.actions(), new CompareMode.Window(frame, canvas, dialogs, program.themes().themeProperty(), work.checker(), this::saveText, reports::since));
+        compare = new CompareMode(work.session(), work.store(), work.tasks(), work.actions(), new CompareMode.Window(frame, canvas, dialogs, program.themes().themeProperty(), work.checker(), exports::save, reports::since));
         lesson = new LessonMode(work.session(), work.selection(), work.store(), work.tasks(), work.actions(), new LessonMode.Window(frame, canvas, whatIf, dialogs, this::welcome,
                 folder -> compare.compareWith(new Version("A solution", () -> Opened.fresh(folder.solution(), List.of()))), findings -> {
                     if (work.sight().show(findings)) {
@@ -225,49 +215,7 @@ public final class DesignerWindow {
     }
 
     private PaletteTarget paletteTarget() {
-        return new PaletteTarget() {
-            @Override
-            public void insert(PaletteItem item) {
-                canvas.insert(item);
-            }
-
-            @Override
-            public void insert(AgentName agent) {
-                canvas.insert(agent);
-                panels.inspector().focusNeeded();
-            }
-
-            @Override
-            public void insertSeveral(PaletteItem item) {
-                canvas.insertSeveral(item);
-            }
-
-            @Override
-            public void insertSeveral(AgentName agent) {
-                canvas.insertSeveral(agent);
-            }
-
-            @Override
-            public Drag begin(PaletteItem item) {
-                PaletteDrag drag = canvas.beginPaletteDrag(item);
-                return new Drag() {
-                    @Override
-                    public void drag(MouseEvent event) {
-                        drag.drag(event);
-                    }
-
-                    @Override
-                    public void finish(MouseEvent event) {
-                        drag.finish(event);
-                    }
-
-                    @Override
-                    public void cancel() {
-                        drag.cancel();
-                    }
-                };
-            }
-        };
+        return new CanvasTarget(canvas, () -> panels.inspector().focusNeeded());
     }
 
     /// What is typed counts for every command. Undo during a drag takes back the drag and no more.
@@ -291,8 +239,10 @@ public final class DesignerWindow {
         work.actions().prepareWith(this::prepare);
         work.actions().bind(Command.CLOSE, this::close);
         files.bind(work.actions());
+        work.actions().bind(Command.PLAN, () -> new PlanChoice(dialogs, program.themes().themeProperty(), work.tasks(), work.checker()).ask().ifPresent(files::begin));
         work.actions().bind(Command.NEW_FROM_TEMPLATE, () -> new TemplateChoice(dialogs).ask().ifPresent(files::begin));
         new EditCommands(work.session(), work.selection(), dialogs, notices, canvas::shows, canvas::paste, canvas::linkRemoval).bind(work.actions());
+        new PowerCard(work.session(), notices).watch();
         new Wizards(work.session(), dialogs).bind(work.actions());
         new LayoutCommands(work.session(), work.tasks(), dialogs, canvas.model()).bind(work.actions());
         work.actions().bind(Command.CHECK, () -> {
@@ -324,47 +274,21 @@ public final class DesignerWindow {
 
     /// Shows the page at the start.
     public void welcome() {
-        welcome.ifPresent(WelcomePage::refresh);
-        WelcomePage page = welcome.orElseGet(this::welcomePage);
-        welcome = Optional.of(page);
         opening = Optional.empty();
-        frame.showPage(page);
+        frame.showPage(start.page());
         welcomed.set(true);
         title();
     }
 
-    private WelcomePage welcomePage() {
-        WelcomePage page = new WelcomePage(work.actions(), this::recent, program.portraits(), program.themes().themeProperty(), work.tasks(), new WelcomePage.Choices(
-                file -> open(List.of(file)), files::begin, gone -> {
-                    if (files.find(gone)) {
-                        forget(List.of(gone));
-                    }
-                }, this::forget));
-        page.add(new LessonCards(program.attempts(), work.tasks(), this::learn));
-        return page;
-    }
-
-    private List<Path> recent() {
-        return program.settings().get().recent();
-    }
-
-    private void forget(List<Path> gone) {
-        program.settings().set(program.settings().get().forgetting(gone));
-        gone.forEach(program.portraits()::forget);
-        welcome.ifPresent(WelcomePage::refresh);
-    }
-
-    /// Keeps what the welcome page will show of the design, when it is in its file and judged.
     private void keepPortrait() {
-        Design design = work.session().design();
-        if (!work.check().isStale() && !work.session().isUnsaved() && !lesson.isOn()) {
-            work.store().path().ifPresent(file -> work.check().value().ifPresent(result -> work.tasks().background().execute(() -> program.portraits().keep(file, design, result))));
+        if (!lesson.isOn()) {
+            start.keepPortrait();
         }
     }
 
     private void build(StackPane layers) {
         Menus menus = new Menus(work.actions());
-        menus.after(Command.OPEN, new RecentMenu(this::recent, file -> open(List.of(file)), () -> forget(recent())));
+        menus.after(Command.OPEN, start.menu());
         menus.after(Command.HELP_COMMANDS, new LessonsMenu(program.attempts().progress(), this::learn));
         panels.outline().setContextMenu(menus.context(List.of(List.of(Command.RENAME), List.of(Command.COLOCATE_SELECTED, Command.ORDER_SELECTED, Command.TAG_SELECTED), List.of(Command.CUT, Command.COPY, Command.PASTE, Command.DUPLICATE, Command.DELETE))));
         StatusItems status = new StatusItems(work.session(), work.selection(), work.check(), work.quorum(), work.matrix(), () -> canvas.model().links().selected().map(Link::caption), id -> panels.find(id).ifPresent(frame::open));
@@ -387,8 +311,8 @@ public final class DesignerWindow {
         root.setBottom(new StatusBar(left, status.right(), frame.regionsShownProperty(), work.tasks()));
         Scene scene = new Scene(enlarged);
         program.themes().dress(scene);
-        furtherKeys(scene);
-        dropFiles(scene);
+        SceneInput.furtherKeys(scene, work.actions());
+        SceneInput.dropFiles(scene, this::open);
         stage.setScene(scene);
         stage.setOnCloseRequest(event -> {
             Typing.end(scene);
@@ -399,33 +323,6 @@ public final class DesignerWindow {
             }
         });
         title();
-    }
-
-    /// Menus carry the first key of a command; the others are the scene's.
-    private void furtherKeys(Scene scene) {
-        for (Action action : work.actions().all()) {
-            action.keys().subscribe((before, now) -> {
-                before.stream().skip(1).forEach(scene.getAccelerators()::remove);
-                furtherKeys(scene, action, now);
-            });
-            furtherKeys(scene, action, action.keys().getValue());
-        }
-    }
-
-    private static void furtherKeys(Scene scene, Action action, List<KeyCombination> keys) {
-        keys.stream().skip(1).forEach(key -> scene.getAccelerators().put(key, action::run));
-    }
-
-    private void dropFiles(Scene scene) {
-        scene.setOnDragOver(event -> {
-            if (event.getDragboard().hasFiles()) {
-                event.acceptTransferModes(TransferMode.COPY);
-            }
-        });
-        scene.setOnDragDropped(event -> {
-            open(event.getDragboard().getFiles().stream().map(java.io.File::toPath).toList());
-            event.setDropCompleted(true);
-        });
     }
 
     /// Ends what goes on in the window, and hides it. The edits are saved, or the user let them go.
@@ -558,11 +455,9 @@ public final class DesignerWindow {
 
             @Override
             public void used(Path file) {
-                if (lesson.isOn()) {
-                    return;
+                if (!lesson.isOn()) {
+                    start.used(file);
                 }
-                program.settings().set(program.settings().get().opened(file));
-                welcome.ifPresent(WelcomePage::refresh);
             }
 
             @Override
@@ -575,21 +470,5 @@ public final class DesignerWindow {
                 compare.offer(name, merged, remarks);
             }
         };
-    }
-
-    private void saveText(PreviewPanel.Save text) {
-        dialogs.saveFile("Save the export", text.name(), List.of(new Dialogs.FileKind("All files", List.of("*"))), work.store().folder())
-                .ifPresent(file -> {
-                    try {
-                        if (text.script()) {
-                            DesignFile.writeScript(file, text.text());
-                        } else {
-                            DesignFile.writeText(file, text.text());
-                        }
-                        notices.say(file.getFileName() + " is written." + (text.errors().isEmpty() ? "" : " The design has " + Count.of(text.errors().size(), "error") + "."));
-                    } catch (IOException failed) {
-                        dialogs.tell(file.getFileName() + " could not be saved.", String.valueOf(failed.getMessage()));
-                    }
-                });
     }
 }

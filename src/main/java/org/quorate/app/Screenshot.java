@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javafx.animation.PauseTransition;
@@ -19,12 +18,13 @@ import javafx.application.Application;
 import javafx.application.Platform;
 import javafx.stage.Stage;
 import javafx.util.Duration;
-import org.quorate.app.dialog.WindowDialogs;
 import org.quorate.app.action.Keys;
+import org.quorate.app.dialog.WindowDialogs;
 import org.quorate.app.files.OpenFiles;
 import org.quorate.app.recovery.RecoveryFolder;
 import org.quorate.app.settings.SettingsFile;
 import org.quorate.app.shell.Painted;
+import org.quorate.app.task.Threads;
 import org.quorate.app.theme.Theme;
 import org.quorate.app.theme.Themes;
 import org.quorate.app.welcome.Portraits;
@@ -51,7 +51,7 @@ public final class Screenshot {
     /// The application that shows one window after the other, each until it has settled.
     public static final class Taker extends Application {
 
-        private final ExecutorService background = Executors.newFixedThreadPool(2, Thread.ofPlatform().daemon().factory());
+        private final ExecutorService background = Threads.background();
         private final Path home = temporary();
         private int taken;
 

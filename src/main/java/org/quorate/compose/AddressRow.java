@@ -3,6 +3,7 @@ package org.quorate.compose;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// IPv4 addresses that count up from a first one, without those that something has.
 final class AddressRow {
@@ -22,11 +23,7 @@ final class AddressRow {
 
     /// @throws IllegalArgumentException when the first one is none, or the network is full
     String next() {
-        Matcher parts = IPV4.matcher(first);
-        if (!parts.matches()) {
-            throw new IllegalArgumentException(
-                    "An address such as 10.0.0.11 is expected, not " + (first.isEmpty() ? "nothing" : first) + ".");
-        }
+        Matcher parts = parts(first);
         number = Math.max(number, Integer.parseInt(parts.group(2)));
         while (number <= LAST_HOST && !used.add(parts.group(1) + number)) {
             number++;
@@ -35,5 +32,19 @@ final class AddressRow {
             throw new IllegalArgumentException("There are not enough free addresses from " + first + " on.");
         }
         return parts.group(1) + number;
+    }
+
+    /// @throws IllegalArgumentException when it is no address
+    static void check(String address) {
+        var _ = parts(address);
+    }
+
+    private static Matcher parts(String address) {
+        Matcher parts = IPV4.matcher(address);
+        if (!parts.matches() || Stream.of(address.split("\\.")).anyMatch(part -> Integer.parseInt(part) > 255)) {
+            throw new IllegalArgumentException(
+                    "An address such as 10.0.0.11 is expected, not " + (address.isEmpty() ? "nothing" : address) + ".");
+        }
+        return parts;
     }
 }

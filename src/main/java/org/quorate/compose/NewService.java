@@ -24,10 +24,15 @@ final class NewService {
     private final Primitive service;
 
     NewService(Draft draft) {
+        this(draft, draft.fresh().next(draft.all(Primitive.class).map(Primitive::name).filter(each -> each.matches("service\\d+")), "service1"),
+                AgentName.ocf("pacemaker", "Dummy"));
+    }
+
+    /// @param name one that is free
+    NewService(Draft draft, String name, AgentName agent) {
         this.draft = draft;
         this.fresh = draft.fresh();
-        String name = fresh.next(draft.all(Primitive.class).map(Primitive::name).filter(each -> each.matches("service\\d+")), "service1");
-        AgentName agent = AgentName.ocf("pacemaker", "Dummy");
+        fresh.reserve(List.of(name));
         this.service = Primitive.of(fresh.id(Primitive.class, name), name, agent).withOperationSet(Operations.of(AdvisedOperations.of(agent)));
     }
 

@@ -1,23 +1,38 @@
 package org.quorate.app;
 
+import static javafx.scene.input.KeyCode.DIGIT1;
+import static javafx.scene.input.KeyCode.DIGIT2;
+import static javafx.scene.input.KeyCode.DOWN;
+import static javafx.scene.input.KeyCode.ENTER;
+import static javafx.scene.input.KeyCode.SPACE;
+import static javafx.scene.input.KeyCode.TAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import javafx.application.Platform;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.TextField;
+import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.action.Command;
+import org.quorate.app.dialog.WindowDialogs;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
+import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.VirtualMachine;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
+import org.testfx.api.FxToolkit;
 
 /// A first cluster from nothing: two racks with two feeds each, three cluster nodes, a remote node, two guest nodes with a web service
 /// each, a floating address beside one of them, all fenced. So many actions it takes, and no more.
@@ -32,7 +47,7 @@ class FirstClusterTest {
     private int actions;
 
     @Test
-    void takesTwentyFiveActions(TestWindow shown) throws Exception {
+    void takesTwentyFiveActionsByHand(TestWindow shown) throws Exception {
         window = shown;
         press(Command.INSERT_RACK, Command.INSERT_RACK);
         select(Rack.class, "rack-1", "rack-2");
@@ -56,6 +71,31 @@ class FirstClusterTest {
                 .map(Finding::rule)).as("but that two racks are too few to lose one").containsOnly("DOM-01", "DOM-02");
         assertThat(window.design().topology().cluster().name()).as("without it the script cannot set it up").isEqualTo("cluster");
         assertThat(actions).isLessThanOrEqualTo(MOST - BEFORE_AND_AFTER);
+    }
+
+    /// With the keyboard alone, in the real dialog.
+    @Test
+    void takesTenActionsAsAPlan(TestWindow shown) throws Exception {
+        Stage stage = FxToolkit.setupFixture(() -> new Stage());
+        DesignerWindow second =
+                FxToolkit.setupFixture(() -> shown.startWith(stage, Path.of("samples/two-node-qdevice.yaml"), WindowDialogs::new));
+        try {
+            Frames.until(() -> !second.isOpening());
+            Platform.runLater(() -> second.work().actions().run(Command.PLAN));
+            Frames.until(() -> shown.lookup("#plan-name").tryQuery().filter(Node::isFocused).isPresent());
+            shown.type(TAB, DIGIT2, TAB, TAB, TAB, TAB, DIGIT1, TAB, TAB, DIGIT2, TAB, TAB, DOWN, TAB, SPACE);
+            Frames.until(() -> shown.lookup("#plan-floats").queryAs(CheckBox.class).isSelected());
+            assertThat(shown.lookup("#plan-quorum-device").queryAs(CheckBox.class).isSelected()).as("two racks need one").isTrue();
+            shown.type(ENTER);
+            Frames.until(() -> second.work().session().design().topology().named(Primitive.class, "floating-ip").isPresent());
+            Design design = second.work().session().design();
+            assertThat(design.topology().all(Rack.class)).hasSize(2);
+            assertThat(design.topology().elements().stream().map(Element::name)).contains("node3", "remote1", "guest2", "web2",
+                    "fence-remote1");
+            assertThat(new Checker(Rules.standard()).check(design).findings()).allMatch(finding -> finding.severity() == Severity.INFO);
+        } finally {
+            Frames.after(second::leave);
+        }
     }
 
     private void press(Command... commands) {

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
@@ -22,6 +21,7 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
+import javafx.scene.robot.Robot;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.quorate.app.action.Actions;
@@ -34,6 +34,7 @@ import org.quorate.app.files.OpenFiles;
 import org.quorate.app.recovery.RecoveryFolder;
 import org.quorate.app.settings.Settings;
 import org.quorate.app.settings.SettingsFile;
+import org.quorate.app.task.Threads;
 import org.quorate.app.theme.Theme;
 import org.quorate.app.theme.Themes;
 import org.quorate.app.welcome.Portraits;
@@ -57,8 +58,8 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
 
     private final Path home;
     private final ScriptedDialogs dialogs = new ScriptedDialogs();
-    private final ExecutorService background = Executors.newFixedThreadPool(2, Thread.ofPlatform().daemon().factory());
-    private final ExecutorService writer = Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
+    private final ExecutorService background = Threads.background();
+    private final ExecutorService writer = Threads.writer();
     private final Program program;
     private final Stage stage;
     private final DesignerWindow window;
@@ -270,6 +271,12 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
     /// Presses a button or link, wherever it stands.
     public void fire(String query) {
         Frames.after(lookup(query).queryAs(ButtonBase.class)::fire);
+    }
+
+    /// Presses a key and lets it go at once. `press` waits before `release`, and on a busy machine a display repeats the key meanwhile.
+    public void tap(KeyCode key) {
+        Frames.after(() -> new Robot().keyType(key));
+        WaitForAsyncUtils.waitForFxEvents();
     }
 
     /// Puts a text into a field and presses Enter.

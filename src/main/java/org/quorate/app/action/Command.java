@@ -19,6 +19,7 @@ import javafx.scene.input.KeyCombination;
 public enum Command {
 
     NEW(FILE, 0, "", "New", "mdi2f-file-plus-outline", "Shortcut+N"),
+    PLAN(FILE, 0, "", "Plan a cluster…", "mdi2a-auto-fix", "Shortcut+Alt+N"),
     NEW_FROM_TEMPLATE(FILE, 0, "", "New from template…", "mdi2f-file-tree-outline"),
     OPEN(FILE, 0, "", "Open…", "mdi2f-folder-open-outline", "Shortcut+O"),
     IMPORT(FILE, 0, "", "Import a cluster…", "mdi2i-import", "Shortcut+I"),

@@ -61,6 +61,7 @@ public final class CanvasView extends Region implements CanvasSlot {
     private final Canvas canvas = new Canvas();
     private final Signs signs;
     private final Locks locks;
+    private final Beginning beginning = new Beginning();
     private final LegendCard legend;
     private final Minimap minimap;
     private final HoverCard card;
@@ -121,7 +122,7 @@ public final class CanvasView extends Region implements CanvasSlot {
         setFocusTraversable(true);
         getChildren().add(canvas);
         getChildren().addAll(overlayPainter.nodes());
-        getChildren().addAll(locks, signs, legend, minimap, card, rename.field());
+        getChildren().addAll(beginning, locks, signs, legend, minimap, card, rename.field());
         new KeyInput(this, model, pointer, new LinkSearch(this, choices)::reopen);
         new PictureSource(model, tasks.background(), tasks.foreground());
         model.listen(() -> {
@@ -270,6 +271,7 @@ public final class CanvasView extends Region implements CanvasSlot {
         double height = Math.max(1, getHeight());
         size(width, height);
         signs.resizeRelocate(0, 0, width, height);
+        beginning.update(model.isEmpty(), width, height);
         model.resize(width, height);
         double foot = legend.update(colours, width, height, scale());
         model.cover(foot);
@@ -392,6 +394,7 @@ public final class CanvasView extends Region implements CanvasSlot {
     @Override
     public void bind(Actions actions) {
         new CanvasCommands(this, model, rename::begin, new LinkSearch(this, choices)::open).bind(actions);
+        beginning.bind(actions);
         pointer.menu(new CanvasMenu(this, actions));
         model.listen(() -> {
             if (actions.get(Command.CONNECT).onProperty().get() != model.isConnecting()) {

@@ -19,7 +19,7 @@ import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.ElementId;
 
-/// Nodes over the canvas: the sentence beside the pointer, what to begin with when there is nothing, and for screen readers and
+/// Nodes over the canvas: the sentence beside the pointer, and for screen readers and
 /// tests one for each hovered or selected element, with its id and what it is called.
 final class Signs extends Pane {
 
@@ -28,7 +28,6 @@ final class Signs extends Pane {
 
     private final CanvasModel model;
     private final Label sentence = new Label();
-    private final Label beginning = new Label("Drag a cluster node here, or press Insert and type.");
     private final Label unfenced = new Label("Nothing starts without a fence device. Resources stand where they will run with one.");
     private final Map<ElementId, Region> marks = new LinkedHashMap<>();
 
@@ -38,23 +37,17 @@ final class Signs extends Pane {
         sentence.setId("canvas-sentence");
         sentence.getStyleClass().add("canvas-sentence");
         sentence.setManaged(false);
-        beginning.setId("canvas-empty");
-        beginning.getStyleClass().add("canvas-empty");
-        beginning.setManaged(false);
         unfenced.setId("canvas-unfenced");
         unfenced.getStyleClass().add("canvas-sentence");
         unfenced.setManaged(false);
         unfenced.relocate(8, 4);
-        getChildren().addAll(beginning, unfenced, sentence);
+        getChildren().addAll(unfenced, sentence);
     }
 
     void update(Drawing drawing) {
         updateMarks(drawing);
         unfenced.setVisible(model.picture().waitsForFencing());
         unfenced.autosize();
-        beginning.setVisible(model.isEmpty());
-        beginning.autosize();
-        beginning.relocate(Math.round((getWidth() - beginning.getWidth()) / 2), Math.round(getHeight() / 2));
         Optional<Feedback.Target> target = model.feedback().target();
         sentence.setVisible(target.isPresent());
         target.ifPresent(this::say);

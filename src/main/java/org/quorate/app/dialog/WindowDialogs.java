@@ -5,12 +5,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.application.Platform;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBar.ButtonData;
 import javafx.scene.control.ButtonType;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Dialog;
 import javafx.scene.control.DialogPane;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
@@ -59,6 +67,15 @@ public final class WindowDialogs implements Dialogs {
             pane.getButtonTypes().add(new ButtonType(verbs.get(i), data(i, verbs.size())));
         }
         themes.dress(pane.getScene());
+        // Space ticks a box; Enter answers the dialog
+        pane.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
+            if (event.getCode() == KeyCode.ENTER && event.getTarget() instanceof CheckBox) {
+                event.consume();
+                ((Button) pane.lookupButton(pane.getButtonTypes().getFirst())).fire();
+            }
+        });
+        // a form is typed into at once; otherwise the first button has the focus
+        controls(content).findFirst().filter(TextField.class::isInstance).ifPresent(first -> dialog.setOnShown(_ -> Platform.runLater(first::requestFocus)));
         return dialog.showAndWait().map(ButtonType::getText).orElse(verbs.getLast());
     }
 
@@ -83,6 +100,10 @@ public final class WindowDialogs implements Dialogs {
         chooser.setInitialFileName(name);
         @Nullable File file = chooser.showSaveDialog(owner);
         return Optional.ofNullable(file).map(File::toPath);
+    }
+
+    private static Stream<Node> controls(Node node) {
+        return node instanceof Pane pane ? pane.getChildren().stream().flatMap(WindowDialogs::controls) : Stream.of(node).filter(Node::isFocusTraversable);
     }
 
     /// Enter is the first verb, Esc the last; both are the only one.

@@ -61,6 +61,13 @@ public final class Notices {
 
     public void close(String id) {
         bars.getChildren().removeIf(bar -> id.equals(bar.getId()));
+        notes.getChildren().removeIf(note -> id.equals(note.getId()));
+    }
+
+    /// Shows a note that stays until it is answered or closed; one with the same id is replaced. Unlike a bar it moves nothing.
+    public void offer(String id, String text, Map<String, Runnable> answers) {
+        close(id);
+        note(text, answers).setId(id);
     }
 
     /// Says something for five seconds.
@@ -70,6 +77,13 @@ public final class Notices {
 
     /// Says something for five seconds, with buttons.
     public void say(String text, Map<String, Runnable> offers) {
+        HBox note = note(text, offers);
+        PauseTransition pause = new PauseTransition(SHOWN);
+        pause.setOnFinished(event -> notes.getChildren().remove(note));
+        pause.play();
+    }
+
+    private HBox note(String text, Map<String, Runnable> offers) {
         HBox note = new HBox(new Label(text));
         note.getStyleClass().add("note");
         offers.forEach((verb, run) -> note.getChildren().add(Buttons.of(verb, () -> {
@@ -77,8 +91,6 @@ public final class Notices {
             run.run();
         })));
         notes.getChildren().add(note);
-        PauseTransition pause = new PauseTransition(SHOWN);
-        pause.setOnFinished(event -> notes.getChildren().remove(note));
-        pause.play();
+        return note;
     }
 }

@@ -74,7 +74,8 @@ public final class WelcomePage extends ScrollPane {
         setId("welcome");
         getStyleClass().add("welcome");
         setFitToWidth(true);
-        left = new VBox(brand(), start(Command.NEW, "an empty canvas", true), start(Command.OPEN, "a design from a file", false), importing());
+        left = new VBox(brand(), start(Command.PLAN, "say what it has, and it is drawn", true), start(Command.NEW, "an empty canvas", false),
+                start(Command.OPEN, "a design from a file", false), importing());
         left.getStyleClass().add("welcome-column");
         left.setMinWidth(LEFT);
         left.setMaxWidth(LEFT);

@@ -91,18 +91,18 @@ class WhatIfModeTest {
         window.fail("rack-b");
         for (String place : List.of("#canvas", "#consequences", "#what-if-leave", "#tab-weak-points", "#timeline-lanes")) {
             Frames.after(window.lookup(place).query()::requestFocus);
-            window.press(KeyCode.RIGHT).release(KeyCode.RIGHT);
+            window.tap(KeyCode.RIGHT);
             assertThat(window.labels("#timeline-detail")).as(place).singleElement().asString().startsWith("Step 2 of");
-            window.press(KeyCode.LEFT).release(KeyCode.LEFT);
+            window.tap(KeyCode.LEFT);
             assertThat(window.labels("#timeline-detail")).as(place).singleElement().asString().startsWith("Step 1 of");
         }
         Frames.after(window.lookup("#tab-weak-points").query()::requestFocus);
-        window.press(KeyCode.ESCAPE).release(KeyCode.ESCAPE);
+        window.tap(KeyCode.ESCAPE);
         assertThat(window.lookup("#what-if-bar").tryQuery()).isEmpty();
         Frames.after(window.lookup("#canvas").query()::requestFocus);
         window.select(window.design().topology().all(Host.class).findFirst().orElseThrow().id());
         Design before = window.design();
-        window.press(KeyCode.RIGHT).release(KeyCode.RIGHT);
+        window.tap(KeyCode.RIGHT);
         assertThat(window.design()).as("the keys are the canvas' again").isNotEqualTo(before);
     }
 
@@ -111,7 +111,7 @@ class WhatIfModeTest {
         window.open(TestWindow.threeNodes());
         window.fail("rack-b");
         window.fire("#tell-concurrent-fencing");
-        window.press(KeyCode.RIGHT).release(KeyCode.RIGHT);
+        window.tap(KeyCode.RIGHT);
         assertThat(window.labels("#timeline-detail")).singleElement().asString().startsWith("Step 1 of");
     }
 }

@@ -1,0 +1,66 @@
+package org.quorate.compose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.quorate.finding.Severity;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Constraint;
+import org.quorate.model.Design;
+import org.quorate.model.Host;
+import org.quorate.model.Pdu;
+import org.quorate.model.PowerFeed;
+import org.quorate.model.Primitive;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
+
+class PlannedClusterTest {
+
+    private static Design planned(int racks, int nodes, int remotes, int guests, Plan.Service service, String floating) {
+        return PlannedCluster.of(new Plan("shop", racks, 2, new Plan.Machines(nodes, "10.0.0.11"), Optional.of("10.0.1.11"),
+                new Plan.Machines(remotes, "10.0.0.61"), new Plan.Machines(guests, "10.0.0.101"), Optional.of(service),
+                Optional.of(floating), Optional.of("10.0.9.11"), true, Plan.needsQuorumDevice(racks, nodes)));
+    }
+
+    private static void assertSound(Design design) {
+        assertThat(new Checker(Rules.standard()).check(design).findings()).filteredOn(finding -> finding.severity() != Severity.INFO)
+                .isEmpty();
+    }
+
+    @Test
+    void hasWhatWasAskedFor() {
+        Design design = planned(2, 3, 1, 2, Plan.Service.NGINX, "10.0.0.12");
+        assertThat(design.topology().cluster().name()).isEqualTo("shop");
+        assertThat(design.topology().all(PowerFeed.class)).hasSize(2);
+        assertThat(design.topology().all(Pdu.class)).hasSize(4);
+        assertThat(design.topology().all(Host.class)).hasSize(4).allMatch(host -> host.supplies().size() == 2);
+        assertThat(Room.get(design, ClusterNode.class, "node2").addresses()).as("the floating address is left out")
+                .containsExactly("10.0.0.13", "10.0.1.12");
+        assertThat(Room.get(design, Primitive.class, "web2").agent().type()).isEqualTo("nginx");
+        assertThat(design.topology().all(Constraint.class))
+                .anyMatch(each -> each.resources().contains("floating-ip") && each.resources().contains("web1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2,3,1,2", "0,3,0,0", "2,2,0,0", "2,4,2,0", "3,3,0,4", "3,5,2,8", "4,16,4,16"})
+    void theLikelyAnswersBringNoWarning(int racks, int nodes, int remotes, int guests) {
+        assertSound(planned(racks, nodes, remotes, guests, Plan.Service.NGINX, "10.0.0.200"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void eachServiceNeedsNothingElse(Plan.Service service) {
+        assertSound(planned(3, 3, 0, 2, service, "10.0.0.200"));
+    }
+
+    @Test
+    void whatIsNoAddressIsRefused() {
+        assertThatIllegalArgumentException().isThrownBy(() -> planned(3, 3, 0, 0, Plan.Service.NGINX, "10.0.300.1"))
+                .withMessage("An address such as 10.0.0.11 is expected, not 10.0.300.1.");
+    }
+}

@@ -1,0 +1,54 @@
+package org.quorate.compose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.quorate.model.Design;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.Host;
+import org.quorate.model.PowerSupply;
+import org.quorate.model.Primitive;
+import org.quorate.template.Templates;
+
+class RepluggingTest {
+
+    private final Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+
+    private static Design moved(Design design, String host, String place) {
+        return Room.best(design, Relocation.of(design, Room.facts(design), List.of(Room.id(host)), Optional.of(Room.id(place))));
+    }
+
+    @Test
+    void aHostThatHasMovedTakesOutletsThereAndItsFencingFollows() {
+        Design moved = moved(design, "node1", "rack-b");
+        Offer offer = Replugging.after(design.topology(), moved.topology()).orElseThrow();
+        assertThat(offer.effect()).isEqualTo("node1 still draws power from pdu-a1 and pdu-a2");
+        assertThat(offer.edit().label()).isEqualTo("Take power from pdu-b1 and pdu-b2");
+        Design plugged = offer.edit().apply(moved);
+        assertThat(Room.get(plugged, Host.class, "node1").supplies()).containsExactly(
+                new PowerSupply(Optional.of(Room.id("pdu-b1")), Optional.of("3")),
+                new PowerSupply(Optional.of(Room.id("pdu-b2")), Optional.of("3")));
+        assertThat(Room.get(plugged, Primitive.class, "fence-pdu-a1").parameter("pcmk_host_map")).contains("remote1:2");
+        assertThat(Room.get(plugged, Primitive.class, "fence-pdu-b2").parameter("pcmk_host_map")).contains("node2:1;remote2:2;node1:3");
+        assertThat(Room.get(plugged, FencingLevel.class, "fl-node1-2").devices()).containsExactly("fence-pdu-b1", "fence-pdu-b2");
+        assertThat(Replugging.after(design.topology(), plugged.topology())).isEmpty();
+    }
+
+    @Test
+    void aPduThatComesAfterItsHostsIsOfferedToThem() {
+        Design before = Room.design();
+        Design after = Room.best(before, Room.drop(before, PaletteItem.PDU, Optional.of(Room.id("rack-b"))));
+        Offer offer = Replugging.after(before.topology(), after.topology()).orElseThrow();
+        assertThat(offer.effect()).startsWith("remote1 and spare are not plugged into pdu-");
+        assertThat(Room.get(offer.edit().apply(after), Host.class, "spare").supplies()).hasSize(1);
+    }
+
+    @Test
+    void whatWasSoBeforeIsNotAskedAboutAgain() {
+        Design moved = moved(design, "node1", "rack-b");
+        assertThat(Replugging.after(moved.topology(), moved(moved, "node3", "hall-1").topology())).isEmpty();
+    }
+}
