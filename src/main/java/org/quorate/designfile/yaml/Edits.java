@@ -67,4 +67,14 @@ final class Edits {
         }
         return out.append(text, at, text.length()).toString();
     }
+
+    /// A tab may stand behind a text without quotes only.
+    void replace(String text, Piece value, String what) {
+        int behind = value.end();
+        while (text.charAt(behind) == ' ' || text.charAt(behind) == '\t') {
+            behind++;
+        }
+        boolean hasTab = text.substring(value.end(), behind).indexOf('\t') >= 0;
+        replace(value.start(), hasTab ? behind : value.end(), hasTab ? what + " " : what);
+    }
 }

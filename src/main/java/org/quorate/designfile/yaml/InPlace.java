@@ -32,12 +32,16 @@ public final class InPlace {
     private final String lineBreak;
     private final Comments comments;
     private final Edits edits = new Edits();
+    private final FlowEdits flow;
+    private final BlockEdits block;
 
     private InPlace(String text, String lineBreak, Comments comments) {
         this.text = text;
         this.lineBreak = lineBreak;
         this.comments = comments;
         this.map = new TextMap(text);
+        this.flow = new FlowEdits(text, map, lineBreak, edits);
+        this.block = new BlockEdits(text, map, lineBreak, edits);
     }
 
     /// The changed text; empty where there is no way but to write all of it anew.
@@ -105,18 +109,8 @@ public final class InPlace {
             return false;
         }
         boolean isBare = next.plain() && first != '"' && first != '\'';
-        put(leaf, isBare ? next.text() : ScalarText.like(first, next.text()));
+        edits.replace(text, leaf, isBare ? next.text() : ScalarText.like(first, next.text()));
         return true;
-    }
-
-    /// A tab may stand behind a text without quotes only.
-    private void put(Piece value, String what) {
-        int behind = value.end();
-        while (text.charAt(behind) == ' ' || text.charAt(behind) == '\t') {
-            behind++;
-        }
-        boolean hasTab = text.substring(value.end(), behind).indexOf('\t') >= 0;
-        edits.replace(value.start(), hasTab ? behind : value.end(), hasTab ? what + " " : what);
     }
 
     private boolean changeEntries(Group group, Mapping old, Mapping next, Address address) {
@@ -161,7 +155,7 @@ public final class InPlace {
             last = index;
             Member member = group.members().get(index);
             boolean isDone = was.isPresent() && change(member.value(), was.get(), entry.value(), there)
-                    || (group.isFlow() ? replaceInFlow(member, entry.value()) : replaceLines(member, entryAt(member, entry, there)));
+                    || (group.isFlow() ? flow.replace(member, entry.value()) : block.replace(member, entryAt(member, entry, there)));
             if (!isDone) {
                 return false;
             }
@@ -248,8 +242,8 @@ public final class InPlace {
                 continue;
             }
             Node anew = withoutWhatFollows(member.value(), old.items().get(from), item);
-            if (!(group.isFlow() ? replaceInFlow(member, anew)
-                    : replaceLines(member, YamlPrinter.item(anew, map.column(member.start()), there, comments)))) {
+            if (!(group.isFlow() ? flow.replace(member, anew)
+                    : block.replace(member, YamlPrinter.item(anew, map.column(member.start()), there, comments)))) {
                 return false;
             }
         }
@@ -321,70 +315,6 @@ public final class InPlace {
         return item instanceof Mapping mapping ? new Mapping(mapping.place(), mapping.entries(), style, mapping.label()) : item;
     }
 
-    // ---- blocks
-
-    private boolean replaceLines(Member member, Fragment fragment) {
-        int line = map.line(member.start());
-        int end = map.endOf(map.line(member.end()));
-        String lost = remarksLost(member.start(), end, fragment, " ".repeat(indentOf(line)));
-        edits.insert(map.startOf(line), lost);
-        edits.replace(member.start(), end, broken(fragment.text()));
-        return true;
-    }
-
-    private int indentOf(int line) {
-        int at = map.startOf(line);
-        while (text.charAt(at) == ' ') {
-            at++;
-        }
-        return map.column(at);
-    }
-
-    private String broken(String lines) {
-        return lineBreak.equals("\n") ? lines : lines.replace("\n", lineBreak);
-    }
-
-    /// The comments of a part that what replaces it does not have, as lines.
-    private String remarksLost(int from, int to, Fragment fragment, String indent) {
-        List<String> written = new ArrayList<>(fragment.comments());
-        return map.remarks(from, to).stream()
-                .map(Remark::text)
-                .filter(remark -> !written.remove(remark))
-                .map(remark -> indent + "#" + remark + lineBreak)
-                .collect(Collectors.joining());
-    }
-
-    /// @param isFilled whether something else comes in its place
-    private void removeLines(Member member, boolean isFilled) {
-        int first = map.firstLine(member);
-        int behind = map.lastLine(member) + 1;
-        boolean leavesGap = !isFilled && first > 0 && map.isBlank(first - 1) && (map.isBehindLast(behind) || map.isBlank(behind));
-        edits.remove(map.startOf(leavesGap ? first - 1 : first), map.startOf(behind));
-    }
-
-    /// @param after the member before it; -1: there is none
-    private boolean insertLines(Group group, int after, Set<Integer> gone, String lines) {
-        boolean isFirst = after < 0 && map.beginsLine(group.members().getFirst().start());
-        if (isFirst) {
-            edits.insert(map.startOf(map.firstLine(group.members().getFirst())), lines + lineBreak);
-            return true;
-        }
-        if (after < 0 && gone.contains(0)) {
-            return false;
-        }
-        edits.insert(gone.contains(after + 1) ? map.startOf(map.firstLine(group.members().get(after + 1)))
-                : map.startOf(map.lastLine(group.members().get(Math.max(after, 0))) + 1), lines + lineBreak);
-        return true;
-    }
-
-    /// Whether empty lines separate the parts of the file.
-    private boolean hasGaps(Group parts) {
-        return parts.members().size() == 1 || parts.members().stream().skip(1).anyMatch(part -> map.isBlank(map.firstLine(part) - 1));
-    }
-
-    // ---- both
-
-    /// @param filled those in whose place others come
     private boolean remove(Group group, Set<Integer> gone, Set<Integer> filled) {
         if (gone.isEmpty()) {
             return true;
@@ -393,12 +323,12 @@ public final class InPlace {
             return false;
         }
         if (group.isFlow()) {
-            return removeInFlow(group, gone);
+            return flow.remove(group, gone);
         }
         if (gone.stream().anyMatch(index -> !map.beginsLine(group.members().get(index).start()))) {
             return false;
         }
-        gone.stream().sorted().forEach(index -> removeLines(group.members().get(index), filled.contains(index)));
+        gone.stream().sorted().forEach(index -> block.remove(group.members().get(index), filled.contains(index)));
         return true;
     }
 
@@ -407,12 +337,12 @@ public final class InPlace {
             return false;
         }
         if (group.isFlow()) {
-            return insertInFlow(group, after, gone, YamlPrinter.flow(entry), false);
+            return flow.insert(group, after, gone, YamlPrinter.flow(entry), false);
         }
         int indent = map.column(group.members().getFirst().start());
         String lines = YamlPrinter.newEntry(entry, indent, address, comments);
-        boolean isPart = group == map.root() && entry.value() instanceof Mapping && hasGaps(group);
-        return insertLines(group, after, gone, broken(isPart ? "\n" + lines : lines));
+        boolean isPart = group == map.root() && entry.value() instanceof Mapping && block.hasGaps(group);
+        return block.insert(group, after, gone, block.broken(isPart ? "\n" + lines : lines));
     }
 
     /// @param kept comments that stay where they are; those of the item are taken out
@@ -421,10 +351,10 @@ public final class InPlace {
             return false;
         }
         if (group.isFlow()) {
-            return insertInFlow(group, after, gone, YamlPrinter.flow(item), Alignment.isLabelled(item));
+            return flow.insert(group, after, gone, YamlPrinter.flow(item), Alignment.isLabelled(item));
         }
         int indent = map.column(group.members().getFirst().start());
-        return insertLines(group, after, gone, broken(YamlPrinter.newItem(item, indent, address, comments.without(address, kept))));
+        return block.insert(group, after, gone, block.broken(YamlPrinter.newItem(item, indent, address, comments.without(address, kept))));
     }
 
     /// Puts an item that was there before in another place, with its comments.
@@ -432,142 +362,15 @@ public final class InPlace {
         Member member = group.members().get(from);
         if (group.isFlow()) {
             String moved = old.equals(next) ? text.substring(member.start(), member.end()) : YamlPrinter.flow(next);
-            return insertInFlow(group, after, gone, moved, false);
+            return flow.insert(group, after, gone, moved, false);
         }
         int start = map.startOf(map.firstLine(member));
         int end = map.endOf(map.lastLine(member));
         if (old.equals(next)) {
-            return insertLines(group, after, gone, text.substring(start, end));
+            return block.insert(group, after, gone, text.substring(start, end));
         }
         String indent = " ".repeat(map.column(member.start()));
         Fragment fragment = YamlPrinter.item(next, indent.length(), address.then(old, from), comments);
-        return insertLines(group, after, gone, remarksLost(start, end, fragment, indent) + indent + broken(fragment.text()));
-    }
-
-    // ---- braces and brackets
-
-    private boolean replaceInFlow(Member member, Node next) {
-        Piece value = member.value();
-        if (value.start() == value.end() || !map.remarks(value.start(), value.end()).isEmpty()) {
-            return false;
-        }
-        put(value, YamlPrinter.flow(next));
-        return true;
-    }
-
-    private boolean removeInFlow(Group group, Set<Integer> gone) {
-        List<Member> members = group.members();
-        int last = members.size() - 1;
-        while (gone.contains(last)) {
-            last--;
-        }
-        if (last < members.size() - 1 && !removeEnd(group, last)) {
-            return false;
-        }
-        for (int i = 0; i < last; i++) {
-            if (gone.contains(i) && !removeUpToNext(members, i)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private boolean removeUpToNext(List<Member> members, int index) {
-        Member member = members.get(index);
-        Member next = members.get(index + 1);
-        if (map.beginsLine(member.start()) && map.beginsLine(next.start())) {
-            edits.remove(map.startOf(map.firstLine(member)), map.startOf(map.line(member.end()) + 1));
-            return true;
-        }
-        if (!map.beginsLine(next.start()) || map.remarks(member.end(), next.start()).isEmpty()) {
-            return removeWithoutRemarks(members, member.start(), next.start());
-        }
-        if (index > 0 && map.line(members.get(index - 1).end()) == map.line(member.start())) {
-            // the comment is also that of the one before
-            return removeWithoutRemarks(members, members.get(index - 1).end(), member.end());
-        }
-        int end = map.endOf(map.line(member.end()));
-        edits.remove(member.start(), map.remarks(end, next.start()).isEmpty() ? next.start() : end);
-        return true;
-    }
-
-    /// Removes what stands behind a member. One on a line of its own takes its comments along, and leaves the bracket.
-    private boolean removeEnd(Group group, int last) {
-        Member kept = group.members().get(last);
-        int end = group.members().getLast().end();
-        int behind = map.endOf(map.line(end));
-        int comma = text.indexOf(',', kept.end());
-        boolean isInLines = map.beginsLine(group.members().get(last + 1).start()) && map.remarks(kept.end(), comma).isEmpty();
-        if (!isInLines) {
-            return removeWithoutRemarks(group.members(), kept.end(), end);
-        }
-        if (map.line(group.end()) > map.line(end)) {
-            edits.remove(comma, comma + 1);
-        } else if (text.substring(group.end(), map.remarks(group.end(), behind).stream().findFirst().map(Remark::at).orElse(behind))
-                .isBlank()) {
-            edits.replace(comma, comma + 1, text.substring(end, group.end()).strip());
-        } else if (!map.remarks(comma, group.members().get(last + 1).start()).isEmpty()) {
-            // more follows the bracket, so it stays in its line, below the comment
-            edits.remove(comma, comma + 1);
-            edits.remove(group.members().get(last + 1).start(), end);
-            return true;
-        } else {
-            return removeWithoutRemarks(group.members(), kept.end(), end);
-        }
-        edits.remove(map.endOf(map.line(kept.end())), behind);
-        return true;
-    }
-
-    /// Whether no comment goes but those within the members that go.
-    private boolean removeWithoutRemarks(List<Member> members, int start, int end) {
-        edits.remove(start, end);
-        return map.remarks(start, end).stream()
-                .allMatch(remark -> members.stream().anyMatch(member -> member.start() < remark.at() && remark.at() < member.end()));
-    }
-
-    /// @param mayBreak whether it gets a line of its own where the line is full
-    private boolean insertInFlow(Group group, int after, Set<Integer> gone, String what, boolean mayBreak) {
-        List<Member> members = group.members();
-        Member neighbour = members.get(Math.max(after, 0));
-        boolean hasLines = map.line(members.getFirst().start()) < map.line(members.getLast().start());
-        if (!hasLines) {
-            boolean isBroken = mayBreak && map.column(group.end()) + what.length() + 2 > YamlPrinter.WIDTH;
-            String comma = isBroken ? "," + lineBreak + " ".repeat(map.column(members.getFirst().start())) : ", ";
-            edits.insert(after < 0 ? neighbour.start() : neighbour.end(), after < 0 ? what + comma : comma + what);
-            return true;
-        }
-        Member lined = members.stream().filter(member -> map.beginsLine(member.start())).findFirst().orElse(neighbour);
-        String indent = lineBreak + " ".repeat(map.column(lined.start()));
-        if (gone.contains(after + 1)) {
-            // the lines behind it go
-            edits.insert(after < 0 ? group.start() + 1 : neighbour.end(), after < 0 ? indent + what + "," : ", " + what);
-        } else if (after < 0) {
-            edits.insert(neighbour.start(), what + "," + indent);
-        } else if (after == members.size() - 1) {
-            return insertLast(group, neighbour, indent + what);
-        } else if (map.beginsLine(members.get(after + 1).start())) {
-            edits.insert(map.startOf(map.firstLine(members.get(after + 1))), indent.substring(lineBreak.length()) + what + "," + lineBreak);
-        } else {
-            edits.insert(neighbour.end(), ", " + what);
-        }
-        return true;
-    }
-
-    /// Behind the last member there may be a comma and a comment.
-    private boolean insertLast(Group group, Member last, String line) {
-        int end = map.endOf(map.line(last.end()));
-        if (map.line(group.end()) == map.line(last.end())) {
-            edits.insert(last.end(), "," + line);
-            return map.remarks(last.end(), group.end()).isEmpty();
-        }
-        if (text.substring(last.end(), end).stripLeading().startsWith(",")) {
-            edits.insert(end, line + ",");
-        } else if (edits.hasInserted(last.end(), ",")) {
-            edits.insert(end, "," + line);
-        } else {
-            edits.insert(last.end(), ",");
-            edits.insert(end, line);
-        }
-        return true;
+        return block.insert(group, after, gone, block.remarksLost(start, end, fragment, indent) + indent + block.broken(fragment.text()));
     }
 }
