@@ -70,6 +70,4 @@ record BlockEdits(String text, TextMap map, String lineBreak, Edits edits) {
     boolean hasGaps(Group parts) {
         return parts.members().size() == 1 || parts.members().stream().skip(1).anyMatch(part -> map.isBlank(map.firstLine(part) - 1));
     }
-
-    /// @param filled those in whose place others come
 }

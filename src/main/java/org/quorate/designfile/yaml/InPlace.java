@@ -315,6 +315,7 @@ public final class InPlace {
         return item instanceof Mapping mapping ? new Mapping(mapping.place(), mapping.entries(), style, mapping.label()) : item;
     }
 
+    /// @param filled those in whose place others come
     private boolean remove(Group group, Set<Integer> gone, Set<Integer> filled) {
         if (gone.isEmpty()) {
             return true;
