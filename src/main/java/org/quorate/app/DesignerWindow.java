@@ -117,11 +117,12 @@ public final class DesignerWindow {
                     }
                 }, panels.inspector()::showLocks), program.attempts());
         DiskNotices disk = new DiskNotices(work, notices, compare, files::reload, program.recovery(), autosave);
-        diskWatch = new DiskWatch(work.store(), program.openFiles(), disk::tellChanged, disk::tellBeside);
+        diskWatch = new DiskWatch(work.store(), program.openFiles(), disk::tellChanged, disk::tellGone, disk::tellBeside);
         StackPane layers = new StackPane(frame, notices.notes());
         bind(new Finder(work.session(), work.actions(), this::go, this::add, layers));
         build(layers);
         work.session().listen((before, after) -> changed());
+        work.session().listenSaved(this::title);
         work.store().listen(this::fileChanged);
         work.selection().listen(work.actions()::refresh);
     }

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.quorate.app.action.Command;
 import org.quorate.app.compare.CompareMode;
 import org.quorate.app.compare.Version;
 import org.quorate.app.files.Opened;
@@ -60,9 +61,25 @@ final class DiskNotices {
             ask(difference);
             compare.compareWithFile();
         });
-        answers.put("Reload", reload);
+        answers.put("Reload", () -> {
+            ask(difference);
+            reload.run();
+        });
         answers.put("Keep mine", work.store()::accept);
         notices.ask(CHANGED, work.store().name() + " has changed on disk" + difference + ".", answers);
+    }
+
+    /// While the file is gone, the window may have the only copy: the design counts as unsaved.
+    void tellGone(boolean gone) {
+        work.session().markLost(gone);
+        notices.close(CHANGED);
+        if (gone) {
+            Map<String, Runnable> answers = new LinkedHashMap<>();
+            answers.put("Save it again", () -> work.actions().run(Command.SAVE));
+            answers.put("Save as…", () -> work.actions().run(Command.SAVE_AS));
+            answers.put("Not now", () -> {});
+            notices.ask(CHANGED, work.store().name() + " has been deleted or moved.", answers);
+        }
     }
 
     /// @param beside whether another window has the file open

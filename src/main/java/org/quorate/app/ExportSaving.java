@@ -13,7 +13,7 @@ import org.quorate.text.Count;
 record ExportSaving(DesignStore store, Dialogs dialogs, Notices notices) {
 
     void save(PreviewPanel.Save text) {
-        dialogs.saveFile("Save the export", text.name(), List.of(new Dialogs.FileKind("All files", List.of("*"))), store.folder())
+        dialogs.exportFile("Save the export", text.name(), List.of(new Dialogs.FileKind("All files", List.of("*"))), store.folder())
                 .ifPresent(file -> {
                     try {
                         if (text.script()) {

@@ -56,7 +56,7 @@ final class StartPage {
     /// Keeps what the page will show of the design, when it is in its file and judged.
     void keepPortrait() {
         Design design = work.session().design();
-        if (!work.check().isStale() && !work.session().isUnsaved()) {
+        if (!work.check().isStale() && !work.session().isUnsaved() && !work.store().isChangedOnDisk()) {
             work.store().path().ifPresent(file -> work.check().value()
                     .ifPresent(result -> work.tasks().background().execute(() -> program.portraits().keep(file, design, result))));
         }

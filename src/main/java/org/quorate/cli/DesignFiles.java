@@ -3,7 +3,6 @@ package org.quorate.cli;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -280,8 +279,7 @@ final class DesignFiles {
 
     /// @throws Refusal if a design is there
     void requireNoDesign(String name) throws Refusal, IOException {
-        Path path = Path.of(name);
-        if (!name.equals(STANDARD) && Files.isRegularFile(path) && DesignText.looksLikeDesign(new String(Files.readAllBytes(path), StandardCharsets.UTF_8))) {
+        if (!name.equals(STANDARD) && DesignFile.isDesign(Path.of(name))) {
             throw new Refusal(name + " is a design, and an export does not replace it; choose another name");
         }
     }

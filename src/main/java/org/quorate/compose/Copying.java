@@ -91,14 +91,19 @@ public final class Copying {
         return Optional.of(new Offer(label, edit, roots(fitting).stream().map(ids::get).toList()));
     }
 
-    /// A cluster has one quorum device; primitives go on with the template that they have, where it is there.
+    /// A cluster has one quorum device and one device for its watchdogs; primitives go on with the template that they have, where it is there.
     private static boolean isThere(Element element, Design design, Design clip) {
         return switch (element) {
             case QuorumDevice _ -> design.topology().quorumDevice().isPresent();
+            case Primitive device when isWatchdog(device) -> design.topology().fenceDevices().anyMatch(Copying::isWatchdog);
             case Template template -> clip.topology().all(Primitive.class).anyMatch(primitive -> primitive.template().equals(Optional.of(template.name())))
                     && design.topology().all(Template.class).anyMatch(other -> other.name().equals(template.name()));
             default -> false;
         };
+    }
+
+    private static boolean isWatchdog(Primitive device) {
+        return device.isFenceDevice() && device.agent().type().equals("fence_watchdog");
     }
 
     private static Spot aside(Spot spot, Design clip, ElementId id) {

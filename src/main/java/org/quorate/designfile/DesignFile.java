@@ -156,4 +156,9 @@ public final class DesignFile {
     private static UnusableFileException unusable(Path file, int line, String message) {
         return new UnusableFileException(file.toString(), List.of(new FileProblem(Severity.ERROR, line, 0, message)));
     }
+
+    /// Whether a design is there, which no export may replace.
+    public static boolean isDesign(Path file) throws IOException {
+        return Files.isRegularFile(file) && DesignText.looksLikeDesign(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+    }
 }

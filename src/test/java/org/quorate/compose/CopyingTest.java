@@ -189,4 +189,11 @@ class CopyingTest {
             assertThat(copy.parameter("config")).contains("/etc/shop.xml");
         });
     }
+
+    @Test
+    void aClusterKeepsItsOneDeviceForWatchdogs() {
+        Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design twice = Copying.duplicate(design, design.topology().elements().ids()).orElseThrow().edit().apply(design);
+        assertThat(twice.topology().fenceDevices()).filteredOn(device -> device.agent().type().equals("fence_watchdog")).hasSize(1);
+    }
 }

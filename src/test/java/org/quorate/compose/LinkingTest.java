@@ -39,7 +39,7 @@ class LinkingTest {
     void two_services_may_be_ordered_kept_together_or_kept_apart() {
         Verdict verdict = link(room, "db", "web");
         assertThat(verdict.choices()).extracting(Offer::effect)
-                .containsExactly("web starts after db", "db runs where web runs", "db never runs where web runs");
+                .containsExactly("web starts after db", "db runs where web runs", "db never runs where web runs", "db starts after web");
         assertThat(get(choice(room, verdict, 0), OrderConstraint.class, "order-db-web-mandatory")).satisfies(order -> {
             assertThat(order.first()).isEqualTo("db");
             assertThat(order.then()).isEqualTo("web");

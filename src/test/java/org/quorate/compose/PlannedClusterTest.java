@@ -41,6 +41,7 @@ class PlannedClusterTest {
         assertThat(design.topology().all(Host.class)).hasSize(4).allMatch(host -> host.supplies().size() == 2);
         assertThat(Room.get(design, ClusterNode.class, "node2").addresses()).as("the floating address is left out")
                 .containsExactly("10.0.0.13", "10.0.1.12");
+        assertThat(Room.get(design, Primitive.class, "watchdog").parameter("pcmk_host_list")).contains("node1,node2,node3,remote1");
         assertThat(Room.get(design, Primitive.class, "web2").agent().type()).isEqualTo("nginx");
         assertThat(design.topology().all(Constraint.class))
                 .anyMatch(each -> each.resources().contains("floating-ip") && each.resources().contains("web1"));

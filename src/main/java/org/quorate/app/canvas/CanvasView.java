@@ -122,7 +122,7 @@ public final class CanvasView extends Region implements CanvasSlot {
         setFocusTraversable(true);
         getChildren().add(canvas);
         getChildren().addAll(overlayPainter.nodes());
-        getChildren().addAll(beginning, locks, signs, legend, minimap, card, rename.field());
+        getChildren().addAll(beginning, locks, signs, legend, minimap, card, rename.field(), rename.reason());
         new KeyInput(this, model, pointer, new LinkSearch(this, choices)::reopen);
         new PictureSource(model, tasks.background(), tasks.foreground());
         model.listen(() -> {

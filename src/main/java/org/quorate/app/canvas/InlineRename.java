@@ -2,8 +2,8 @@ package org.quorate.app.canvas;
 
 import java.util.Optional;
 import javafx.css.PseudoClass;
+import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
-import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.canvas.state.CanvasModel;
@@ -25,6 +25,7 @@ final class InlineRename {
     private final CanvasView view;
     private final CanvasModel model;
     private final TextField field = new TextField();
+    private final Label reason = new Label();
     private @Nullable ElementId renamed;
 
     InlineRename(CanvasView view, CanvasModel model) {
@@ -34,6 +35,11 @@ final class InlineRename {
         field.getStyleClass().add("canvas-rename");
         field.setManaged(false);
         field.setVisible(false);
+        reason.setId("canvas-rename-refused");
+        reason.getStyleClass().add("canvas-sentence");
+        reason.pseudoClassStateChanged(REFUSED, true);
+        reason.setManaged(false);
+        reason.visibleProperty().bind(field.visibleProperty().and(reason.textProperty().isNotEmpty()));
         field.textProperty().addListener((_, _, _) -> judge());
         field.focusedProperty().addListener((_, _, focused) -> {
             if (!focused) {
@@ -52,6 +58,11 @@ final class InlineRename {
 
     TextField field() {
         return field;
+    }
+
+    /// Says below the field why a name cannot be given.
+    Label reason() {
+        return reason;
     }
 
     void begin(ElementId id) {
@@ -74,6 +85,8 @@ final class InlineRename {
 
     private void place(Rect bounds) {
         field.resizeRelocate(Math.round(bounds.x()), Math.round(bounds.y()), Math.clamp(bounds.width(), LEAST_WIDTH, 280), HEIGHT);
+        reason.autosize();
+        reason.relocate(Math.round(bounds.x()), Math.round(bounds.y()) + HEIGHT + 4);
     }
 
     private Optional<Verdict> verdict() {
@@ -84,7 +97,8 @@ final class InlineRename {
         Optional<Verdict> verdict = verdict();
         boolean refused = verdict.filter(Verdict.Refusal.class::isInstance).isPresent();
         field.pseudoClassStateChanged(REFUSED, refused);
-        field.setTooltip(refused ? new Tooltip(verdict.get().sentence()) : null);
+        reason.setText(refused ? verdict.get().sentence() : "");
+        view.requestLayout();
         field.setAccessibleHelp(refused ? verdict.get().sentence() : null);
     }
 

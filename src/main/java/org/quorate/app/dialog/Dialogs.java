@@ -1,9 +1,11 @@
 package org.quorate.app.dialog;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.layout.Region;
+import org.quorate.designfile.DesignFile;
 
 /// Asks and tells the user. Blocks until there is an answer; called on the JavaFX thread.
 public interface Dialogs {
@@ -44,4 +46,19 @@ public interface Dialogs {
     List<Path> openFiles(String title, List<FileKind> kinds, Optional<Path> folder);
 
     Optional<Path> saveFile(String title, String name, List<FileKind> kinds, Optional<Path> folder);
+
+    /// Asks where something shall go that was made of a design. It never takes the place of one.
+    default Optional<Path> exportFile(String title, String name, List<FileKind> kinds, Optional<Path> folder) {
+        return saveFile(title, name, kinds, folder).filter(file -> {
+            try {
+                if (!DesignFile.isDesign(file)) {
+                    return true;
+                }
+                tell(file.getFileName() + " is a design.", "An export does not replace it. Nothing was written; choose another name.");
+            } catch (IOException unreadable) {
+                tell(file.getFileName() + " cannot be read, so it is not replaced.", "Choose another name.");
+            }
+            return false;
+        });
+    }
 }

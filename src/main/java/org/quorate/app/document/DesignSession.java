@@ -87,9 +87,14 @@ public final class DesignSession {
     ///
     /// @param saved whether it is in a file; otherwise whatever it holds counts as unsaved
     public void replace(Design opened, boolean saved) {
+        replace(opened, saved ? opened : Design.EMPTY);
+    }
+
+    /// @param saved what its file holds
+    public void replace(Design opened, Design saved) {
         status = Optional.empty();
         change(() -> {
-            history = new History(opened, saved ? opened : Design.EMPTY);
+            history = new History(opened, saved);
             return true;
         });
         tellSaved();
@@ -109,6 +114,17 @@ public final class DesignSession {
     public void markSaved() {
         history.markSaved();
         tellSaved();
+    }
+
+    /// Says whether the file has ceased to hold what was saved.
+    public void markLost(boolean lost) {
+        history.markLost(lost);
+        tellSaved();
+    }
+
+    /// The names of the steps since the last save, the oldest first.
+    public List<String> unsavedSteps() {
+        return history.unsavedLabels();
     }
 
     /// The design that was last saved or opened.

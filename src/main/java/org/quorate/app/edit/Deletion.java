@@ -92,8 +92,12 @@ record Deletion(List<ElementId> chosen, Set<ElementId> all, Design design) {
         return "Delete " + all.size();
     }
 
+    /// `node1`, `3 objects`
+    String what() {
+        return chosen.size() == 1 ? design.topology().find(chosen.getFirst()).map(element -> element.name()).orElse("1 object") : Count.of(chosen.size(), "object");
+    }
+
     Edit edit() {
-        String what = chosen.size() == 1 ? design.topology().find(chosen.getFirst()).map(element -> element.name()).orElse("1 object") : Count.of(chosen.size(), "object");
-        return Edit.remove("Delete " + what, chosen);
+        return Edit.remove("Delete " + what(), chosen);
     }
 }

@@ -13,6 +13,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
+import org.quorate.model.edit.Reinstatement;
 
 /// Elements on the system's clipboard, as the text of a design: they can be pasted into another window, and into a file.
 final class DesignClipboard {
@@ -34,13 +35,18 @@ final class DesignClipboard {
         cut = Optional.of(new Cut(ids, before, after));
     }
 
-    /// Pasting right after cutting is a move: what referred to the elements comes back with them.
+    /// In another design, what was cut is pasted like a copy.
+    void leftDesign() {
+        cut = Optional.empty();
+    }
+
+    /// Pasting what was cut is a move: what referred to the elements comes back with them.
     ///
     /// @return empty when nothing on the clipboard fits the design
     Optional<Offer> into(Design design) {
         String text = Clipboard.getSystemClipboard().getString();
-        return cut.filter(last -> written.equals(text) && last.after().equals(design))
-                .map(last -> new Offer("Paste what was cut", Edit.of("Paste what was cut", _ -> last.before()), last.ids()))
+        return cut.filter(_ -> written.equals(text)).flatMap(last -> Reinstatement.of(last.before(), last.after(), design)
+                        .map(back -> new Offer("Paste what was cut", Edit.of("Paste what was cut", _ -> back), last.ids())))
                 .or(() -> clip(text).flatMap(clip -> Copying.paste(design, clip)));
     }
 

@@ -64,6 +64,11 @@ public final class EditCommands {
         actions.bind(Command.DELETE, Handler.when(() -> !selection.isEmpty(), this::delete));
         actions.bind(Command.CUT, Handler.when(() -> !selection.isEmpty(), this::cut));
         actions.bind(Command.COPY, Handler.when(() -> !selection.isEmpty(), this::copy));
+        session.listen((_, _) -> {
+            if (session.isUntouched()) {
+                clipboard.leftDesign();
+            }
+        });
         actions.bind(Command.PASTE, this::paste);
         actions.bind(Command.PROPERTIES, selection::clear);
     }
@@ -76,7 +81,7 @@ public final class EditCommands {
         Design before = session.design();
         List<ElementId> ids = List.copyOf(selection.ids());
         copy();
-        deleteWithContents();
+        session.commit(Edit.remove("Cut " + Deletion.of(before, ids).what(), List.copyOf(Contents.with(before, ids))));
         clipboard.wasCut(ids, before, session.design());
     }
 

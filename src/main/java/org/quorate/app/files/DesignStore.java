@@ -1,6 +1,7 @@
 package org.quorate.app.files;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -51,12 +52,17 @@ public final class DesignStore {
 
     /// Puts what was read in the place of the present design.
     public void open(Opened opened) {
+        open(opened, opened.design());
+    }
+
+    /// The same with edits that are not in the file; undo does not reach behind them.
+    public void open(Opened opened, Design edited) {
         path = opened.path();
         comments = opened.comments();
         state = opened.state();
         devices = opened.devices();
         session.completeEdits(devices::with);
-        session.replace(opened.design(), path.isPresent());
+        session.replace(edited, path.isPresent() ? opened.design() : Design.EMPTY);
         opened.status().ifPresent(session::stands);
         listeners.forEach(Runnable::run);
     }
@@ -109,9 +115,15 @@ public final class DesignStore {
         return changed;
     }
 
-    /// Takes the file as it is now for known.
+    /// Whether the file has been deleted or moved.
+    public boolean isGone() {
+        return path.filter(Files::notExists).isPresent();
+    }
+
+    /// Takes the file as it is now for known; it does not hold the design then.
     public void accept() {
         state = path.flatMap(FileState::of);
+        session.markLost(true);
     }
 
     /// Hears that the design is about to be saved.

@@ -13,22 +13,27 @@ public final class DiskWatch {
     private final DesignStore store;
     private final OpenFiles openFiles;
     private final Runnable changed;
+    private final Consumer<Boolean> gone;
     private final Consumer<Boolean> shared;
     private final String window = UUID.randomUUID().toString();
     private final Timeline timer = new Timeline(new KeyFrame(Duration.seconds(2), event -> look()));
     private boolean told;
+    private boolean toldGone;
     private boolean toldShared;
 
     /// @param changed hears that the file is another one
+    /// @param gone    hears that it is not there any more, or is back
     /// @param shared  hears whether another window has it open too
-    public DiskWatch(DesignStore store, OpenFiles openFiles, Runnable changed, Consumer<Boolean> shared) {
+    public DiskWatch(DesignStore store, OpenFiles openFiles, Runnable changed, Consumer<Boolean> gone, Consumer<Boolean> shared) {
         this.store = store;
         this.openFiles = openFiles;
         this.changed = changed;
+        this.gone = gone;
         this.shared = shared;
         timer.setCycleCount(Animation.INDEFINITE);
         store.listen(() -> {
             told = false;
+            toldGone = false;
             store.path().ifPresentOrElse(file -> openFiles.opened(window, file), () -> openFiles.closed(window));
             lookBeside();
         });
@@ -44,6 +49,10 @@ public final class DiskWatch {
     }
 
     private void look() {
+        if (store.isGone() != toldGone) {
+            toldGone = !toldGone;
+            gone.accept(toldGone);
+        }
         boolean differs = store.isChangedOnDisk();
         if (differs && !told) {
             changed.run();

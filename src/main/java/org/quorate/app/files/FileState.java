@@ -15,7 +15,7 @@ import java.util.zip.CRC32;
 public record FileState(FileTime time, long size, long checksum) {
 
     /// @return empty when there is no file that can be read
-    static Optional<FileState> of(Path file) {
+    public static Optional<FileState> of(Path file) {
         try {
             FileTime time = Files.getLastModifiedTime(file);
             byte[] content = Files.readAllBytes(file);

@@ -44,7 +44,7 @@ public final class ReportCommand {
     }
 
     private void ask(Opened reviewed, Optional<Design> earlier) {
-        dialogs.saveFile("Save the report", store.nameBeside("-review.html"),
+        dialogs.exportFile("Save the report", store.nameBeside("-review.html"),
                 List.of(new Dialogs.FileKind("Web pages", List.of("*.html")), new Dialogs.FileKind("PDF", List.of("*.pdf"))),
                 store.folder())
                 .ifPresent(file -> write(file, reviewed, earlier));

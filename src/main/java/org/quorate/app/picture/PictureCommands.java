@@ -65,7 +65,7 @@ public final class PictureCommands {
         if (dialogs.choose("Export a picture", choice, List.of("Save…", "Cancel")).equals("Save…")) {
             PictureFormat format = choice.format();
             ExportOptions options = choice.options(selected(), shown.findings().get());
-            dialogs.saveFile("Save the picture", store.nameBeside("." + format.extension()),
+            dialogs.exportFile("Save the picture", store.nameBeside("." + format.extension()),
                     List.of(new Dialogs.FileKind(format.title(), List.of("*." + format.extension()))),
                     store.folder()).ifPresent(file -> write(file, format, options));
         }

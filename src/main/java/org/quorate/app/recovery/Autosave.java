@@ -79,7 +79,7 @@ public final class Autosave {
             return CompletableFuture.completedFuture(null);
         }
         Design design = session.design();
-        List<String> changes = session.steps();
+        List<String> changes = session.unsavedSteps();
         Optional<Path> file = store.path();
         Optional<FileState> base = store.present().state();
         String name = id;

@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.files.DesignStore;
+import org.quorate.app.files.FileState;
 import org.quorate.app.files.Opened;
 import org.quorate.designfile.FollowingDevices;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
-import org.quorate.model.edit.Edit;
 import org.quorate.text.Count;
 
 /// Offers to go on where a program that ended without saving stopped. A side file stays until the user deletes it, or saves what
@@ -51,13 +51,13 @@ public final class RecoveryOffer {
             if (saved.design().equals(leftover.design())) {
                 folder.forget(leftover);
             } else {
-                ask(leftover, saved);
+                ask(leftover);
             }
         }
     }
 
-    private void ask(Leftover leftover, Opened saved) {
-        boolean changed = leftover.base().flatMap(base -> saved.state().filter(now -> !now.hasContentOf(base))).isPresent();
+    private void ask(Leftover leftover) {
+        boolean changed = leftover.base().flatMap(base -> leftover.original().flatMap(FileState::of).filter(now -> !now.hasContentOf(base))).isPresent();
         String warning = changed ? "\n\n" + leftover.name() + " has changed on disk since. Saving will ask which version counts." : "";
         switch (dialogs.choose("Quorate did not close properly.", text(leftover) + warning, List.of("Restore", "Delete them", "Not now"))) {
             case "Restore" -> {
@@ -80,24 +80,23 @@ public final class RecoveryOffer {
 
     private static String text(Leftover leftover) {
         int count = leftover.changes().size();
+        if (leftover.original().isEmpty()) {
+            return "A design with %s that was never saved can be restored, as it was at %s. There is no other copy of them.".formatted(
+                    Count.of(leftover.design().topology().elements().size(), "object"), CLOCK.format(leftover.written()));
+        }
         if (count == 0) {
-            return "%s from %s can be restored.".formatted(capital(leftover.name()), CLOCK.format(leftover.written()));
+            return "What was not saved of %s at %s can be restored.".formatted(leftover.name(), CLOCK.format(leftover.written()));
         }
         String changes = leftover.changes().reversed().stream().limit(NAMED).map(change -> "  " + change).collect(Collectors.joining("\n"));
         return "%s to %s from %s can be restored:\n%s".formatted(Count.of(count, "change"), leftover.name(),
                 CLOCK.format(leftover.written()), count > NAMED ? changes + "\n  and " + (count - NAMED) + " more" : changes);
     }
 
-    private static String capital(String text) {
-        return text.substring(0, 1).toUpperCase(java.util.Locale.ROOT) + text.substring(1);
-    }
-
-    /// As one step from what is in the file, so that undo leads back to that.
+    /// Not as a step: one undo too many would take the only copy of all of it away.
     public void restore(Leftover leftover) {
         Opened saved = saved(leftover);
-        store.open(leftover.base().map(saved::knownAs).orElse(saved));
+        store.open(leftover.base().map(saved::knownAs).orElse(saved), leftover.design());
         autosave.adopt(leftover);
-        session.commit(Edit.of("Restore " + leftover.name(), design -> leftover.design()));
     }
 
     private static Opened saved(Leftover leftover) {

@@ -1,6 +1,7 @@
 package org.quorate.app.welcome;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.Spinner;
 import javafx.scene.control.TextField;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
@@ -63,6 +65,7 @@ final class PlanForm extends GridPane {
         service.setConverter(new ChoiceWords<>(chosen -> chosen.map(Plan.Service::title).orElse("None yet")));
         service.getSelectionModel().selectFirst();
         service.setMaxWidth(Double.MAX_VALUE);
+        service.addEventFilter(KeyEvent.KEY_TYPED, typed -> nextService(typed.getCharacter()));
         answers.add(service.valueProperty());
         row("Name", name);
         row("Racks", racks);
@@ -89,6 +92,15 @@ final class PlanForm extends GridPane {
         watchdogs.disableProperty().bind(unsafe.visibleProperty());
         arbiter.setOnAction(_ -> arbiterChosen = true);
         Stream.of(racks, nodes).forEach(count -> count.valueProperty().subscribe(_ -> proposeArbiter()));
+    }
+
+    /// A letter leads to the next service that begins with it.
+    private void nextService(String letter) {
+        List<Optional<Plan.Service>> all = new ArrayList<>(service.getItems());
+        Collections.rotate(all, -1 - all.indexOf(service.getValue()));
+        all.stream().filter(each -> !letter.isBlank() && service.getConverter().toString(each).regionMatches(true, 0, letter, 0, 1))
+                .findFirst()
+                .ifPresent(service::setValue);
     }
 
     /// Until somebody has said otherwise, there is a quorum device where the numbers need one.

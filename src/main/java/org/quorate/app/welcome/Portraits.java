@@ -21,6 +21,11 @@ public final class Portraits {
     ///
     /// @param time when the file had this content
     record Portrait(long time, long errors, long warnings, Miniature picture) {
+
+        /// Whether the file has not been written since.
+        boolean isOf(Path file) {
+            return file.toFile().lastModified() == time;
+        }
     }
 
     private final Path folder;

@@ -56,7 +56,10 @@ final class RecentCard extends StackPane {
 
     private static HBox facts(Path file, Optional<Portraits.Portrait> known) {
         HBox line = new HBox(6, Labels.of(when(file), "muted"), new Spacer());
-        known.ifPresent(portrait -> {
+        if (known.filter(portrait -> !portrait.isOf(file)).isPresent()) {
+            line.getChildren().add(Labels.of("changed elsewhere", "muted"));
+        }
+        known.filter(portrait -> portrait.isOf(file)).ifPresent(portrait -> {
             if (portrait.errors() + portrait.warnings() == 0) {
                 line.getChildren().addAll(Icons.verdict(true), new Label("no problems"));
             }

@@ -24,6 +24,7 @@ public final class History {
     private final Deque<Step> undone = new ArrayDeque<>();
     private Design present;
     private Design saved;
+    private boolean lost;
 
     public History(Design opened) {
         this(opened, opened);
@@ -114,6 +115,26 @@ public final class History {
     /// Remembers the present design as the one that is in the file.
     public void markSaved() {
         saved = present;
+        lost = false;
+    }
+
+    /// Says whether the file has ceased to hold what was saved, so that every design counts as unsaved.
+    public void markLost(boolean now) {
+        lost = now;
+    }
+
+    /// The names of the steps that lead from the saved design to the present one, the oldest first.
+    public List<String> unsavedLabels() {
+        List<String> labels = new ArrayList<>();
+        for (Step step : undone) {
+            if (step.after() == saved || !labels.isEmpty()) {
+                labels.add("Undo " + step.label());
+            }
+        }
+        if (labels.isEmpty()) {
+            done.reversed().stream().takeWhile(step -> step.after() != saved).forEach(step -> labels.addFirst(step.label()));
+        }
+        return labels;
     }
 
     /// What is in the file.
@@ -123,6 +144,6 @@ public final class History {
 
     /// Whether the present design differs from the one in the file.
     public boolean isUnsaved() {
-        return present != saved && !present.equals(saved);
+        return lost || present != saved && !present.equals(saved);
     }
 }

@@ -82,7 +82,7 @@ final class FenceByWatchdog implements Countermeasure {
             watched = listing(watched, device.get(), nodes);
         } else if (!nodes.stream().allMatch(Node::isClusterNode)) {
             watched = Edit.put("", listed(Primitive.of(NaturalId.free(watched.topology().elements(), Primitive.class, name), name, AgentName.stonith("fence_watchdog")),
-                    Stream.concat(facts.nodes().clusterNodes().stream(), nodes.stream()).map(Node::name).toList())).apply(watched);
+                    Stream.concat(facts.nodes().clusterNodes().stream(), nodes.stream()).map(Node::name).distinct().toList())).apply(watched);
         }
         for (Node node : nodes) {
             watched = Levels.has(facts, node) ? Levels.appended(watched, node, List.of(name)) : watched;

@@ -8,6 +8,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javafx.stage.Stage;
 import javafx.stage.WindowEvent;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,25 @@ class SavingTest {
         window.run(Command.SAVE);
         assertThat(window.stage().getTitle()).doesNotStartWith("• ");
         assertThat(TestWindow.read(file).topology().find(SPARE)).isPresent();
+    }
+
+    @Test
+    void aDesignWhoseFileIsGoneIsNotSaved(TestWindow window) throws Exception {
+        Path file = window.open(TestWindow.threeNodes());
+        Files.delete(file);
+        Frames.until(() -> window.session().isUnsaved());
+        assertThat(window.stage().getTitle()).startsWith("• ");
+        window.fire("Save it again");
+        assertThat(TestWindow.read(file)).isEqualTo(window.design());
+        assertThat(window.session().isUnsaved()).isFalse();
+    }
+
+    @Test
+    void noExportReplacesADesign(TestWindow window) throws Exception {
+        Path file = window.open(TestWindow.threeNodes());
+        window.dialogs().willChoose(file);
+        assertThat(window.dialogs().exportFile("Save the export", "x.sh", List.of(), Optional.empty())).isEmpty();
+        assertThat(window.dialogs().asked()).singleElement().asString().startsWith("three-node.yaml is a design.");
     }
 
     @Test

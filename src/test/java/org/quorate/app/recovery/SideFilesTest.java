@@ -38,9 +38,10 @@ class SideFilesTest {
     }
 
     @Test
-    void whatACrashLeftIsRestoredAndCanBeTakenBack(TestWindow window) throws Exception {
+    void whatACrashLeftIsRestoredAndNoUndoLosesIt(TestWindow window) throws Exception {
         Path file = window.open(TestWindow.threeNodes());
-        Design saved = window.design();
+        window.commit(Edit.put("Add saved", Host.named(ElementId.of("saved"), "saved")));
+        window.run(Command.SAVE);
         window.commit(Edit.put("Add spare", Host.named(SPARE, "spare")));
         Frames.until(() -> isKept(window, "Add spare"));
         die(window);
@@ -50,7 +51,7 @@ class SideFilesTest {
         assertThat(window.design().topology().find(SPARE)).isPresent();
         assertThat(window.session().isUnsaved()).isTrue();
         window.run(Command.UNDO);
-        assertThat(window.design()).isEqualTo(saved);
+        assertThat(window.design().topology().find(SPARE)).isPresent();
     }
 
     @Test

@@ -110,4 +110,21 @@ class HistoryTest {
         }
         assertThat(history.labels()).hasSize(1000).startsWith("Add h1").endsWith("Add h1000");
     }
+
+    @Test
+    void unsavedStepsCountFromTheSave() {
+        History own = new History(Design.EMPTY);
+        for (String name : List.of("a", "b", "c")) {
+            own.commit(Edit.put("Add " + name, Host.named(ElementId.of(name), name)), Instant.EPOCH);
+            if (name.equals("b")) {
+                own.markSaved();
+            }
+        }
+        assertThat(own.unsavedLabels()).containsExactly("Add c");
+        own.undo();
+        assertThat(own.unsavedLabels()).isEmpty();
+        own.undo();
+        own.undo();
+        assertThat(own.unsavedLabels()).containsExactly("Undo Add b", "Undo Add a");
+    }
 }
