@@ -326,6 +326,7 @@ class CanvasViewTest {
         robot.write("node2");
         Frames.pass();
         assertThat(field.getAccessibleHelp()).isEqualTo("There is another node2");
+        assertThat(robot.lookup("#canvas-rename-refused").match(Node::isVisible).queryLabeled().getText()).isEqualTo("There is another node2");
         robot.type(KeyCode.ENTER);
         assertThat(session.design()).isSameAs(opened);
         Frames.after(field::selectAll);

@@ -44,7 +44,7 @@ class SideFilesTest {
         window.run(Command.SAVE);
         window.commit(Edit.put("Add spare", Host.named(SPARE, "spare")));
         Frames.until(() -> isKept(window, "Add spare"));
-        die(window);
+        dieWithTheWindow(window);
         window.dialogs().willAnswer("Restore");
         window.offerRecovery();
         assertThat(window.dialogs().asked().getFirst()).contains("1 change to " + file.getFileName()).contains("Add spare");
@@ -108,6 +108,17 @@ class SideFilesTest {
         Files.writeString(about, Files.readString(about).replaceAll("(?m)^process=.*$", "process=0"));
     }
 
+    /// The same, and the window shows the saved design, as after a new start.
+    private static void dieWithTheWindow(TestWindow window) throws Exception {
+        die(window);
+        Leftover leftover = new RecoveryFolder(window.home().resolve("recovery")).leftovers().getFirst();
+        window.run(Command.UNDO);
+        Frames.until(() -> !isKept(window, "Add spare"));
+        new RecoveryFolder(window.home().resolve("recovery")).write("crashed", leftover.original(), leftover.base(), leftover.written(),
+                leftover.changes(), leftover.design());
+        die(window);
+    }
+
     /// Whether a side file has that edit. Other windows, which earlier tests have opened, may have side files as well.
     private static boolean isKept(TestWindow window, String edit) throws IOException {
         return about(window, edit).isPresent();
@@ -148,13 +159,7 @@ class SideFilesTest {
         Path file = window.open(TestWindow.threeNodes());
         window.commit(Edit.put("Add spare", Host.named(SPARE, "spare")));
         Frames.until(() -> isKept(window, "Add spare"));
-        die(window);
-        Leftover leftover = new RecoveryFolder(window.home().resolve("recovery")).leftovers().getFirst();
-        window.run(Command.UNDO);
-        Frames.until(() -> !isKept(window, "Add spare"));
-        new RecoveryFolder(window.home().resolve("recovery")).write("crashed", leftover.original(), leftover.base(), leftover.written(),
-                leftover.changes(), leftover.design());
-        die(window);
+        dieWithTheWindow(window);
         String theirs = Files.readString(file).replace("rack-a", "rack-east");
         Files.writeString(file, theirs);
 
