@@ -15,6 +15,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.stage.PopupWindow;
@@ -317,11 +318,12 @@ class CanvasViewTest {
     @Test
     void a_double_click_edits_the_name_in_place(FxRobot robot) {
         TextField field = (TextField) node(robot, "#canvas-rename");
-        for (int tries = 0; tries < 10 && !field.isVisible(); tries++) {
-            // on a busy machine the second click may come too late to make a double one
-            robot.doubleClickOn(on(id(Host.class, "node1")));
-            Frames.pass();
-        }
+        Point2D at = on(id(Host.class, "node1"));
+        robot.clickOn(at);
+        // on a busy machine a robot's second click comes too late to make a double one
+        Point2D inScene = view.localToScene(view.screenToLocal(at));
+        Frames.after(() -> view.fireEvent(new MouseEvent(MouseEvent.MOUSE_CLICKED, inScene.getX(), inScene.getY(), at.getX(), at.getY(),
+                MouseButton.PRIMARY, 2, false, false, false, false, false, false, false, false, false, true, null)));
         assertThat(field.isVisible()).isTrue();
         robot.write("node2");
         Frames.pass();
