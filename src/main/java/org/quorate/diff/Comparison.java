@@ -16,6 +16,7 @@ import org.quorate.export.change.ObjectChange;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
+import org.quorate.model.Element;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 
@@ -89,6 +90,13 @@ public final class Comparison {
     /// What Pacemaker does when everything runs as the earlier design says and the later one is pushed.
     public List<ResourceMove> moves() {
         return judged.map(Judged::moves).orElse(List.of());
+    }
+
+    /// How many resources that interrupts. Fence devices do not count: they fence wherever they run.
+    public long interrupted() {
+        Set<String> devices = before.topology().fenceDevices().map(Element::name).collect(Collectors.toSet());
+        return moves().stream().filter(ResourceMove::interrupts).map(ResourceMove::resource).filter(name -> !devices.contains(name))
+                .distinct().count();
     }
 
     /// What is true of one of them only, the worst first, gains last.

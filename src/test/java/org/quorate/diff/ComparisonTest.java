@@ -53,6 +53,17 @@ class ComparisonTest {
     }
 
     @Test
+    void aFenceDeviceThatRestartsInterruptsNothing() {
+        Designs after =
+                Designs.cluster().nodes(2).fenceEach().resource("web").param("fence-node1", "lanplus", "1").param("web", "fake", "x");
+
+        Comparison comparison = compared(Designs.cluster().nodes(2).fenceEach().resource("web").design(), after.design());
+
+        assertThat(comparison.moves()).extracting(ResourceMove::resource).contains("fence-node1", "web");
+        assertThat(comparison.interrupted()).isEqualTo(1);
+    }
+
+    @Test
     void quorumIsNotLostOnTheWay() {
         assertThat(compared(Designs.cluster().nodes(2).links(1).design(), Designs.cluster().nodes(5).links(1).design()).hazards())
                 .as("they join one by one").isEmpty();

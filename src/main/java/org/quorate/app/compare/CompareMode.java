@@ -60,9 +60,10 @@ public final class CompareMode {
     private final BooleanProperty returnable = new SimpleBooleanProperty();
     private final BooleanProperty offered = new SimpleBooleanProperty();
     private final DifferenceList byConsequence =
-            new DifferenceList("by-consequence", "By consequence", Lines::byConsequence, this::choose, foot());
-    private final DifferenceList byObject = new DifferenceList("by-object", "By object", Lines::byObject, this::choose, foot());
-    private final DifferenceList byLine = new DifferenceList("by-file-line", "By file line", Lines::byFileLine, this::choose, foot());
+            new DifferenceList("by-consequence", "By consequence", Lines::byConsequence, true, this::choose, foot());
+    private final DifferenceList byObject = new DifferenceList("by-object", "By object", Lines::byObject, false, this::choose, foot());
+    private final DifferenceList byLine =
+            new DifferenceList("by-file-line", "By file line", Lines::byFileLine, false, this::choose, foot());
     private final List<DifferenceList> lists = List.of(byConsequence, byObject, byLine);
     private final EventHandler<KeyEvent> keys = this::pressed;
     private Optional<Compared> compared = Optional.empty();

@@ -28,6 +28,7 @@ final class DifferenceList implements Panel {
     private final Function<Lines, List<Line>> order;
     private final Consumer<ObjectChange> choose;
     private final ListView<Line> list = new ListView<>();
+    private final boolean counted;
     private final VBox content;
     private final Set<String> toggled = new HashSet<>();
     private final ReadOnlyIntegerWrapper groups = new ReadOnlyIntegerWrapper();
@@ -37,12 +38,15 @@ final class DifferenceList implements Panel {
     private boolean showing;
 
     /// @param order  in which the lines stand
+    /// @param counted whether its groups are worth counting at its tab
     /// @param choose is told which difference was selected
     /// @param foot   stands below the list
-    DifferenceList(String id, String title, Function<Lines, List<Line>> order, Consumer<ObjectChange> choose, Region foot) {
+    DifferenceList(String id, String title, Function<Lines, List<Line>> order, boolean counted, Consumer<ObjectChange> choose,
+            Region foot) {
         this.id = id;
         this.title = title;
         this.order = order;
+        this.counted = counted;
         this.choose = choose;
         list.setId(id);
         list.setAccessibleText("Differences " + title.toLowerCase(java.util.Locale.ROOT));
@@ -167,7 +171,7 @@ final class DifferenceList implements Panel {
 
     @Override
     public Optional<ReadOnlyIntegerProperty> count() {
-        return Optional.of(groups.getReadOnlyProperty());
+        return counted ? Optional.of(groups.getReadOnlyProperty()) : Optional.empty();
     }
 
     @Override

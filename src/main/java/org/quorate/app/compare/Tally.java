@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.quorate.app.finding.Severities;
 import org.quorate.app.status.StatusItems.Line;
 import org.quorate.diff.Comparison;
-import org.quorate.diff.ResourceMove;
 import org.quorate.drawing.Difference;
 import org.quorate.finding.Severity;
 import org.quorate.text.Count;
@@ -52,7 +51,7 @@ final class Tally {
     }
 
     private static Line moves(Comparison comparison) {
-        long interrupted = comparison.moves().stream().filter(ResourceMove::interrupts).count();
+        long interrupted = comparison.interrupted();
         return line(interrupted == 0 ? "" : Count.of(interrupted, "resource is", "resources are") + " interrupted", "mdi2r-restart",
                 "warning-icon");
     }

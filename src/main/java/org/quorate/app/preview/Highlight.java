@@ -10,8 +10,8 @@ public enum Highlight {
 
     /// commands, options and values of a shell script
     SHELL("(?m)(?<heading>^## .*$)|(?<comment>(?:^|(?<=\\s))#(?!!).*$)|(?<string>'[^'\\n]*'|\"(?:[^\"\\\\\\n]|\\\\.)*\")"
-            + "|(?<command>(?:^|(?<=[\\s(]))(?:pcs|cibadmin|crm_verify|crm_simulate|crm_diff|crm_attribute|corosync|systemctl|ssh|scp)(?=\\s))"
-            + "|(?<option>(?<=\\s)--?[A-Za-z][\\w-]*|\\b[\\w.-]+(?==))|(?<number>(?<=[=\\s])-?\\d+(?:ms|s|min|m|h)?\\b|-?INFINITY)"
+            + "|(?<command>(?:^|(?<=[\\s(]))(?:pcs|new|new_xml|replace_xml|drop_xml|cibadmin|crm_verify|crm_simulate|crm_diff|crm_attribute|corosync|systemctl|ssh|scp)(?=\\s))"
+            + "|(?<option>(?<=\\s)--?[A-Za-z][\\w-]*|\\b[\\w.-]+(?==))|(?<number>(?<=[=\\s])-?\\d+(?:ms|s|min|m|h)?\\b(?![.:-])|-?INFINITY)"
             + "|(?<keyword>\\b(?:if|then|else|elif|fi|for|do|done|while|case|esac|function|local|return|exit|in)\\b)"),
     /// elements and attributes
     XML("(?<comment><!--[\\s\\S]*?-->)|(?<command></?[A-Za-z_][\\w.-]*|/?>|\\?>|<\\?xml)|(?<option>\\b[\\w:.-]+(?==))|(?<string>\"[^\"]*\")"),

@@ -17,6 +17,11 @@ class HighlightTest {
     }
 
     @Test
+    void anAddressIsNoNumber() {
+        assertThat(styled(Highlight.SHELL, "    new stonith update f ip=10.0.9.14")).containsExactly("code-command:new", "code-option:ip");
+    }
+
+    @Test
     void aCibHasElementsAndAttributes() {
         assertThat(styled(Highlight.XML, "<nvpair id=\"x\"/>")).containsExactly("code-command:<nvpair", "code-option:id", "code-string:\"x\"", "code-command:/>");
     }
