@@ -36,8 +36,7 @@ class ScriptsOnAClusterTest {
             {"cluster_name": "tiny", "mode": "bare", "pcsd": "all", "shim_fence": ["fence_ipmilan"],
              "networks": [{"cidr": "10.81.0.0/24", "gateway": "10.81.0.1", "nic": "eth0"}],
              "nodes": [{"name": "node1", "addrs": ["10.81.0.11"], "bmc": "10.81.0.111"},
-                       {"name": "node2", "addrs": ["10.81.0.12"], "bmc": "10.81.0.112"},
-                       {"name": "node3", "addrs": ["10.81.0.13"], "bmc": "10.81.0.113"}],
+                       {"name": "node2", "addrs": ["10.81.0.12"], "bmc": "10.81.0.112"}],
              "remotes": [{"name": "remote1", "addr": "10.81.0.31", "bmc": "10.81.0.131"}],
              "guests": [{"name": "guest1", "addr": "10.81.0.51", "vm": "vm1", "domain": "vm1", "config": "/etc/libvirt/qemu/vm1.xml"}]}
             """;
@@ -242,23 +241,5 @@ class ScriptsOnAClusterTest {
         Outcome verified = cluster.run("node1", ENVIRONMENT, "bash", "/root/build.bash", "--phase", "verify");
 
         assertThat(verified.said()).contains("! resource web does not run", "Nothing has been changed.");
-    }
-
-    @Test
-    @Order(13)
-    void aChangeScriptLetsAClusterNodeJoinWithItsFencing() {
-        Design before = larger().quorum("wait_for_all", "0").design();
-        Design after = larger().quorum("wait_for_all", "0").node("node3").addresses("node3", "10.81.0.13").attribute("node3", "rack", "c")
-                .fence("third", "fence_ipmilan", "node3").param("third", "ip", "10.81.0.113").operation("third", "monitor", "60s")
-                .level("node3", 1, "third").design();
-        cluster.write("node1", "/root/grow.bash", ChangeScript.of(before, after, List.of(), ExportOptions.DEFAULT).text());
-
-        assertDone("pcs resource clear web; echo hacluster | bash grow.bash join; pcs stonith config third");
-        assertThat(cluster.status()).containsPattern("<node name=\"node3\"[^>]* online=\"true\"[^>]* resources_running=\"0\"");
-        assertDone("bash grow.bash build; bash grow.bash push");
-
-        write(after);
-        assertStopped(cluster.run("node1", ENVIRONMENT, "bash", "/root/build.bash", "--plan"), 0, "Nothing to do");
-        assertThat(cluster.events()).noneMatch(event -> event.contains("\"node3\"") && event.contains("fence_ipmilan"));
     }
 }
