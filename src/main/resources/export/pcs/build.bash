@@ -41,7 +41,7 @@ read_present() {
     elif [[ -n $OFFLINE$FRESH ]]; then
         cibadmin --empty >"$DIR/before.xml"
     else
-        pcs cluster cib "$DIR/before.xml" || stop "The cluster does not run here. 'pcs cluster start --all' starts it."
+        pcs cluster cib "$DIR/before.xml" || stop "The cluster does not run here. Run this on a node that is online; if there is none, 'pcs cluster start --all' starts all."
     fi
 }
 

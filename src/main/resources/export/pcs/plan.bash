@@ -1,5 +1,12 @@
 ## The plan and its approval
 
+# What Pacemaker would do, and of that what interrupts something
+foresee() {
+    hear crm_simulate -R -x "$DIR/new.xml" || stop "crm_simulate cannot say what Pacemaker would do: $(tail -n 3 "$DIR/said")"
+    sed -n '/^Transition Summary/,/^$/{s/ *due to node availability//;s/^  \* /  > /p}' "$DIR/said" >"$DIR/effects"
+}
+interruptions() { sed -nE 's/^  > (Stop|Restart|Move|Migrate|Demote|Recover|Fence \([a-z]+\)) +([^ ]+).*/\1 \2/p' "$DIR/effects" | sort; }
+
 # The exit status says what is in it: 0 nothing, 3 only new things, 4 changes, 5 something is lost
 show_plan() {
     local status=0
@@ -9,19 +16,17 @@ show_plan() {
         crm_mon -1r --output-as=xml >"$DIR/state-before.xml"
         tell cib stopped "$DIR/state-before.xml"
         if [[ $(systemctl is-enabled pacemaker 2>/dev/null) == disabled ]]; then
-            say "  = the cluster does not start at boot on this node; 'pcs cluster enable --all' would change that"
+            say "  ! the cluster does not start at boot on this node; 'pcs cluster enable --all' would change that"
         fi
     fi
     if (( status == 0 )) && [[ -z $FRESH ]]; then return; fi
     if (( status == 0 )); then status=3; fi      # there is a cluster to form
     (( status > 2 )) || stop 'The configurations could not be compared.'
-    if [[ -z $OFFLINE$FRESH ]]; then
-        hear crm_simulate -R -x "$DIR/new.xml" || stop "crm_simulate cannot say what Pacemaker would do: $(tail -n 3 "$DIR/said")"
-        sed -n '/^Transition Summary/,/^$/s/^  \* /  > /p' "$DIR/said"
-    fi >"$DIR/effects"
+    : >"$DIR/effects"
+    if [[ -z $OFFLINE$FRESH ]]; then foresee; fi
+    interruptions >"$DIR/approved"
     if [[ -n $FRESH ]]; then declare -f form >>"$DIR/plan"; fi
-    CODE=$({ cat "$DIR/plan"; sed -nE 's/^  > (Stop|Restart|Move|Migrate|Demote|Recover|Fence \([a-z]+\)) +([^ ]+).*/\1 \2/p' "$DIR/effects" | sort; } |
-        sha256sum | cut -c1-8)
+    CODE=$(cat "$DIR/plan" "$DIR/approved" | sha256sum | cut -c1-8)
     if (( status == 3 )) && ! hear cib interrupted "$DIR/before.xml" "$DIR/effects"; then status=4; cat "$DIR/said" >>"$DIR/effects"; fi
     cib advice "$DIR/new.xml" >>"$DIR/effects"
     say "$(cat "$DIR/effects"; echo "Code of this plan: $CODE")"
@@ -49,6 +54,22 @@ consent() {
 # Whether the configuration is still the one that the plan was made for
 unchanged() {
     hear cib others "$@" || stop_heard
+}
+
+# Somebody may have changed the configuration, or started a node, while the question was open
+still_as_planned() {
+    pcs cluster cib "$DIR/now.xml"
+    unchanged "$DIR/before.xml" "$DIR/now.xml"
+    mv "$DIR/now.xml" "$DIR/before.xml"
+    finish
+    foresee
+    if interruptions | grep -vxFf "$DIR/approved" >"$DIR/said"; then
+        stop "Since the plan was made, Pacemaker would also do this: $(paste -sd, "$DIR/said"). Run this again to see the whole."
+    fi
+    hear cib only_in "$DIR/before.xml" "$DIR/new.xml" || stop_heard
+    LEAVING=$(<"$DIR/said")
+    hear cib only_in "$DIR/new.xml" "$DIR/before.xml" || stop_heard
+    ADDED=$(<"$DIR/said")
 }
 
 # What form would write is compared with what is there. Ends with 1 if there is a difference

@@ -43,6 +43,7 @@ def plan(old_file, new_file):
             count[mark] += 1
             lost = lost or any(line[0] == "-" for line in lines)
             changed = changed or mark == "~" and not all(line[0] == "+" and line[1].startswith("meta remote-") for line in lines)    # a guest joins
+            changed = changed or name in SECTIONS.values()       # they hold for what exists
             if mark == "+" and name.startswith(("group ", "clone ", "bundle ")):     # around what exists
                 changed = changed or any(kind + member in old for member in new[name].get("members", "").split() for kind in ("resource ", "group "))
             print("  %s %s" % (mark, printable(name)))

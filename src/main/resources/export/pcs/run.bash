@@ -18,14 +18,15 @@ at_exit() {
         formed) say 'Stopped. The cluster is formed; run this again to go on.' ;;
         join) say 'Stopped while nodes joined. Those that have joined are kept empty; run this again to go on.' ;;
         push) say 'Stopped while the configuration was put in place: all of it is there, or nothing. --plan tells.' ;;
-        *) say 'Stopped after the new configuration was put in place.' ;;
+        leave) say "Stopped while $LEAVING stopped. The rest of the new configuration is in place; run this again to remove them." ;;
+        *) say 'Stopped after the new configuration was put in place.' "'${0##*/} --phase verify' waits, and says what runs." ;;
     esac >&2
     way_back >&2
     tidy
 }
 
 # What stays is the log, the plan and the former configuration
-tidy() { rm -f "$DIR"/{cib.py,said,new.xml,now.xml,joining.xml,state.xml,state-before.xml,want.conf}; }
+tidy() { rm -f "$DIR"/{cib.py,said,approved,new.xml,now.xml,joining.xml,leaving.xml,state.xml,state-before.xml,want.conf}; }
 
 way_back() {
     local file=$DIR/before.xml
@@ -33,6 +34,7 @@ way_back() {
     if [[ $STAGE == form* || ! -e $file ]]; then return; fi
     say "The way back: pcs cluster cib-push ${file@Q} --config"
     say 'It also takes back what others change after this.'
+    if [[ -n $ADDED ]]; then say "Stop what is new before that, or it gets only the default time to stop: pcs resource disable --wait $ADDED"; fi
     if (( ${#JOINING[@]} )); then say "Before they can join again after that: systemctl stop pacemaker_remote on ${JOINING[*]}"; fi
 }
 
@@ -49,21 +51,34 @@ dry_run() {
 }
 
 push() {
+    local present=$DIR/before.xml
     if [[ -n $OFFLINE ]]; then
         cp "$DIR/new.xml" "$OFFLINE.new"
         mv "$OFFLINE.new" "$OFFLINE"
         say "The configuration is in $OFFLINE."
         exit 0
     fi
+    if [[ -n $LEAVING ]]; then
+        cib leaving "$present" "$DIR/new.xml" "$DIR/leaving.xml"
+        STAGE=push
+        pcs cluster cib-push "$DIR/leaving.xml" diff-against="$present"
+        STAGE=leave present=$DIR/leaving.xml
+        say "Waiting until what is removed has stopped: $LEAVING"
+        settle
+    fi
     STAGE=push
-    pcs cluster cib-push "$DIR/new.xml" diff-against="$DIR/before.xml"
+    pcs cluster cib-push "$DIR/new.xml" diff-against="$present"
     STAGE="wait"
+}
+
+settle() {
+    crm_resource --wait --timeout="${SETTLE_TIMEOUT:-600}s" || stop "The cluster has not settled within ${SETTLE_TIMEOUT:-600} s; 'crm_mon -1rf' shows why."
 }
 
 verify() {
     local before=()
     say 'Waiting until the cluster has settled.'
-    crm_resource --wait --timeout="${SETTLE_TIMEOUT:-600}s" || stop "The cluster has not settled within ${SETTLE_TIMEOUT:-600} s; 'crm_mon -1rf' shows why."
+    settle
     crm_mon -1r --output-as=xml >"$DIR/state.xml"
     if [[ -e $DIR/state-before.xml ]]; then before=("$DIR/state-before.xml"); fi
     tell cib running "$DIR/state.xml" "${before[@]}" || stop "'crm_mon -1rf' shows failures, and 'crm_simulate -Ls' where resources may run."
@@ -74,7 +89,7 @@ verify() {
 
 main() {
     local status=0 differs=''
-    CODE='' STEP='' STAGE=build FRESH='' JOINING=() SALT=$RANDOM$RANDOM$RANDOM
+    CODE='' STEP='' STAGE=build FRESH='' LEAVING='' ADDED='' JOINING=() SALT=$RANDOM$RANDOM$RANDOM
     read_arguments "$@"
     if [[ $ONLY == --dry-run ]]; then dry_run; return; fi
     DIR=$(mktemp -d "${BACKUP_DIR:-${HOME:-/root}}/${CLUSTER//[^A-Za-z0-9_.-]/_}-$(date +%Y%m%dT%H%M%S)-XXXX")
@@ -107,10 +122,7 @@ main() {
     if phase configure || phase keys; then
         if [[ $status == 0 && -z $FRESH ]]; then return; fi
         if (( status )); then consent "$status"; fi
-        if [[ -z $OFFLINE$FRESH ]]; then
-            pcs cluster cib "$DIR/now.xml"
-            unchanged "$DIR/before.xml" "$DIR/now.xml"
-        fi
+        if [[ -z $OFFLINE$FRESH ]]; then still_as_planned; fi
         if (( ${#JOINING[@]} )) && [[ -z ${HACLUSTER_PASSWORD-} ]] && ! known "${JOINING[@]}"; then ask HACLUSTER_PASSWORD; fi
         (( ! ${#MISSING[@]} )) || stop "${MISSING[*]}"
     fi

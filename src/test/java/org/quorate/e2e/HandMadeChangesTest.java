@@ -123,7 +123,7 @@ class HandMadeChangesTest {
                 "- no-quorum-policy: freeze", "~ cluster-delay: 90s -> 60s", "~ members: b a -> a b c", "+ resource c",
                 "~ agent: ocf:heartbeat:Dummy -> ocf:pacemaker:Dummy", "Restart    db ");
         String code = refused.output().replaceAll("(?s).*Code of this plan: (\\w+).*", "$1");
-        assertDone(script(cluster, "--yes=" + code), "Everything runs.");
+        assertDone(script(cluster, "--yes=" + code), "Waiting until what is removed has stopped: mine", "Everything runs.");
         assertDone(script(cluster, "--plan"), "Nothing to do");
     }
 }

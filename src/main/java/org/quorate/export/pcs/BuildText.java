@@ -9,8 +9,9 @@ import org.quorate.export.pcs.PcsPlan.Part;
 
 /// The functions `build`, which works on a copy of the configuration, and `push`, which puts it in place.
 ///
+/// @param leaving resources that the push removes
 /// @param join what has to come before them, where cluster nodes join
-record BuildText(List<Part> parts, Optional<JoinText> join, Spelling spelling, Secrets secrets) {
+record BuildText(List<Part> parts, List<String> leaving, Optional<JoinText> join, Spelling spelling, Secrets secrets) {
 
     BuildText {
         parts = List.copyOf(parts);
@@ -37,6 +38,12 @@ record BuildText(List<Part> parts, Optional<JoinText> join, Spelling spelling, S
 
                 push() {""");
         join.ifPresent(nodes -> nodes.refuseEarlyPush(text));
+        if (!leaving.isEmpty()) {
+            text.line(INDENTATION
+                    + "# Once removed, they would have only the default time to stop. What depends on them stops until the push.");
+            text.inside(spelling.command("pcs", Stream.concat(Stream.of("resource", "disable"), leaving.stream()).toList(),
+                    List.of("--wait=600")));
+        }
         text.lines("""
                     pcs cluster cib-push new.xml diff-against=before.xml --wait=600
                     echo "The way back, also for what others change after this: pcs cluster cib-push before.xml --config"

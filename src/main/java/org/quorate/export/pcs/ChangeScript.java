@@ -27,6 +27,7 @@ import org.quorate.export.pcs.PcsPlan.Setup;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
+import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 
 /// The shortest way from one design to another: the commands that an administrator would type, in the plain style.
@@ -42,6 +43,7 @@ public final class ChangeScript {
     private final PcsVersion version;
     private final PcsPlan whole;
     private final List<Part> parts;
+    private final List<String> leaving;
     private final Optional<JoinText> join;
     private final List<Command> corosync;
     private final Secrets secrets;
@@ -62,6 +64,8 @@ public final class ChangeScript {
         Side meanwhile = joining.isEmpty() ? old : side(Newcomers.meanwhile(before, after, joining.keySet()));
         List<Part> first = joining.isEmpty() ? List.of() : parts(old, meanwhile);
         parts = parts(meanwhile, now);
+        leaving = old.topology().all(Primitive.class).filter(resource -> !resource.isFenceDevice()).map(Primitive::name)
+                .filter(name -> now.topology().named(Primitive.class, name).isEmpty()).toList();
         secrets = PcsPlanner.secrets(Stream.concat(first.stream(), parts.stream()).toList());
         spelling = Spelling.plain(secrets, version);
         join = joining.isEmpty() ? Optional.empty() : Optional.of(new JoinText(first, joining, entries(old, now, joining.keySet()),
@@ -192,7 +196,7 @@ public final class ChangeScript {
         function(LIVE, live.stream().map(Command::words).toList());
         outage(stopped);
         if (!parts.isEmpty()) {
-            new BuildText(parts, join, spelling, secrets).write(text);
+            new BuildText(parts, leaving, join, spelling, secrets).write(text);
         }
         text.lines("\ncase ${1-} in");
         if (!functions.isEmpty()) {

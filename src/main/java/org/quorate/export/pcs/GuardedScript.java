@@ -24,7 +24,7 @@ import org.quorate.model.Info;
 final class GuardedScript {
     private static final String JOINING = "joining";
     private static final List<String> COMMON = List.of("options", "build", "plan", "hosts", JOINING, "run");
-    private static final List<String> HELPER = List.of("configuration", "plan", "build", JOINING, "corosync", "main");
+    private static final List<String> HELPER = List.of("configuration", "plan", "build", JOINING, "leaving", "corosync", "main");
 
     private final PcsPlan plan;
     private final PcsVersion version;

@@ -115,6 +115,12 @@ class ChangeScriptTest {
     }
 
     @Test
+    void whatIsRemovedStopsBeforeThePush() {
+        assertThat(ChangeScript.of(fenced(2).resource("slow").design(), fenced(2).design(), List.of(), ExportOptions.DEFAULT).text())
+                .containsSubsequence("push() {", "pcs resource disable slow --wait=600\n", "pcs cluster cib-push new.xml");
+    }
+
+    @Test
     void namesStayTextAndNothingRunsUnasked() throws IOException {
         Design odd = GuardedScriptTest.hostile();
         Design none = Designs.cluster().named("lab").nodes(2).links(1).design();

@@ -174,6 +174,54 @@ class ChangesByHandTest {
         assertThat(outcome.said()).isEqualTo(status == 0 ? "" : "  ! This interrupts db.\n");
     }
 
+    /// Pacemaker's own scheduler says with which timeout, and that nothing else stops.
+    @ParameterizedTest
+    @CsvSource({"db, db", "ip, ip", "shop, db ip"})
+    void whatIsRemovedStopsWithItsOwnTimeout(String removed, String stopped) {
+        Outcome outcome = RealTool.require("bash").run(folder, "-ec", """
+                PATH=$PATH:/usr/sbin
+                crm_simulate -x built.xml -q 1 -u node1 -u node2 -S -O running.xml >/dev/null
+                cp running.xml less.xml
+                CIB_file=less.xml cibadmin --delete --xml-text '<rsc_order id="steps"/>'
+                CIB_file=less.xml cibadmin --delete --xpath "//resources//*[@id='%s']"
+                python3 cib.py leaving running.xml less.xml leaving.xml
+                crm_simulate -R -x leaving.xml -G graph.xml | sed -nE 's/^  \\* (Stop|Restart|Move) +(ip|db) .*/\\2/p' | sort | paste -sd' '
+                grep -A3 'operation_key="db_stop_0" on_node' graph.xml | grep -o 'CRM_meta_timeout="[0-9]*"' || true
+                """.formatted(removed));
+
+        assertThat(outcome.exit()).as(outcome.said()).isZero();
+        assertThat(outcome.output()).startsWith(stopped + "\n").doesNotContain("\"20000\"");
+        assertThat(outcome.output().contains("\"120000\"")).as(outcome.said()).isEqualTo(stopped.contains("db"));
+    }
+
+    @Test
+    void aNodeThatWasFencedMeanwhileIsNoSuccess() throws IOException {
+        String state = """
+                <crm_mon><nodes><node name="node3" type="member" online="false" expected_up="false" unclean="false"/></nodes>
+                <fence_history><fence_event target="node2" action="off" status="success" completed="1"/>%s</fence_history></crm_mon>""";
+        Files.writeString(folder.resolve("calm.xml"), state.formatted(""));
+        Files.writeString(folder.resolve("shot.xml"), state.formatted("<fence_event target='node1' action='reboot' status='success'/>"));
+
+        Outcome shot = RealTool.require("python3").run(folder, "cib.py", "running", "shot.xml", "calm.xml");
+        Outcome calm = RealTool.require("python3").run(folder, "cib.py", "running", "calm.xml");
+
+        assertThat(shot.exit()).isEqualTo(1);
+        assertThat(shot.said()).isEqualTo("  ! node node1 has been fenced meanwhile (reboot, success)\n");
+        assertThat(calm.said()).isEqualTo("  = node node3 is stopped\nEverything runs.\n");
+    }
+
+    @Test
+    void aNewDefaultChangesWhatExists() {
+        Outcome outcome = RealTool.require("bash").run(folder, "-c", """
+                set='<meta_attributes><nvpair name="timeout" value="5s"/></meta_attributes>'
+                sed "s|</configuration>|<op_defaults>$set</op_defaults>&|" built.xml >hasty.xml
+                PATH=$PATH:/usr/sbin python3 cib.py advice hasty.xml
+                python3 cib.py plan built.xml hasty.xml""");
+
+        assertThat(outcome.exit()).as(outcome.said()).isEqualTo(4);
+        assertThat(outcome.output()).contains("! ip: stop 5s, the agent installed here asks for 20s").doesNotContain("db: stop");
+    }
+
     private static Outcome after(String change) {
         return RealTool.require("bash").run(folder, "-c", """
                 set -e
