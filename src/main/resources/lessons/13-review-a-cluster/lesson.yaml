@@ -14,11 +14,20 @@ steps:
   - read: >
       This is a web shop on four cluster nodes, with one remote node and two guest nodes. It runs, and Pacemaker's own checks accept its
       configuration without a word. Even so, ten things are wrong with it. Some of them show only on the day when something fails.
+  - read: >
+      A reviewer asks the same of every cluster. Network: has each node addresses of its own, and is the time to agree (consensus) longer
+      than the token timeout? Quorum: who goes on when the cluster is cut in half, and do the others stop (no-quorum-policy)?
+  - read: >
+      Fencing: does each device name a node that exists, and switch an outlet that is only that node's? Where a node has several devices,
+      its fencing levels say in which order they are tried: do those devices exist? Remote and guest nodes: has each a name and an address
+      that nothing else has? Is a service for a guest node tied to that node, and not to the resource of its virtual machine?
   - ask: shop4 crashes. Which node cannot be fenced?
     play: shop4 crashes
     answer: unfenceable
     then: "{answer}. There is a fence device for it, with one character too many in its parameters."
-  - solve: Find the ten mistakes and mend them. All nodes and services stay in use.
+  - solve: >
+      Find the ten mistakes and mend them. All nodes and services stay in use. The panel Outline lists everything, and with nothing
+      selected the inspector shows the options of the cluster.
 
 goals:
   gone: [QUO-19, QUO-22, NET-04, NET-08, FEN-09, FEN-11, FEN-21, REM-01, REM-06, REM-19]
@@ -29,8 +38,13 @@ hints:
   - Two mistakes are in the network, two in quorum, three in fencing, and three at the remote and guest nodes.
   - Compare each name and each address with its neighbours. Two things that ought to differ are the same, more than once.
   - >
-    quorate check names the mistakes. The second address of shop4 ends in 14, and that of the guest node db in 42. consensus and
-    no-quorum-policy can go, auto_tie_breaker belongs there, and a service is not tied to the machine in which it runs.
+    Network and quorum: the second address of shop4 has to end in 14. With nothing selected, empty consensus, remove no-quorum-policy, and
+    switch on auto_tie_breaker, which lets one half of an even split go on.
+  - >
+    Fencing: fence-shop4 is for shop4, not shop04. At fence-pdu, shop2 has outlet 2. The level fl-shop2-2 uses fence-pdu.
+  - >
+    Guest nodes: rename the resource db to vm-db, and let its remote-addr end in 42. Delete the constraint apache-with-vm, which would
+    start apache beside its virtual machine, not in it.
 end: >
   A review asks of each thing what happens on the day when it is needed. Most of these mistakes are slips of one word, which nobody notices
   in a cluster that is well. So look before that day, and after each change.

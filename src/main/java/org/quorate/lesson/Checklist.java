@@ -25,7 +25,7 @@ public final class Checklist {
         } else if (!sought.isEmpty()) {
             items.add(new Item(mended.size() == sought.size(), "%d of %d mistakes mended".formatted(mended.size(), sought.size()), "",
                     Optional.empty()));
-            mended.forEach(goal -> items.add(item(lesson, score, goal)));
+            mended.forEach(goal -> items.add(new Item(true, "mended: " + goal.title().orElse(goal.text()), "", Optional.empty())));
         }
         score.goals().stream().filter(goal -> !sought.contains(goal)).filter(goal -> !goal.isMet() || !goal.isGuard())
                 .forEach(goal -> items.add(item(lesson, score, goal)));
@@ -34,10 +34,11 @@ public final class Checklist {
 
     private static Item item(Lesson lesson, Score score, Goal goal) {
         boolean wanted = goal.rule().filter(lesson.goals().found()::contains).isPresent();
-        String text = goal.title().map(title -> wanted ? "the check “%s” finds something".formatted(title) : title).orElse(goal.text());
-        // the finding that makes a design unclean is mostly the one that another goal is about
+        String text = goal.title().map(title -> "the check “%s” finds %s".formatted(title, wanted ? "something" : "nothing")).orElse(goal.text());
+        // the findings that make a design unclean are mostly those that other goals are about
         boolean isToldElsewhere = goal.text().equals(lesson.goals().cleanly())
-                && score.goals().stream().anyMatch(other -> other.rule().isPresent() && other.actual().equals(goal.actual()));
+                && score.goals().stream().filter(other -> other.rule().isPresent()).flatMap(other -> other.actual().stream())
+                        .reduce(goal.actual().orElse(""), (left, told) -> left.replace(told, "")).matches("[, ]*");
         return new Item(goal.isMet(), text, isToldElsewhere ? "" : goal.actual().orElse(""), goal.scenario());
     }
 }

@@ -18,9 +18,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.analysis.Facts;
+import org.quorate.compose.RoleChange;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Settings;
 import org.quorate.model.edit.Edit;
@@ -214,6 +217,19 @@ class LessonsTest {
         assertThat(items.get(1).isMet()).isTrue();
         assertThat(items.get(2).text()).isEqualTo("the design has no error");
         assertThat(items.toString()).doesNotContain("QUO-", "NET-");
+    }
+
+    @Test
+    void theSurplusVotersOfTheLargestLessonCanBeMadeRemoteNodes() throws IOException, UnusableFileException {
+        LessonFolder large = Lessons.named("12").orElseThrow();
+        Design start = large.start();
+        Design design = start;
+        for (String host : List.of("node17", "node18")) {
+            design = RoleChange.toRemoteNode(design, Facts.of(design.topology()), ElementId.of(host)).orElseThrow().edit().apply(design);
+        }
+        assertThat(new Judge(large.lesson(), start).score(design).missed()).extracting(Goal::text).containsOnly("the design has no error",
+                "QUO-20 is gone", "RES-05 is gone", "64 guest nodes", "node01 crashes: db44 runs on guest44",
+                "Rack A loses its power: db44 runs on guest44");
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.compose.Deeds;
+import org.quorate.compose.RoleChange;
 import org.quorate.model.ElementId;
 
 /// The canvas' context menu: first what is usually done with such an element in a cluster, then what can be done with any selection.
@@ -64,6 +65,12 @@ final class CanvasMenu {
             MenuItem fail = item(action);
             fail.setText("Fail it, and see what follows");
             items.add(fail);
+        });
+        RoleChange.toRemoteNode(view.model().session().design(), view.model().session().facts(), only.get()).ifPresent(offer -> {
+            MenuItem item = new MenuItem("Make it a remote node instead");
+            item.setId("deed-remote-instead");
+            item.setOnAction(_ -> view.model().session().commit(offer.edit()));
+            items.add(item);
         });
         return items;
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.lesson.Lesson;
@@ -14,6 +15,7 @@ import org.quorate.lesson.Step;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.UnclearEventException;
 
@@ -34,8 +36,13 @@ record Material(LessonFolder folder, Lesson lesson, Design start, List<Posed> po
 
     /// The elements that are to stay as they are.
     Set<ElementId> locked() {
-        return start.topology().elements().stream().filter(element -> lesson.lock().contains(element.name())).map(Element::id)
+        return start.topology().elements().stream().filter(element -> lesson.lock().contains(element.name())).flatMap(Material::boxes)
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /// A resource that runs a machine is drawn as that machine.
+    private static Stream<ElementId> boxes(Element element) {
+        return Stream.concat(Stream.of(element.id()), element instanceof Primitive primitive ? primitive.machine().stream() : Stream.empty());
     }
 
     /// Takes a while for a large design.
