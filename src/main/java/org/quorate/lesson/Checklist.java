@@ -34,7 +34,8 @@ public final class Checklist {
 
     private static Item item(Lesson lesson, Score score, Goal goal) {
         boolean wanted = goal.rule().filter(lesson.goals().found()::contains).isPresent();
-        String text = goal.title().map(title -> "the check “%s” finds %s".formatted(title, wanted ? "something" : "nothing")).orElse(goal.text());
+        String text =
+                goal.title().map(title -> "the check “%s” finds %s".formatted(title, wanted ? "something" : "nothing")).orElse(goal.text());
         // the findings that make a design unclean are mostly those that other goals are about
         boolean isToldElsewhere = goal.text().equals(lesson.goals().cleanly())
                 && score.goals().stream().filter(other -> other.rule().isPresent()).flatMap(other -> other.actual().stream())

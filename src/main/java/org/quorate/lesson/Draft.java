@@ -1,12 +1,13 @@
 package org.quorate.lesson;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
@@ -26,7 +27,7 @@ import org.quorate.simulate.whatif.WhatIf;
 /// the author's.
 ///
 /// @param scenarios single failures that end better without the fault
-/// @param gone      rules that find something only with it
+/// @param gone      rules that find something only with it, errors first
 public record Draft(List<Scenario> scenarios, List<String> gone) {
 
     private static final int MOST_SCENARIOS = 3;
@@ -94,7 +95,8 @@ public record Draft(List<Scenario> scenarios, List<String> gone) {
 
     private static Set<String> rules(Design design, Facts facts) {
         return new Checker(Rules.standard()).check(design, facts).findings().stream().filter(finding -> finding.severity() != Severity.INFO)
-                .map(Finding::rule).collect(Collectors.toCollection(TreeSet::new));
+                .sorted(Comparator.comparing(Finding::severity).thenComparing(Finding::rule)).map(Finding::rule)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     private static Map<String, Failure> failures(Design design) {

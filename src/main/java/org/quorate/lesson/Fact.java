@@ -74,7 +74,8 @@ public record Fact(Kind kind, String resource) {
     }
 
     /// The right answer: names, a number, Yes or No, or the events in their order. Nothing stands for nobody, or nowhere.
-    public List<String> answer(Outcome outcome) {
+    public List<String> answer(Prediction prediction) {
+        Outcome outcome = prediction.outcome();
         List<PartitionOutcome> acting = outcome.partitions().stream().filter(PartitionOutcome::acts).toList();
         Optional<PartitionOutcome> largest = (acting.isEmpty() ? outcome.partitions() : acting).stream()
                 // of equal ones the first
@@ -86,8 +87,7 @@ public record Fact(Kind kind, String resource) {
             case GOES_ON -> acting.stream().flatMap(partition -> partition.nodes().stream()).toList();
             case FENCED -> outcome.fenced().stream().filter(Fencing::possible).map(Fencing::node).toList();
             case UNFENCEABLE -> outcome.fenced().stream().filter(fencing -> !fencing.possible()).map(Fencing::node).toList();
-            case RUNS -> outcome.fates().stream().filter(fate -> fate.resource().equals(resource)).flatMap(fate -> fate.to().stream())
-                    .distinct().toList();
+            case RUNS -> prediction.places(resource);
             case ORDER -> done(outcome).flatMap(step -> Stream.ofNullable(ORDER.get(step.kind()))).distinct().toList();
             case NOTICED -> done(outcome).filter(step -> step.kind() == TimelineStep.Kind.DETECTION).findFirst().map(Fact::seconds).stream()
                     .toList();
@@ -119,8 +119,8 @@ public record Fact(Kind kind, String resource) {
     }
 
     /// The answer within a sentence.
-    public String text(Outcome outcome) {
-        List<String> answer = answer(outcome);
+    public String text(Prediction prediction) {
+        List<String> answer = answer(prediction);
         return answer.isEmpty() ? kind == Kind.RUNS ? "nowhere" : "none" : String.join(kind == Kind.ORDER ? ", then " : ", ", answer);
     }
 }

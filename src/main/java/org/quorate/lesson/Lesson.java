@@ -6,7 +6,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.Scenario;
 import org.quorate.simulate.whatif.Engine;
-import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
@@ -63,9 +62,10 @@ public record Lesson(String title, int minutes, String learn, Optional<Start> st
     /// What follows on a design when the scenario of a question is played.
     ///
     /// @throws UnclearEventException if the design does not have what the scenario speaks of
-    public Outcome played(Step.Ask question, Design design) throws UnclearEventException {
-        WhatIf whatIf = WhatIf.of(Facts.of(design.topology()), design.info(), Engine.BUILT_IN);
-        return ScenarioRun.of(whatIf, scenario(question.play()).orElseThrow()).outcomes().getLast();
+    public Prediction played(Step.Ask question, Design design) throws UnclearEventException {
+        Facts facts = Facts.of(design.topology());
+        WhatIf whatIf = WhatIf.of(facts, design.info(), Engine.BUILT_IN);
+        return new Prediction(facts, ScenarioRun.of(whatIf, scenario(question.play()).orElseThrow()).outcomes().getLast());
     }
 
     /// Whether two questions are about the same failure.

@@ -10,16 +10,27 @@ import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.whatif.FateReason;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Outcome.Fate;
 import org.quorate.simulate.whatif.Outcome.Fencing;
 import org.quorate.simulate.whatif.Snapshot;
 import org.quorate.simulate.whatif.TimelineStep;
 import org.quorate.text.Count;
 
 /// Says what would follow from a wrong answer, and keeps the right one to itself: the learner tries again.
-///
-/// @param outcome of what the question is about
-public record Objection(Fact fact, Question question, Facts facts, Outcome outcome) {
+public final class Objection {
+
+    private final Fact fact;
+    private final Question question;
+    private final Prediction prediction;
+    private final Facts facts;
+    private final Outcome outcome;
+
+    public Objection(Fact fact, Prediction prediction) {
+        this.fact = fact;
+        this.prediction = prediction;
+        question = Question.of(fact, prediction);
+        facts = prediction.facts();
+        outcome = prediction.outcome();
+    }
 
     /// @param answer a complete one that is wrong
     public String to(List<String> answer) {
@@ -113,14 +124,14 @@ public record Objection(Fact fact, Question question, Facts facts, Outcome outco
             return "Then %s would have to be back in the cluster by then. It is lost, and the cluster does not wait for it."
                     .formatted(place);
         }
-        Optional<Fate> fate = outcome.fates().stream().filter(each -> each.resource().equals(resource)).findFirst();
-        if (fate.flatMap(Fate::to).isPresent()) {
+        if (!prediction.places(resource).isEmpty()) {
             return "Then %s would have to be the best place for %s. Constraints, stickiness and the load of the nodes decide that."
                     .formatted(place, resource);
         }
-        return fate.flatMap(Fate::reason).flatMap(reason -> heldBack(reason, place)).orElse(
-                "Then %s would have to be allowed on %s, with all that it needs there. What do its constraints say?".formatted(resource,
-                        place));
+        return prediction.fates(resource).flatMap(fate -> fate.reason().stream()).flatMap(reason -> heldBack(reason, place).stream())
+                .findFirst().orElse(
+                        "Then %s would have to be allowed on %s, with all that it needs there. What do its constraints say?".formatted(resource,
+                                place));
     }
 
     private Optional<String> heldBack(FateReason reason, String place) {

@@ -18,7 +18,6 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Resource;
 import org.quorate.model.Scenario;
-import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.text.Count;
 
@@ -151,8 +150,13 @@ public record Proof(Lesson lesson, String file, List<Line> steps, List<FileProbl
             for (int i = 0; i < all.size(); i++) {
                 if (all.get(i) instanceof Step.Ask ask) {
                     Place at = text.place("steps", i, "play");
+                    Place step = text.place("steps", i);
+                    ask.facts().map(Fact::resource).distinct()
+                            .filter(name -> !name.isEmpty() && start.topology().named(Resource.class, name).isEmpty())
+                            .forEach(name -> problem(step,
+                                    "The question is about where %s runs, and the start has no such resource.".formatted(name)));
                     spoilers(ask, all.subList(i + 1, all.size()), text.place("steps", i, "then"));
-                    Optional<Outcome> outcome = play(ask, at);
+                    Optional<Prediction> outcome = play(ask, at);
                     outcome.ifPresent(
                             each -> steps.add(new Line(true, "%s -> %s".formatted(ask.question().strip(), ask.then(each).strip()))));
                 }
@@ -170,7 +174,7 @@ public record Proof(Lesson lesson, String file, List<Line> steps, List<FileProbl
             }
         }
 
-        private Optional<Outcome> play(Step.Ask ask, Place at) {
+        private Optional<Prediction> play(Step.Ask ask, Place at) {
             try {
                 return Optional.of(text.lesson().played(ask, start));
             } catch (UnclearEventException unclear) {

@@ -10,7 +10,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
 import org.quorate.model.VirtualMachine;
-import org.quorate.simulate.whatif.Outcome;
 
 /// A question with the answers that people can choose from. The program makes them, so no author can get one wrong.
 ///
@@ -34,9 +33,9 @@ public record Question(Form form, List<String> choices, List<String> right, bool
         right = List.copyOf(right);
     }
 
-    /// @param outcome of what the question is about
-    public static Question of(Fact fact, Facts facts, Outcome outcome) {
-        List<String> answer = fact.answer(outcome);
+    public static Question of(Fact fact, Prediction prediction) {
+        Facts facts = prediction.facts();
+        List<String> answer = fact.answer(prediction);
         return switch (fact.kind()) {
             case QUORATE -> new Question(Form.ONE, List.of("Yes", "No"), answer, false);
             case VOTES, NEEDED -> new Question(Form.ONE, counts(answer), answer, false);

@@ -2,7 +2,7 @@ package org.quorate.lesson;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.quorate.simulate.whatif.Outcome;
+import java.util.stream.Stream;
 
 /// One step of a lesson.
 public sealed interface Step {
@@ -20,11 +20,16 @@ public sealed interface Step {
         static final Pattern BRACES = Pattern.compile("\\{([^}]+)}");
         static final String ANSWER = "answer";
 
-        /// What is said afterwards, with the facts of the outcome.
-        public String then(Outcome outcome) {
+        /// What it asks for, and what stands in braces.
+        Stream<Fact> facts() {
+            return Stream.concat(Stream.of(answer), BRACES.matcher(then).results().flatMap(found -> Fact.parse(found.group(1)).stream()));
+        }
+
+        /// What is said afterwards, with the facts of the prediction.
+        public String then(Prediction prediction) {
             return BRACES.matcher(then)
                     .replaceAll(found -> Matcher.quoteReplacement(
-                            (found.group(1).equals(ANSWER) ? answer : Fact.parse(found.group(1)).orElseThrow()).text(outcome)));
+                            (found.group(1).equals(ANSWER) ? answer : Fact.parse(found.group(1)).orElseThrow()).text(prediction)));
         }
     }
 

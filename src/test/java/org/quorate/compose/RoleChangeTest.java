@@ -22,7 +22,8 @@ class RoleChangeTest {
     @Test
     void itKeepsItsNameAddressAttributesAndFenceDevice() throws Exception {
         Design before = Room.designs()
-                .change(ClusterNode.class, "node1", node -> Components.with(node, "attributes", List.of(NvSet.of(Nv.of("room", "7"))))).design();
+                .change(ClusterNode.class, "node1", node -> Components.with(node, "attributes", List.of(NvSet.of(Nv.of("room", "7")))))
+                .design();
         Design changed = RoleChange.toRemoteNode(before, facts(before), id("node1")).orElseThrow().edit().apply(before);
         Design after = DesignText.parse("changed", DesignText.print(changed, Comments.NONE)).design();
         assertThat(facts(after).nodes().role(id("node1"))).isEqualTo(MachineRole.REMOTE);

@@ -233,6 +233,15 @@ class LessonsTest {
     }
 
     @Test
+    void aGroupRunsWhereItsMembersDoAndWhatIsNotThereIsSaid() throws UnusableFileException {
+        String lesson = TEMPLATE.replace("three-node-remotes-guests", "two-node-qdevice").replace("{guests: 2}", "{}");
+        assertThat(Proof.of(folder(lesson.replace("answer: fenced", "answer: runs shop1"))).steps().getLast().text()).contains("-> node2:");
+        assertThat(Proof.of(folder(lesson.replace("answer: fenced", "answer: runs shop"))).problems())
+                .extracting(FileProblem::line, FileProblem::message)
+                .contains(tuple(15, "The question is about where shop runs, and the start has no such resource."));
+    }
+
+    @Test
     void aLessonWithoutATaskIsSaid() throws UnusableFileException {
         assertThat(Proof.of(folder(TEMPLATE.replace("- solve:", "- read:"))).problems()).extracting(FileProblem::message).singleElement()
                 .asString().startsWith("The last step is no task");

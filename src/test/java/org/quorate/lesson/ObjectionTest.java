@@ -6,20 +6,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.analysis.Facts;
-import org.quorate.model.Design;
-import org.quorate.simulate.whatif.Outcome;
 
 /// What a wrong answer is told.
 class ObjectionTest {
 
     private static Objection objection(String lesson, int number) throws Exception {
         LessonFolder folder = Lessons.named(lesson).orElseThrow();
-        Design start = folder.start();
-        Facts facts = Facts.of(start.topology());
         Step.Ask ask = folder.lesson().questions().get(number);
-        Outcome outcome = folder.lesson().played(ask, start);
-        return new Objection(ask.answer(), Question.of(ask.answer(), facts, outcome), facts, outcome);
+        return new Objection(ask.answer(), folder.lesson().played(ask, folder.start()));
     }
 
     @ParameterizedTest

@@ -6,7 +6,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 
 /// The answers that people can choose from.
@@ -20,7 +19,7 @@ class QuestionTest {
         LessonFolder folder = Lessons.named(lesson).orElseThrow();
         Design start = folder.start();
         Step.Ask ask = folder.lesson().questions().get(number);
-        return Question.of(ask.answer(), Facts.of(start.topology()), folder.lesson().played(ask, start));
+        return Question.of(ask.answer(), folder.lesson().played(ask, start));
     }
 
     @ParameterizedTest

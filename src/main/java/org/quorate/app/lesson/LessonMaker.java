@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.util.Subscription;
 import org.quorate.app.dialog.Dialogs;
@@ -30,6 +32,8 @@ public final class LessonMaker {
     private final Dialogs dialogs;
     private final WindowFrame frame;
     private final Consumer<LessonFolder> open;
+    /// the folder of the present lesson, once it is saved
+    private Optional<Path> made = Optional.empty();
 
     /// @param open begins a lesson
     public LessonMaker(DesignSession session, DesignStore store, Tasks tasks, Dialogs dialogs, WindowFrame frame,
@@ -45,6 +49,7 @@ public final class LessonMaker {
     /// The present design was taken care of.
     public void begin() {
         Design solution = session.design();
+        made = Optional.empty();
         store.begin(solution);
         MakerPanel panel = new MakerPanel(new MakerPanel.Requests(found -> compare(solution, found),
                 (draft, texts, proven) -> save(solution, draft, texts, proven), this::prove, this::attempt, () -> frame.setLeft(null)));
@@ -73,22 +78,30 @@ public final class LessonMaker {
     }
 
     private void save(Design solution, Draft draft, Draft.Texts texts, MakerPanel.Proven proven) {
-        String name = texts.title().strip().toLowerCase(java.util.Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-+|-+$", "");
-        dialogs.saveFile("Name the folder of the lesson", name.isEmpty() ? "lesson" : name,
-                List.of(new Dialogs.FileKind("Folders", List.of("*"))), store.folder()).ifPresent(folder -> {
-                    try {
-                        if (Files.exists(folder)) {
-                            throw new IOException(folder.getFileName() + " exists already. Choose another name.");
-                        }
-                        Files.createDirectories(folder);
-                        DesignFile.writeText(folder.resolve(LessonFolder.LESSON), draft.text(texts));
-                        DesignFile.write(folder.resolve(LessonFolder.SOLUTION), solution, Comments.NONE);
-                        store.save(folder.resolve(LessonFolder.START));
-                        prove(folder, proven);
-                    } catch (IOException failed) {
-                        dialogs.tell("The lesson could not be saved.", String.valueOf(failed.getMessage()));
-                    }
-                });
+        Optional<Path> chosen = made.isEmpty() ? choose(texts.title()) : made.filter(folder -> dialogs.confirm(
+                "Save %s again?".formatted(folder.getFileName()),
+                "Its texts, its goals and the design that learners begin with become what the window has now.", "Save again"));
+        chosen.ifPresent(folder -> {
+            try {
+                if (made.isEmpty() && Files.exists(folder)) {
+                    throw new IOException(folder.getFileName() + " exists already. Choose another name.");
+                }
+                Files.createDirectories(folder);
+                made = chosen;
+                DesignFile.writeText(folder.resolve(LessonFolder.LESSON), draft.text(texts));
+                DesignFile.write(folder.resolve(LessonFolder.SOLUTION), solution, Comments.NONE);
+                store.save(folder.resolve(LessonFolder.START));
+                prove(folder, proven);
+            } catch (IOException failed) {
+                dialogs.tell("The lesson could not be saved.", String.valueOf(failed.getMessage()));
+            }
+        });
+    }
+
+    private Optional<Path> choose(String title) {
+        String name = title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-+|-+$", "");
+        return dialogs.saveFile("Name the folder of the lesson", name.isEmpty() ? "lesson" : name,
+                List.of(new Dialogs.FileKind("Folders", List.of("*"))), store.folder());
     }
 
     private void prove(Path folder, MakerPanel.Proven proven) {

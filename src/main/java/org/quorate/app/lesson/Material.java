@@ -5,18 +5,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Facts;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.lesson.Lesson;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.lesson.Objection;
+import org.quorate.lesson.Prediction;
 import org.quorate.lesson.Question;
 import org.quorate.lesson.Step;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
-import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.UnclearEventException;
 
 /// What a lesson is made of, read and played before it is shown.
@@ -42,7 +41,8 @@ record Material(LessonFolder folder, Lesson lesson, Design start, List<Posed> po
 
     /// A resource that runs a machine is drawn as that machine.
     private static Stream<ElementId> boxes(Element element) {
-        return Stream.concat(Stream.of(element.id()), element instanceof Primitive primitive ? primitive.machine().stream() : Stream.empty());
+        return Stream.concat(Stream.of(element.id()),
+                element instanceof Primitive primitive ? primitive.machine().stream() : Stream.empty());
     }
 
     /// Takes a while for a large design.
@@ -52,12 +52,10 @@ record Material(LessonFolder folder, Lesson lesson, Design start, List<Posed> po
     static Material of(LessonFolder folder) throws UnusableFileException, UnclearEventException {
         Lesson lesson = folder.lesson();
         Design start = folder.start();
-        Facts facts = Facts.of(start.topology());
         List<Posed> posed = new ArrayList<>();
         for (Step.Ask ask : lesson.questions()) {
-            Outcome outcome = lesson.played(ask, start);
-            Question question = Question.of(ask.answer(), facts, outcome);
-            posed.add(new Posed(ask, question, new Objection(ask.answer(), question, facts, outcome), ask.then(outcome)));
+            Prediction prediction = lesson.played(ask, start);
+            posed.add(new Posed(ask, Question.of(ask.answer(), prediction), new Objection(ask.answer(), prediction), ask.then(prediction)));
         }
         return new Material(folder, lesson, start, posed);
     }

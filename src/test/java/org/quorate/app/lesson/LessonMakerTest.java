@@ -54,6 +54,11 @@ class LessonMakerTest {
         assertThat(window.labels("#make-lesson .strong")).contains("The lesson is proven.");
         assertThat(Proof.of(LessonFolder.read(folder)).isProven()).isTrue();
         assertThat(LessonFolder.read(folder).lesson().learn()).as("is read first").isEqualTo("Make web come back, whatever fails.");
+        write(window, "lesson-hint-text", "Count the fence devices.");
+        window.dialogs().willAnswer("Save again");
+        window.fire("#lesson-save");
+        window.settle();
+        assertThat(LessonFolder.read(folder).lesson().hints()).containsExactly("Count the fence devices.");
         assertThat(own).content().as("the design that it was made of").isEqualTo(before);
         window.run(Command.NEW);
         assertThat(window.lookup("#make-lesson").tryQuery()).as("of another design").isEmpty();
