@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.model.Scenario;
 
-/// The goals of a lesson as a learner reads them: rules by their titles, and mistakes that are to be found counted and not named.
+/// The goals of a lesson as a learner reads them: faults by what is wrong, and mistakes that are to be found counted and not named.
 public final class Checklist {
 
     private Checklist() {
@@ -25,7 +25,7 @@ public final class Checklist {
         } else if (!sought.isEmpty()) {
             items.add(new Item(mended.size() == sought.size(), "%d of %d mistakes mended".formatted(mended.size(), sought.size()), "",
                     Optional.empty()));
-            mended.forEach(goal -> items.add(new Item(true, "mended: " + goal.title().orElse(goal.text()), "", Optional.empty())));
+            mended.forEach(goal -> items.add(item(lesson, score, goal)));
         }
         score.goals().stream().filter(goal -> !sought.contains(goal)).filter(goal -> !goal.isMet() || !goal.isGuard())
                 .forEach(goal -> items.add(item(lesson, score, goal)));
@@ -33,6 +33,11 @@ public final class Checklist {
     }
 
     private static Item item(Lesson lesson, Score score, Goal goal) {
+        if (goal.fault().isPresent()) {
+            String fault = goal.fault().get();
+            return new Item(goal.isMet(), (goal.isMet() ? "mended: " : "to mend: ") + fault,
+                    goal.actual().filter(actual -> !actual.equals(goal.rule().orElse("") + " " + fault)).orElse(""), Optional.empty());
+        }
         boolean wanted = goal.rule().filter(lesson.goals().found()::contains).isPresent();
         String text =
                 goal.title().map(title -> "the check “%s” finds %s".formatted(title, wanted ? "something" : "nothing")).orElse(goal.text());

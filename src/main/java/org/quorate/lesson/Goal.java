@@ -11,14 +11,20 @@ import org.quorate.rules.Rules;
 /// @param actual   how it is instead; empty: it is met
 /// @param rule     the rule that is to find nothing, or something; empty: it is about something else
 /// @param scenario what has to be played to see it; empty: it is seen at rest
-public record Goal(String text, Optional<String> actual, Optional<String> rule, Optional<Scenario> scenario) {
+/// @param fault    what its rule finds in the start, if that is to go
+public record Goal(String text, Optional<String> actual, Optional<String> rule, Optional<Scenario> scenario, Optional<String> fault) {
 
     static Goal of(String text, boolean isMet, String actual) {
-        return new Goal(text, isMet ? Optional.empty() : Optional.of(actual), Optional.empty(), Optional.empty());
+        return new Goal(text, isMet ? Optional.empty() : Optional.of(actual), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    Goal of(String newRule) {
-        return new Goal(text, actual, Optional.of(newRule), scenario);
+    Goal of(String newRule, Optional<String> found) {
+        return new Goal(text, actual, Optional.of(newRule), scenario, found);
+    }
+
+    /// The same, and not met, unless it is missed anyway.
+    Goal missed(String why) {
+        return new Goal(text, actual.or(() -> Optional.of(why)), rule, scenario, fault);
     }
 
     public boolean isMet() {

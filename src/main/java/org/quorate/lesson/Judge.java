@@ -3,6 +3,7 @@ package org.quorate.lesson;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -37,8 +38,8 @@ public final class Judge {
     private final Design start;
     private final Contents contents;
     private final Checker checker = new Checker(Rules.standard());
-    /// the rules that find something in the start
-    private final Set<String> planted;
+    /// what each rule finds in the start, at first
+    private final Map<String, String> planted;
     private final List<Goal> atStart;
 
     /// @param start the design that learners begin with
@@ -47,7 +48,7 @@ public final class Judge {
         this.start = start;
         contents = Contents.of(start);
         Checked first = checked(start);
-        planted = first.findings().stream().map(Finding::rule).collect(Collectors.toSet());
+        planted = first.findings().stream().collect(Collectors.toMap(Finding::rule, Judge::message, (one, _) -> one));
         atStart = goals(first, List.of());
     }
 
@@ -102,7 +103,7 @@ public final class Judge {
     }
 
     private boolean isNewError(Finding finding) {
-        return finding.severity() == Severity.ERROR && !planted.contains(finding.rule());
+        return finding.severity() == Severity.ERROR && !planted.containsKey(finding.rule());
     }
 
     /// A fault that has only become another error of its concern is not mended. Mistakes that are counted stand each for itself.
@@ -124,12 +125,14 @@ public final class Judge {
         goals.add(Goal.of(lesson.goals().cleanly(), bad.isEmpty(), Names.first(bad, MOST_NAMES)));
         lesson.goals().gone().forEach(rule -> {
             List<String> found = findings.stream().filter(finding -> keepsOpen(finding, rule)).map(this::told).toList();
-            goals.add(Goal.of(rule + " is gone", found.isEmpty(), Names.first(found, MOST_NAMES)).of(rule));
+            goals.add(Goal.of(rule + " is gone", found.isEmpty(), Names.first(found, MOST_NAMES)).of(rule,
+                    Optional.ofNullable(planted.get(rule))));
         });
         lesson.goals().found().forEach(rule -> goals.add(
-                Goal.of(rule + " is found", findings.stream().anyMatch(finding -> finding.rule().equals(rule)), "it is not").of(rule)));
+                Goal.of(rule + " is found", findings.stream().anyMatch(finding -> finding.rule().equals(rule)), "it is not").of(rule,
+                        Optional.empty())));
         lesson.goals().have().forEach((kind, wanted) -> goals.add(goal(kind, wanted, kind.in(design.topology()))));
-        lesson.goals().least().forEach((time, seconds) -> goals.add(goal(time, seconds, time.millis(facts))));
+        lesson.goals().least().forEach((time, seconds) -> goals.add(goal(time, seconds, time.millis(facts, design.info()))));
         WhatIf whatIf = WhatIf.of(facts, design.info(), Engine.BUILT_IN);
         lesson.scenarios().forEach(scenario -> goals.addAll(played(scenario, whatIf, known)));
         List<Equipment> plugged = start.topology().all(Equipment.class).filter(Judge::isPlugged).toList();
@@ -137,6 +140,11 @@ public final class Judge {
             // a supply that hangs on nothing never fails
             List<String> unplugged = plugged.stream().flatMap(thing -> design.topology().find(thing.id(), Equipment.class).stream())
                     .filter(thing -> !isPlugged(thing)).map(Equipment::name).toList();
+            if (!unplugged.isEmpty()) {
+                Set<String> open = known.stream().filter(goal -> !goal.isMet()).map(Goal::text).collect(Collectors.toSet());
+                goals.replaceAll(
+                        goal -> open.contains(goal.text()) ? goal.missed("not known while a power supply hangs on nothing") : goal);
+            }
             goals.add(Goal.of(PLUGGED, unplugged.isEmpty(),
                     "not known where: " + Names.first(unplugged, MOST_NAMES)));
         }
@@ -150,8 +158,12 @@ public final class Judge {
     }
 
     private String told(Finding finding) {
-        return lesson.areMistakesSought() && planted.contains(finding.rule()) ? "a mistake of the first design is still there"
-                : finding.rule() + " " + finding.message().replaceFirst("\\.$", "");
+        return lesson.areMistakesSought() && planted.containsKey(finding.rule()) ? "a mistake of the first design is still there"
+                : finding.rule() + " " + message(finding);
+    }
+
+    private static String message(Finding finding) {
+        return finding.message().replaceFirst("\\.$", "");
     }
 
     private static boolean isPlugged(Equipment thing) {
@@ -169,7 +181,7 @@ public final class Judge {
     }
 
     private static Goal goal(Time time, int seconds, long millis) {
-        return Goal.of("the %s is %d s or more".formatted(time.word(), seconds), millis >= seconds * 1000L,
+        return Goal.of("%s is %d s or more".formatted(time.subject(), seconds), millis >= seconds * 1000L,
                 "it is " + (millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms"));
     }
 
@@ -179,10 +191,16 @@ public final class Judge {
             return List.of();
         }
         try {
-            return ScenarioRun.of(whatIf, scenario).checks().stream()
-                    .map(check -> new Goal(scenario.name() + ": " + check.expected(), check.actual(), Optional.empty(),
-                            Optional.of(scenario)))
-                    .toList();
+            List<Goal> goals = new ArrayList<>();
+            for (ScenarioRun.Check check : ScenarioRun.of(whatIf, scenario).checks()) {
+                goals.add(new Goal(scenario.name() + ": " + check.expected(), check.actual(), Optional.empty(), Optional.of(scenario),
+                        Optional.empty()));
+            }
+            if (scenario.expected().within().isPresent() && !goals.stream().allMatch(Goal::isMet)) {
+                // the time is the last check, and a cluster that recovers nothing is done soon
+                goals.add(goals.removeLast().missed("not all that is expected happens"));
+            }
+            return goals;
         } catch (UnclearEventException unclear) {
             List<String> expected = known.stream().filter(goal -> goal.scenario().equals(Optional.of(scenario))).map(Goal::text).toList();
             return (expected.isEmpty() ? List.of(scenario.name() + " can be tried") : expected).stream()

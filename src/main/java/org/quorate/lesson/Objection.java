@@ -129,9 +129,7 @@ public final class Objection {
                     .formatted(place, resource);
         }
         return prediction.fates(resource).flatMap(fate -> fate.reason().stream()).flatMap(reason -> heldBack(reason, place).stream())
-                .findFirst().orElse(
-                        "Then %s would have to be allowed on %s, with all that it needs there. What do its constraints say?".formatted(resource,
-                                place));
+                .findFirst().orElse("Then %s would have to be allowed on %s. Does a constraint keep it away?".formatted(resource, place));
     }
 
     private Optional<String> heldBack(FateReason reason, String place) {

@@ -1,19 +1,30 @@
 package org.quorate.lesson;
 
-import java.util.LongSummaryStatistics;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.model.Info;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.Placement;
 
 /// A time of a design that can be too short, although every prediction is the better for it.
 public enum Time {
     /// after which corosync gives up on the token
-    TOKEN_TIMEOUT("token timeout"),
-    /// how much later one cluster node is fenced than another
-    HEAD_START("head start");
+    TOKEN_TIMEOUT("token timeout", "the token timeout"),
+    /// how much later the cluster node with the most services is fenced than another
+    HEAD_START("head start", "the head start of the node with the services");
 
     private final String word;
+    private final String subject;
 
-    Time(String word) {
+    Time(String word, String subject) {
         this.word = word;
+        this.subject = subject;
     }
 
     /// As lessons call it.
@@ -21,16 +32,29 @@ public enum Time {
         return word;
     }
 
-    long millis(Facts facts) {
+    /// As goals call it.
+    String subject() {
+        return subject;
+    }
+
+    long millis(Facts facts, Info info) {
         return switch (this) {
             case TOKEN_TIMEOUT -> facts.totem().token();
-            case HEAD_START -> headStart(facts);
+            case HEAD_START -> headStart(facts, info);
         };
     }
 
-    private static long headStart(Facts facts) {
-        LongSummaryStatistics delays = facts.nodes().clusterNodes().stream().mapToLong(node -> facts.fencing().covering(node.name())
-                .mapToLong(device -> facts.fenceDelays().base(device, node.name())).min().orElse(0)).summaryStatistics();
-        return Math.max(delays.getCount() == 0 ? 0 : delays.getMax() - delays.getMin(), facts.fenceDelays().byPriority());
+    private static long headStart(Facts facts, Info info) {
+        Map<String, Optional<String>> placed = Placement.estimate(facts, info).nodes();
+        Set<String> devices = facts.topology().fenceDevices().map(Primitive::name).collect(Collectors.toSet());
+        List<String> nodes = facts.nodes().clusterNodes().stream().map(Node::name).toList();
+        long kept = nodes.stream().max(Comparator.comparingLong(node -> placed.entrySet().stream()
+                .filter(entry -> !devices.contains(entry.getKey()) && entry.getValue().equals(Optional.of(node))).count()))
+                .map(node -> delay(facts, node)).orElse(0L);
+        return Math.max(kept - nodes.stream().mapToLong(node -> delay(facts, node)).min().orElse(0), facts.fenceDelays().byPriority());
+    }
+
+    private static long delay(Facts facts, String node) {
+        return facts.fencing().covering(node).mapToLong(device -> facts.fenceDelays().base(device, node)).min().orElse(0);
     }
 }

@@ -32,7 +32,7 @@ class LearnCommandTest {
     @Test
     void listsPrintsAndStarts() {
         assertThat(Answer.to("learn").out()).contains("04  The service that waits for ever").hasLineCount(13);
-        assertThat(Answer.to("learn", "1").out()).contains("Question 1: web runs on node1", "Task: Change the constraint")
+        assertThat(Answer.to("learn", "1").out()).contains("Question 1: web runs on node1", "Task: Turn the wall into a wish")
                 .isEqualTo(Answer.to("learn", "Read a cluster").out()).isEqualTo(Answer.to("learn", LESSON.toString()).out());
         String mine = folder.resolve("mine.yaml").toString();
         assertThat(Answer.to("learn", "01", "-o", mine).code()).isZero();

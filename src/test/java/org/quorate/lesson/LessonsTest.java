@@ -153,7 +153,7 @@ class LessonsTest {
     void aSupplyThatIsPluggedInNowhereSolvesNothing(String supplies) throws UnusableFileException {
         Score score = changed(Lessons.all().get(6), "[{source: feed-b}]", supplies);
         assertThat(score.isSolved()).isFalse();
-        assertThat(score.points()).isLessThan(score.of());
+        assertThat(score.points()).isZero();
         assertThat(score.missed()).extracting(Goal::actual).contains(Optional.of("not known where: node2"));
     }
 
@@ -214,7 +214,7 @@ class LessonsTest {
         LessonFolder review = Lessons.named("13").orElseThrow();
         List<Checklist.Item> items = Checklist.of(review.lesson(), changed(review, "shop04", "shop4"));
         assertThat(items.getFirst().text()).isEqualTo("1 of 10 mistakes mended");
-        assertThat(items.get(1).isMet()).isTrue();
+        assertThat(items.get(1).text()).isEqualTo("mended: fence-shop4 names shop04, which is no node");
         assertThat(items.get(2).text()).isEqualTo("the design has no error");
         assertThat(items.toString()).doesNotContain("QUO-", "NET-");
     }
@@ -239,6 +239,15 @@ class LessonsTest {
         assertThat(Proof.of(folder(lesson.replace("answer: fenced", "answer: runs shop"))).problems())
                 .extracting(FileProblem::line, FileProblem::message)
                 .contains(tuple(15, "The question is about where shop runs, and the start has no such resource."));
+    }
+
+    @Test
+    void noGoalIsMetForTheWrongReason() throws IOException, UnusableFileException {
+        assertThat(changed(Lessons.named("3").orElseThrow(), "token: 30000", "token: 10s").missed()).extracting(Goal::text)
+                .contains("node1 crashes: web runs", "node1 crashes: all is done within 60 s");
+        LessonFolder race = Lessons.named("5").orElseThrow();
+        assertThat(new Judge(race.lesson(), race.start()).score(race.attempt("trap-wrong-device.yaml")).missed()).extracting(Goal::text)
+                .contains("the head start of the node with the services is 15 s or more");
     }
 
     @Test

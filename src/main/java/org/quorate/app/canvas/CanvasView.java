@@ -337,7 +337,8 @@ public final class CanvasView extends Region implements CanvasSlot {
 
     /// Whose links are strong: those of what is selected, and with an overlay of what is pointed at.
     private Set<ElementId> spokenOf() {
-        Set<ElementId> ids = new HashSet<>(model.probe().map(Probe::showsLinks).orElse(true) ? model.selection().ids() : Set.of());
+        Set<ElementId> ids = new HashSet<>(model.selection().ids());
+        model.probe().ifPresent(probe -> ids.removeIf(id -> !probe.showsLinks(id)));
         model.hovered().filter(_ -> !model.overlay().kinds().isEmpty()).ifPresent(ids::add);
         return ids;
     }

@@ -88,6 +88,8 @@ final class CompareView extends BorderPane implements Lens {
         VBox.setVgrow(canvases, Priority.ALWAYS);
         same.setId("compare-same");
         same.setGraphic(Icons.verdict(true));
+        same.setVisible(false);
+        same.setManaged(false);
         same.setMaxWidth(Double.MAX_VALUE);
         same.getStyleClass().addAll("export-state", "complete");
         upper = new VBox(same, canvases, legend());

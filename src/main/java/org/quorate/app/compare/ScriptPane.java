@@ -81,6 +81,8 @@ final class ScriptPane extends VBox {
         label.setId(id);
         label.getStyleClass().addAll("export-state", style);
         label.setMaxWidth(Double.MAX_VALUE);
+        label.setVisible(false);
+        label.setManaged(false);
         return label;
     }
 

@@ -22,6 +22,7 @@ import org.quorate.layout.Placed;
 import org.quorate.lesson.Fact;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
 import org.quorate.simulate.whatif.TimelineStep;
 import org.quorate.simulate.whatif.UnclearEventException;
@@ -118,10 +119,11 @@ final class Enactment implements Probe {
         canvas.probe(Optional.empty());
     }
 
-    /// Their signs would tell who can be fenced.
+    /// A service shows its constraints. The signs of all else would tell who can be fenced.
     @Override
-    public boolean showsLinks() {
-        return false;
+    public boolean showsLinks(ElementId element) {
+        return session.design().topology().find(element, Primitive.class)
+                .filter(resource -> !resource.isFenceDevice() && resource.machine().isEmpty()).isPresent();
     }
 
     @Override

@@ -299,6 +299,10 @@ final class LessonPanel extends BorderPane {
             say(card, "Choose what comes first, then what comes next.", "muted");
         }
         card.getChildren().add(Choices.of(course, question));
+        if (course.attempt().predictions().isEmpty()) {
+            say(card, "Your first answer brings %d points if it is right, and %d if not: a guess is worth making."
+                    .formatted(Attempt.worth(true), Attempt.worth(false)), "muted");
+        }
         Button give = first("lesson-answer", "Answer", "mdi2c-check", course::give);
         give.setDisable(!question.isComplete(course.answer()));
         List<Button> buttons = new ArrayList<>(List.of(give));

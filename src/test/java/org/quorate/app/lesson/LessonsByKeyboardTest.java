@@ -74,7 +74,7 @@ class LessonsByKeyboardTest {
     @Test
     void readACluster(TestWindow shown) throws Exception {
         begin(shown, "01-read-a-cluster");
-        push(KeyCode.ENTER, KeyCode.ENTER, KeyCode.DIGIT4, KeyCode.ENTER);
+        push(KeyCode.ENTER, KeyCode.ENTER, KeyCode.ENTER, KeyCode.DIGIT4, KeyCode.ENTER);
         assertThat(room.said()).contains("Right. 5 points").anyMatch(text -> text.startsWith("It runs nowhere."));
         push(KeyCode.ENTER, KeyCode.F5);
         assertThat(room.said()).contains("node1 crashes: web runs", "Not yet: it runs nowhere");
@@ -90,7 +90,7 @@ class LessonsByKeyboardTest {
         begin(shown, "05-two-nodes-two-triggers");
         push(KeyCode.ENTER, KeyCode.DIGIT1, KeyCode.DIGIT2, KeyCode.ENTER, KeyCode.ENTER);
         select("fence-node2");
-        add("parameter", "pcmk_delay_base", "10s", KeyCode.SHIFT, KeyCode.TAB);
+        add("parameter", "pcmk_delay_base", "15s", KeyCode.SHIFT, KeyCode.TAB);
         push(KeyCode.F5);
         room.isSolved();
         assertThat(room.points()).isEqualTo("45 of 45");

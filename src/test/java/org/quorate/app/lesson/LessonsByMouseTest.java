@@ -74,6 +74,7 @@ class LessonsByMouseTest {
         begin(shown, "01-read-a-cluster");
         click("#lesson-next");
         click("#lesson-next");
+        click("#lesson-next");
         clickOnCanvas("node2");
         click("#lesson-answer");
         assertThat(room.said()).anyMatch(text -> text.startsWith("Not so. Then web would have to be allowed on node2"));
@@ -108,7 +109,7 @@ class LessonsByMouseTest {
         assertThat(room.points()).isEqualTo("5 of 45");
         click("#lesson-next");
         clickOnCanvas("fence-node2");
-        add("parameter", "pcmk_delay_base", "10s");
+        add("parameter", "pcmk_delay_base", "15s");
         click("#lesson-check");
         room.isSolved();
         assertThat(room.points()).isEqualTo("45 of 45");

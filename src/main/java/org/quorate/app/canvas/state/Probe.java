@@ -16,8 +16,8 @@ public interface Probe {
     /// A menu for an element is wanted at a point of the screen.
     void menu(ElementId element, double screenX, double screenY);
 
-    /// Whether the links of what is selected are drawn, with the signs that say whether it can be fenced.
-    default boolean showsLinks() {
+    /// Whether the links of a selected element are drawn, with the signs that say whether it can be fenced.
+    default boolean showsLinks(ElementId element) {
         return true;
     }
 

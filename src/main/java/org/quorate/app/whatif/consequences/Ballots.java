@@ -13,6 +13,7 @@ import org.quorate.simulate.quorum.Tally;
 import org.quorate.simulate.whatif.Outcome.PartitionOutcome;
 import org.quorate.simulate.whatif.Snapshot;
 import org.quorate.text.Count;
+import org.quorate.text.Ranges;
 
 /// Quorum at a moment: a verdict, and for each partition its votes.
 final class Ballots {
@@ -77,7 +78,7 @@ final class Ballots {
 
     private static String nodes(Tally tally) {
         List<String> names = tally.votes().nodes();
-        return names.size() <= NAMED ? String.join(" + ", names) : "%s to %s, %d nodes".formatted(names.getFirst(), names.getLast(), names.size());
+        return names.size() <= NAMED ? String.join(" + ", names) : "%s, %d nodes".formatted(Ranges.of(names), names.size());
     }
 
     private static boolean acts(Snapshot snapshot, Tally tally) {
