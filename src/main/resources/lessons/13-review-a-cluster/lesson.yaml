@@ -12,19 +12,19 @@ scenarios:
 
 steps:
   - read: >
-      This is a web shop on four cluster nodes, with one remote node and two guest nodes. It runs, and Pacemaker's own checks accept its
+      This is a web shop on four cluster nodes, with one remote node and two guest nodes. It looks finished, and Pacemaker's own checks accept its
       configuration without a word. Even so, ten things are wrong with it. Some of them show only on the day when something fails.
   - read: >
-      A reviewer asks the same of every cluster. Network: has each node addresses of its own, and is the time to agree (consensus) longer
-      than the token timeout? Quorum: who goes on when the cluster is cut in half, and do the others stop (no-quorum-policy)?
+      A reviewer asks the same of every cluster. Network: has each node addresses of its own, and is the time to agree (consensus) left to
+      Corosync, which derives it from the token timeout? Quorum: who goes on when the cluster is cut in half, and do the others stop (no-quorum-policy)?
   - read: >
       Fencing: does each device name a node that exists, and switch an outlet that is only that node's? Where a node has several devices,
       its fencing levels say in which order they are tried: do those devices exist? Remote and guest nodes: has each a name and an address
       that nothing else has? Is a service for a guest node tied to that node, and not to the resource of its virtual machine?
-  - ask: shop4 crashes. Which node cannot be fenced?
+  - ask: shop4 crashes. The device fence-shop4 has "shop04" as its target. Which node cannot be fenced?
     play: shop4 crashes
     answer: unfenceable
-    then: "{answer}. There is a fence device for it, with one character too many in its parameters."
+    then: "{answer}. Pacemaker goes by the target, not by the name of the device. That is the first mistake."
   - solve: >
       Find the ten mistakes and mend them. All nodes and services stay in use. The panel Outline lists everything, and with nothing
       selected the inspector shows the options of the cluster.

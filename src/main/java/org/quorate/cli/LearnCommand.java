@@ -5,8 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.designfile.DesignFile;
@@ -191,8 +193,13 @@ final class LearnCommand implements Callable<Integer> {
         List<String> all = new ArrayList<>();
         for (String given : designs) {
             try (Stream<Path> inside = Files.isDirectory(Path.of(given)) ? Files.list(Path.of(given)) : Stream.empty()) {
-                List<String> found = inside.map(Path::toString).filter(file -> file.matches(".*\\.(ya?ml|quorate)")).sorted().toList();
-                all.addAll(found.isEmpty() ? List.of(given) : found);
+                Map<Boolean, List<String>> found = inside.filter(file -> !file.getFileName().toString().startsWith(".")).map(Path::toString)
+                        .sorted().collect(Collectors.partitioningBy(file -> file.matches("(?i).*[.](ya?ml|quorate)")));
+                List<String> answers = found.getOrDefault(true, List.of());
+                all.addAll(answers.isEmpty() ? List.of(given) : answers);
+                found.getOrDefault(false, List.of()).stream().filter(_ -> !answers.isEmpty()).forEach(file -> streams.err()
+                        .println(Terminal.line(
+                                "quorate: %s is passed over, for it does not end in .yaml; name it to have it scored".formatted(file))));
             }
         }
         return all;

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.finding.UnusableFileException;
-import org.quorate.lesson.Goal;
 import org.quorate.lesson.Lesson;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.lesson.Score;
@@ -41,21 +40,16 @@ record LearnCsv(PrintStream out) implements LearnReport {
 
     @Override
     public void score(Lesson lesson, Design start, Scored design) {
-        rows(List.of(design), goals(List.of(design)));
+        rows(List.of(design), LearnReport.goals(List.of(design)));
     }
 
     @Override
     public void table(Lesson lesson, List<Scored> designs) {
-        List<String> goals = goals(designs);
+        List<String> goals = LearnReport.goals(designs);
         rows(designs, goals);
         List<Missed> missed = Missed.of(designs);
         row(Stream.concat(Stream.of("missed by", "", "", "", ""), goals.stream()
                 .map(goal -> Integer.toString(missed.stream().filter(each -> each.goal().equals(goal)).mapToInt(Missed::times).sum()))));
-    }
-
-    private static List<String> goals(List<Scored> designs) {
-        return designs.stream().flatMap(each -> each.score().stream()).flatMap(score -> score.goals().stream()).map(Goal::explained)
-                .distinct().toList();
     }
 
     private void rows(List<Scored> designs, List<String> goals) {

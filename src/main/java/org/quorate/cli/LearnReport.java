@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.lesson.Goal;
 import org.quorate.lesson.Lesson;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.lesson.Score;
@@ -51,6 +52,12 @@ interface LearnReport {
             return times.entrySet().stream().map(entry -> new Missed(entry.getKey(), entry.getValue()))
                     .sorted(Comparator.comparingInt(Missed::times).reversed()).toList();
         }
+    }
+
+    /// All goals, in the order of the lesson.
+    static List<String> goals(List<Scored> designs) {
+        return designs.stream().flatMap(each -> each.score().stream()).flatMap(score -> score.goals().stream()).map(Goal::explained)
+                .distinct().toList();
     }
 
     static LearnReport of(LearnCommand.Format format, PrintStream out) {

@@ -86,7 +86,7 @@ record LearnText(PrintStream out) implements LearnReport {
     @Override
     public void table(Lesson lesson, List<Scored> designs) {
         List<Missed> missed = Missed.of(designs);
-        List<String> goals = missed.stream().map(Missed::goal).toList();
+        List<String> goals = LearnReport.goals(designs);
         String columns = "%-" + Math.max("design".length(), designs.stream().mapToInt(each -> each.file().length()).max().orElse(0))
                 + "s  %-14s  %10s  %s";
         line(columns.formatted("design", "result", "points", "goals missed"));

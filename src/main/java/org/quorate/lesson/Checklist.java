@@ -27,6 +27,8 @@ public final class Checklist {
                     Optional.empty()));
             mended.forEach(goal -> items.add(item(lesson, score, goal)));
         }
+        sought.stream().flatMap(goal -> goal.actual().stream()).filter(actual -> !actual.contains(Judge.UNFOUND))
+                .forEach(actual -> items.add(new Item(false, "found, and not mended", actual, Optional.empty())));
         score.goals().stream().filter(goal -> !sought.contains(goal)).filter(goal -> !goal.isMet() || !goal.isGuard())
                 .forEach(goal -> items.add(item(lesson, score, goal)));
         return items;

@@ -128,8 +128,7 @@ public record Draft(List<Scenario> scenarios, List<String> gone) {
 
     private static Step.Ask question(Scenario scenario, String why) {
         Optional<String> service = scenario.expected().runs().keySet().stream().findFirst();
-        String votes = scenario.expected().quorate().isPresent() ? "Votes left: {votes}; needed: {needed}. " : "";
-        String then = ((service.isPresent() ? "It runs {answer}. " : "{answer}. ") + votes + why).strip();
+        String then = ((service.isPresent() ? "It runs {answer}. " : "{answer}. ") + why).strip();
         return new Step.Ask(scenario.name() + ". " + service.map("Where does %s run then?"::formatted).orElse("Does the cluster go on?"),
                 scenario.name(),
                 service.map(name -> new Fact(Fact.Kind.RUNS, name)).orElse(new Fact(Fact.Kind.QUORATE, "")), then);

@@ -30,6 +30,7 @@ public final class Judge {
     /// the goal of every lesson, for intentions are always locked
     static final String UNTOUCHED = "what is locked is as it was";
     static final String PLUGGED = "each power supply is plugged in";
+    static final String UNFOUND = "a mistake of the first design is still there";
 
     private static final int POINTS = 10;
     private static final int MOST_NAMES = 4;
@@ -40,6 +41,8 @@ public final class Judge {
     private final Checker checker = new Checker(Rules.standard());
     /// what each rule finds in the start, at first
     private final Map<String, String> planted;
+    /// of all findings of the start
+    private final Set<String> messages;
     private final List<Goal> atStart;
 
     /// @param start the design that learners begin with
@@ -49,6 +52,7 @@ public final class Judge {
         contents = Contents.of(start);
         Checked first = checked(start);
         planted = first.findings().stream().collect(Collectors.toMap(Finding::rule, Judge::message, (one, _) -> one));
+        messages = first.findings().stream().map(Finding::message).collect(Collectors.toSet());
         atStart = goals(first, List.of());
     }
 
@@ -157,8 +161,10 @@ public final class Judge {
         return goals;
     }
 
+    /// Who has touched a mistake has found it, and is told why it is still one.
     private String told(Finding finding) {
-        return lesson.areMistakesSought() && planted.containsKey(finding.rule()) ? "a mistake of the first design is still there"
+        boolean isTouched = lesson.goals().gone().contains(finding.rule()) && !messages.contains(finding.message());
+        return lesson.areMistakesSought() && planted.containsKey(finding.rule()) && !isTouched ? UNFOUND
                 : finding.rule() + " " + message(finding);
     }
 

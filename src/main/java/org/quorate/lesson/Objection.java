@@ -121,7 +121,7 @@ public final class Objection {
                     .formatted(resource, place, place);
         }
         if (Snapshot.of(facts, List.of(outcome), outcome.settled()).isGone(place)) {
-            return "Then %s would have to be back in the cluster by then. It is lost, and the cluster does not wait for it."
+            return "Then %s would have to be in the cluster afterwards. Does it come through this failure?"
                     .formatted(place);
         }
         if (!prediction.places(resource).isEmpty()) {

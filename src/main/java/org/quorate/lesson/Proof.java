@@ -14,6 +14,7 @@ import org.quorate.designfile.yaml.Node.Sequence;
 import org.quorate.designfile.yaml.Place;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Similar;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Resource;
@@ -76,6 +77,7 @@ public record Proof(Lesson lesson, String file, List<Line> steps, List<FileProbl
                 problem(text.place("steps"), "The last step is no task, so the lesson has no end. End the steps with solve.");
             }
             expectations();
+            locks();
             attempt(judge, "solution", solution, true);
             for (String file : folder.attempts()) {
                 attempt(judge, file.replaceFirst("\\.yaml$", ""), folder.attempt(file), file.startsWith("also-"));
@@ -133,6 +135,18 @@ public record Proof(Lesson lesson, String file, List<Line> steps, List<FileProbl
                         .forEach(list -> list.getValue().stream().filter(node -> !hasNode(node)).forEach(node -> problem(
                                 text.place("scenarios", scenario, "expect", list.getKey()),
                                 "%s is no node of the start or the solution.".formatted(node))));
+            }
+        }
+
+        private void locks() {
+            List<String> names = Contents.of(start).things().keySet().stream().map(Contents.Thing::name).distinct().toList();
+            List<String> locked = text.lesson().lock();
+            for (int i = 0; i < locked.size(); i++) {
+                String name = locked.get(i);
+                if (!names.contains(name)) {
+                    problem(text.place("lock", i),
+                            "%s is locked, and the start does not have it.%s".formatted(name, Similar.hint(name, names)));
+                }
             }
         }
 

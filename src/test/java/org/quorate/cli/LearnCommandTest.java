@@ -84,7 +84,9 @@ class LearnCommandTest {
         assertThat(table.out()).contains("Read a cluster: solved by 1 of 3.");
         String dan = answer("dan.yaml", "start.yaml");
         assertThat(Answer.to("learn", "01", anna, ben, cleo, dan).out().replaceAll(" +", " ")).contains("anna.yaml solved 10 of 10\n",
-                "ben.yaml not solved 0 of 10 2\n", "(the most missed first)\n 1 2 node1 crashes: web runs\n 2 1 node2 crashes: web runs");
+                "ben.yaml not solved 0 of 10 5\n", "(the most missed first)\n 3 2 node1 crashes: web runs\n 5 1 node2 crashes: web runs");
+        answer("eve.yaml.txt", "solution.yaml");
+        assertThat(Answer.to("learn", "01", folder.toString()).err()).contains("eve.yaml.txt is passed over");
         JsonNode json = new ObjectMapper().readTree(Answer.to("learn", "01", folder.toString(), "--format", "json").out());
         assertThat(json.get("designs")).hasSize(4);
         assertThat(json.at("/missed/0")).hasToString("{\"goal\":\"node1 crashes: web runs\",\"times\":2}");

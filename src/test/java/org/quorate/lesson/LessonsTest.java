@@ -251,6 +251,19 @@ class LessonsTest {
     }
 
     @Test
+    void aMistakeThatWasTouchedSaysWhyItIsStillOne() throws IOException, UnusableFileException {
+        LessonFolder review = Lessons.named("13").orElseThrow();
+        assertThat(Checklist.of(review.lesson(), changed(review, "consensus: 4000", "consensus: 6000")).get(1).instead())
+                .contains("consensus is 6000 ms, below 1.2 times");
+    }
+
+    @Test
+    void aLockOfNothingIsSaid() throws UnusableFileException {
+        assertThat(Proof.of(folder(TEMPLATE + "lock: [node1, nod2]\n")).problems()).singleElement()
+                .satisfies(problem -> assertThat(problem.toString()).contains("Line 20, column 15", "nod2 is locked"));
+    }
+
+    @Test
     void aLessonWithoutATaskIsSaid() throws UnusableFileException {
         assertThat(Proof.of(folder(TEMPLATE.replace("- solve:", "- read:"))).problems()).extracting(FileProblem::message).singleElement()
                 .asString().startsWith("The last step is no task");

@@ -18,7 +18,7 @@ class ObjectionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            1  | 0 | node1        | node1 would have to be back in the cluster
+            1  | 0 | node1        | node1 would have to be in the cluster afterwards
             1  | 0 | node2        | web would have to be allowed on node2
             2  | 0 | 2            | two groups with 2 votes each could both go on
             2  | 0 | 4            | a group with 3 of the 4 votes would stop

@@ -81,7 +81,8 @@ final class MakerPanel extends BorderPane {
         Button save = button("lesson-save", "Save and prove…", "mdi2c-content-save-outline", this::save);
         VBox parts = new VBox(part("1  Break the design",
                 Labels.wrapped(
-                        "What you had is kept as the solution. This is a copy: remove a fence device, move a host, or change a value."),
+                        "What you had is kept as the solution. This is a copy: remove a fence device, move a host, or change a value."
+                                + " Learners will see its title and notes."),
                 button("lesson-compare", "Find the goals", "mdi2m-magnify", () -> requests.compare().accept(this::propose))),
                 part("2  Tick one to three goals", goals),
                 part("3  Write the texts", field("Title", title), field("What there is to see", seen), question, field("The task", task),
