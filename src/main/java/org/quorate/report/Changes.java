@@ -1,22 +1,16 @@
 package org.quorate.report;
 
-import static org.quorate.export.pcs.ShellQuoting.word;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Facts;
-import org.quorate.analysis.Nodes;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.Consequence;
 import org.quorate.diff.Reasons;
-import org.quorate.diff.ResourceMove;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ValueChange;
 import org.quorate.finding.Finding;
@@ -27,7 +21,6 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
-import org.quorate.text.Ranges;
 
 /// What has changed since an earlier design, by consequence: for those who have read its report.
 ///
@@ -108,7 +101,7 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, List<S
                     all.stream().skip(MOST).filter(each -> each.isGain() == isGain)
                             .map(each -> each.before().isEmpty() || each.now().isEmpty()
                                     ? rules.page(each.topic()).map(page -> page.id() + ": ").orElse("") + each.before() + each.now()
-                                    : topic(each, rules) + ".")
+                                    : topic(each, rules) + ": " + each.now() + ".")
                             .distinct().toList();
             if (!rest.isEmpty()) {
                 section.add(Html.of("p", "Also %s: %s".formatted(isGain ? "settled or better" : "worse", String.join(" ", rest)))
@@ -151,7 +144,7 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, List<S
     /// Old and new values, for those who check the work.
     List<Html> values() {
         Table table = new Table().column("Object", 26).column("Setting", 30).column(then(), 22).column(now(), 22);
-        List<List<String>> rows = comparison.changes().stream().flatMap(change -> switch (change.kind()) {
+        List<List<String>> rows = differences().stream().flatMap(change -> switch (change.kind()) {
             case REMOVED -> Stream.of(List.of(change.title(), told(change, ValueChange::before), "there", "removed"));
             case ADDED -> Stream.of(List.of(change.title(), told(change, ValueChange::after), "–", "added"));
             case CHANGED -> change.values().stream()
@@ -168,45 +161,22 @@ record Changes(Comparison comparison, Reasons reasons, CheckResult found, List<S
         return change.values().stream().map(value -> value.name() + ": " + side.apply(value).orElse("")).collect(Collectors.joining(", "));
     }
 
-    /// How the changes get into the cluster, and what that does to it.
     List<Html> applying() {
-        if (!arePending()) {
-            return List.of();
-        }
-        List<Html> lines = new ArrayList<>();
-        comparison.hazards().forEach(hazard -> lines.add(Html.of("li", (hazard.what() + " " + hazard.instead()).strip())));
-        comparison.moves().stream().collect(Collectors.groupingBy(ResourceMove::kind, TreeMap::new,
-                Collectors.mapping(ResourceMove::resource, Collectors.toList())))
-                .forEach((kind, names) -> lines.add(Html.of("li", "Pacemaker will %s %s.".formatted(kind.word().toLowerCase(Locale.ROOT),
-                        Ranges.of(names.stream().distinct().toList())))));
-        if (lines.isEmpty()) {
-            lines.add(Html.of("li", "By the prediction, no resource stops or moves."));
-        }
-        newAddresses().forEach(text -> lines.add(Html.of("li", text)));
-        comparison.script(Optional.empty()).leftOut().forEach(work -> lines.add(Html.of("li", "By hand: " + work.message())));
-        String command = "quorate diff %s DESIGN --format pcs%s".formatted(sources.size() == 1 ? word(sources.getFirst()) : "FOLDER",
-                comparison.hazards().isEmpty() ? "" : " --allow-unsafe");
-        return List.of(Html.of("h2", "Apply the changes"),
-                Html.of("p", Html.of("code", command),
-                        " writes a script that applies them with pcs; DESIGN is the file of this design%s."
-                                .formatted(sources.size() == 1 ? "" : ", FOLDER has the cluster's files"),
-                        " They come before the acceptance tests."),
-                Html.of("ul", lines));
+        return arePending() ? new Applying(comparison, sources).section() : List.of();
     }
 
-    /// No script gives a machine its address.
-    private Stream<String> newAddresses() {
-        Nodes old = Facts.of(comparison.before().topology()).nodes();
-        return Facts.of(comparison.after().topology()).nodes().all().stream().flatMap(node -> old.find(node.name()).stream()
-                .flatMap(earlier -> Inventory.addresses(comparison.after().topology(), node).stream()
-                        .filter(address -> !Inventory.addresses(comparison.before().topology(), earlier).contains(address)))
-                .map(address -> "By hand, before: see that %s answers at %s.".formatted(node.name(), address)));
+    /// The differences, where a renamed resource is one of them and not two.
+    private List<ObjectChange> differences() {
+        List<Renamed> renamed = Renamed.of(comparison);
+        return Stream.concat(comparison.changes().stream()
+                .filter(change -> renamed.stream().noneMatch(each -> each.old().equals(change) || each.now().equals(change))),
+                renamed.stream().map(Renamed::asOne)).toList();
     }
 
     /// Which objects differ, by what has happened to them.
     private String objects() {
         return Stream.of(ObjectChange.Kind.REMOVED, ObjectChange.Kind.ADDED, ObjectChange.Kind.CHANGED).map(kind -> {
-            List<String> titles = comparison.changes().stream().filter(change -> change.kind() == kind).map(ObjectChange::title).toList();
+            List<String> titles = differences().stream().filter(change -> change.kind() == kind).map(ObjectChange::title).toList();
             String word = kind.name().charAt(0) + kind.name().substring(1).toLowerCase(Locale.ROOT);
             return titles.isEmpty() ? "" : "%s: %s.".formatted(word, Names.listed(titles, MOST));
         }).filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));

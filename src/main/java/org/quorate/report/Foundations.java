@@ -6,17 +6,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.analysis.Durations;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.finding.Finding;
 import org.quorate.model.Host;
+import org.quorate.model.Primitive;
 import org.quorate.model.Settings;
+import org.quorate.model.Value;
 import org.quorate.rules.CheckResult;
 import org.quorate.simulate.quorum.QuorumTable;
+import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Warning;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
@@ -53,7 +60,7 @@ final class Foundations {
                 .orElse("");
         String text =
                 "The cluster nodes have %d votes%s, and %s: %s.%s".formatted(votes.nodeVotes(), device, needed, review.allowance(), tie);
-        Table table = new Table().column("Lost", 28).column("Votes left", 53).column("Result", 19);
+        Table table = new Table().column("Lost at once", 28).column("Votes left", 53).column("Result", 19);
         for (QuorumTable.Row row : telling(review.quorum().byCount())) {
             table.row(
                     lost(row),
@@ -140,6 +147,7 @@ final class Foundations {
                         "A lost node is fenced before anything that ran on it starts elsewhere. "
                                 + "The ways are tried from left to right; devices joined by + must all succeed."),
                 table.html("matrix")));
+        delays().ifPresent(text -> section.add(Html.of("p", text)));
         if (!more.isEmpty()) {
             long broken = more.stream().filter(row -> !row.verdict().isPossible()).count();
             section.add(Html
@@ -148,6 +156,27 @@ final class Foundations {
                     .styled("small"));
         }
         return Html.of("section", section);
+    }
+
+    /// Who wins where two nodes would fence each other.
+    private Optional<String> delays() {
+        List<Node> nodes = review.facts().nodes().clusterNodes();
+        if (nodes.size() != 2 || !review.facts().votes().twoNode() || review.whatIf().refusal().isPresent()) {
+            return Optional.empty();
+        }
+        Outcome split = review.whatIf().next(review.whatIf().running(),
+                List.of(new Event.Split(nodes.stream().map(node -> Set.of(node.name())).toList())));
+        boolean isChance =
+                split.warnings().stream().anyMatch(each -> each instanceof Warning.RandomRace || each instanceof Warning.FencingRace);
+        boolean isByPriority =
+                review.design().topology().cluster().property("priority-fencing-delay").flatMap(Durations::millis).orElse(0L) > 0;
+        List<String> fenced = split.fenced().stream().filter(Outcome.Fencing::possible).map(Outcome.Fencing::node).toList();
+        return fenced.size() != 1 ? Optional.empty()
+                : Optional.of("When the two nodes lose sight of each other, each tries to fence the other. "
+                        + (isChance ? "Which one is left is chance."
+                                : isByPriority ? "A delay favours the one whose services have the higher priority."
+                                : "A delay decides: %s is fenced, also if it runs the services."
+                                        .formatted(fenced.getFirst())));
     }
 
     /// What nodes of one row have in common: each may have a device that is named after it.
@@ -237,7 +266,17 @@ final class Foundations {
                                 + (alike.size() == 1 ? "" : "And %d more like it. ".formatted(alike.size() - 1)),
                         Html.of("small", "What can be done: " + Wording.remedy(alike.getFirst(), review.rules()) + " ",
                                 Html.of("span", rule).styled("rule")))));
+        passwords().ifPresent(text -> lines.add(Html.of("li", text)));
         return lines.isEmpty() ? List.of() : List.of(Html.of("h2", "Worth knowing"), Html.of("ul", lines));
+    }
+
+    /// The import has replaced them by names; the cluster still has them.
+    private Optional<String> passwords() {
+        List<String> owners = review.design().topology().all(Primitive.class).filter(primitive -> primitive.instanceAttributes().stream()
+                .flatMap(set -> set.pairs().stream()).anyMatch(pair -> pair.value() instanceof Value.Secret)).map(Primitive::name).toList();
+        return owners.isEmpty() || !review.isOfCluster() ? Optional.empty()
+                : Optional.of(("The cluster's CIB has passwords of %s. Unless cibsecret keeps them, they stand there in clear text, "
+                        + "as in each copy that was sent unmasked. The design has only names for them.").formatted(Ranges.of(owners)));
     }
 
     private static String told(List<String> sentences) {

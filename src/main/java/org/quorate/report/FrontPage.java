@@ -14,6 +14,7 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Cluster;
 import org.quorate.model.Primitive;
+import org.quorate.model.VirtualMachine;
 import org.quorate.report.Risks.Recovery;
 import org.quorate.report.Risks.Risk;
 import org.quorate.rules.Arming;
@@ -255,7 +256,9 @@ final class FrontPage {
         List<Html> section = new ArrayList<>(List.of(
                 Html.of("h2", "Decide before signing"),
                 Html.of("p",
-                        "Each of these failures, alone, stops something until it is repaired, or for too long. The worst stands first."),
+                        "Each of these failures, alone, stops something until it is repaired, or for too long. The worst stands first. "
+                                + (review.design().topology().all(VirtualMachine.class).findAny().isEmpty() ? ""
+                                        : "A virtual machine that fails here stays broken; after a mere crash it is restarted.")),
                 table.html("decide")));
         if (risks.size() > MOST_RISKS) {
             section.add(Html.of("p", "And %d more; quorate sweep lists all.".formatted(risks.size() - MOST_RISKS)).styled("small"));
@@ -268,7 +271,8 @@ final class FrontPage {
             List<Event> events = List.of(new Event.Fail(part));
             return Prevention.of(review.design(), review.facts())
                     .against(List.of(events), List.of(review.whatIf().next(review.whatIf().running(), events)), () -> false).suggestions()
-                    .stream().findFirst().map(suggestion -> Html.of("small", suggestion.sentence()));
+                    .stream().findFirst().map(suggestion -> Html.of("small", suggestion.sentence(),
+                            suggestion.sentence().startsWith("Allow ") ? " That needs its software and its data there." : ""));
         });
     }
 
@@ -279,7 +283,11 @@ final class FrontPage {
         Table table = new Table().column("If one of these fails", 44).column("this happens", 33).numbers("Back after", 11)
                 .numbers("At the latest", 12);
         recoveries.forEach(recovery -> table.row(
-                List.of(Sign.OK.html(), Html.of("span", recovery.what())), recovery.happens(), Table.number(time(recovery.typical())),
+                List.of((recovery.unfenced().isEmpty() ? Sign.OK : Sign.ONLY).html(), Html.of("span", recovery.what())),
+                List.of(recovery.happens(), recovery.unfenced().isEmpty() ? List.of()
+                        : List.of(Html.of("small", "until it is repaired, %s%s cannot be fenced"
+                                .formatted(recovery.unfenced().size() == 1 ? "" : "one of ", Ranges.of(recovery.unfenced()))))),
+                Table.number(time(recovery.typical())),
                 Table.number(time(recovery.bound()))));
         List<Html> section = new ArrayList<>(List.of(Html.of("h2", "What it survives")));
         if (Risks.isPowerUnknown(review)) {

@@ -160,8 +160,10 @@ final class Inventory {
         List<String> ports = machine.ports().stream().map(Port::address).flatMap(Optional::stream).toList();
         List<String> addresses = Stream.concat(node.map(this::addresses).orElse(List.of()).stream()
                 .filter(address -> ports.isEmpty() || Addresses.isNumeric(address)), ports.stream()).distinct().toList();
-        return new Line(new Alike(node.map(each -> each.kind().term()).orElse(""), place.map(this::name).orElse(""), size,
-                supplies.stream().flatMap(supply -> supply.source().stream()).map(this::name).toList()),
+        return new Line(
+                new Alike(node.map(each -> each.kind().term() + (each.name().equals(machine.name()) ? "" : " " + each.name())).orElse(""),
+                        place.map(this::name).orElse(""), size,
+                        supplies.stream().flatMap(supply -> supply.source().stream()).map(this::name).toList()),
                 machine.name(), addresses, controller,
                 supplies.stream().flatMap(
                         supply -> supply.source().map(source -> name(source) + supply.outlet().map(" / "::concat).orElse("")).stream())

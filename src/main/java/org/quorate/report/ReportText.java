@@ -93,9 +93,8 @@ public final class ReportText {
     }
 
     private static Html signatures(Review review, boolean hasRisks) {
-        boolean isFound = review.design().topology().cluster().validateWith().isPresent();
         List<String> who = review.isRefused() ? List.of("Reviewed", "Corrections taken on")
-                : Stream.of(isFound ? "Reviewed" : "", "Design accepted", review.isAheadOfCluster() ? "Changes applied" : "",
+                : Stream.of(review.isOfCluster() ? "Reviewed" : "", "Design accepted", review.isAheadOfCluster() ? "Changes applied" : "",
                         "Tests passed",
                         "Taken over").filter(step -> !step.isEmpty()).toList();
         Table table = new Table().column("", 25).column("Name", 27).column("Date", 14).column("Signature", 34);

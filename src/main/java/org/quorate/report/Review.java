@@ -140,6 +140,11 @@ public record Review(
                 without == 0 ? "none" : without == 1 ? "one" : without);
     }
 
+    /// Whether the design began as a cluster, in which services may stand anywhere.
+    boolean isOfCluster() {
+        return design.topology().cluster().validateWith().isPresent();
+    }
+
     /// Whether there are changes that the cluster does not have yet.
     boolean isAheadOfCluster() {
         return changes.filter(Changes::arePending).isPresent();

@@ -7,8 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Capacity;
 import org.quorate.analysis.FenceAgent;
@@ -50,7 +52,8 @@ final class Risks {
     /// Failures that the cluster gets over by itself.
     ///
     /// @param typical in seconds; 0: nothing has to be done
-    record Recovery(String what, String happens, long typical, long bound) {}
+    /// @param unfenced nodes that lose their last way to be fenced by one of them
+    record Recovery(String what, String happens, long typical, long bound, List<String> unfenced) {}
 
     private record Loss(boolean quorate, List<String> unfenceable, List<String> lost) {}
 
@@ -144,26 +147,39 @@ final class Risks {
 
     /// Those that take longest first.
     List<Recovery> survived() {
-        Map<List<Object>, List<Part>> alike = new LinkedHashMap<>();
         Map<Part, Outcome> outcomes = new LinkedHashMap<>();
-        review.failures().failures().stream().filter(Failure::isHarmless).map(Risks::part).forEach(part -> {
-            Outcome outcome = review.whatIf().next(review.whatIf().running(), List.of(new Event.Fail(part)));
-            outcomes.put(part, outcome);
-            boolean isFelt = !outcome.fenced().isEmpty() || changes(outcome) > 0;
-            alike.computeIfAbsent(isFelt ? List.of(kind(part), !outcome.fenced().isEmpty(), changes(outcome) > 0) : List.of(),
-                    _ -> new ArrayList<>())
-                    .add(part);
-        });
-        List<Recovery> recoveries = new ArrayList<>();
-        alike.forEach((shape, parts) -> {
-            boolean isFelt = !shape.isEmpty();
-            recoveries.add(new Recovery(
-                    named(parts, ", "),
-                    isFelt ? happens(Objects.requireNonNull(outcomes.get(parts.getFirst()))) : "nothing stops, nothing moves",
-                    isFelt ? seconds(parts, outcomes, Outcome::settled) : 0,
-                    isFelt ? seconds(parts, outcomes, Outcome::settledAtLatest) : 0));
-        });
-        return recoveries.stream().sorted(java.util.Comparator.comparingLong(Recovery::typical).reversed()).toList();
+        review.failures().failures().stream().filter(Failure::isHarmless).map(Risks::part)
+                .forEach(part -> outcomes.put(part, review.whatIf().next(review.whatIf().running(), List.of(new Event.Fail(part)))));
+        Set<Term> felt = outcomes.entrySet().stream().filter(each -> isFelt(each.getValue())).map(each -> kind(each.getKey()))
+                .collect(Collectors.toSet());
+        Map<List<Object>, List<Part>> alike = new LinkedHashMap<>();
+        // which of several nodes runs a service is not known of a cluster that has been running: each counts as the worst of its kind
+        outcomes.forEach((part, outcome) -> alike.computeIfAbsent(review.isOfCluster() && felt.contains(kind(part)) ? List.of(kind(part))
+                : isFelt(outcome) ? List.of(kind(part), !outcome.fenced().isEmpty(), changes(outcome) > 0)
+                : List.of(unfenced(List.of(part)).isEmpty()), _ -> new ArrayList<>()).add(part));
+        return alike.values().stream().map(parts -> recovery(parts, outcomes))
+                .sorted(java.util.Comparator.comparingLong(Recovery::typical).reversed()).toList();
+    }
+
+    private boolean isFelt(Outcome outcome) {
+        return !outcome.fenced().isEmpty() || changes(outcome) > 0;
+    }
+
+    private Recovery recovery(List<Part> parts, Map<Part, Outcome> outcomes) {
+        List<Outcome> all = parts.stream().map(part -> Objects.requireNonNull(outcomes.get(part))).toList();
+        Outcome worst = all.stream().max(java.util.Comparator.comparing((Outcome each) -> changes(each) > 0)
+                .thenComparing(each -> !each.fenced().isEmpty())).orElseThrow();
+        String happens = !isFelt(worst) ? "nothing stops, nothing moves"
+                : (all.stream().map(this::happens).distinct().count() > 1 ? "at worst: " : "") + happens(worst);
+        return new Recovery(named(parts, ", "), happens, isFelt(worst) ? seconds(parts, outcomes, Outcome::settled) : 0,
+                isFelt(worst) ? seconds(parts, outcomes, Outcome::settledAtLatest) : 0, unfenced(parts));
+    }
+
+    /// The nodes that cannot be fenced while one of these is broken.
+    private List<String> unfenced(List<Part> parts) {
+        return review.failures().fencing().entrySet().stream()
+                .filter(each -> each.getValue().stream().anyMatch(set -> set.size() == 1 && parts.contains(set.getFirst())))
+                .map(Map.Entry::getKey).toList();
     }
 
     /// What is left for further virtual machines after the worst of these failures; empty where no capacity is known.

@@ -47,4 +47,10 @@ class ReviewTest {
     void aPatternThatListsTheResourceFollows() throws IOException {
         assertThat(Files.readString(Path.of(design))).contains("^(vm-web|vm-db)$");
     }
+
+    @Test
+    void theReportTellsOneRenamedResource() {
+        assertThat(Answer.to("export", design, "--format", "report", "--since", FOLDER).out().replaceAll("<[^>]*>", ""))
+                .contains("resource db (renamed to vm-db)namedbvm-db", "guest node web").doesNotContain("Removed: resource db");
+    }
 }

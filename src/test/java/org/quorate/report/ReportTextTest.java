@@ -266,4 +266,25 @@ class ReportTextTest {
         assertThat(text(ReportText.html(review(moved).since(found, new Checker(Rules.standard())))))
                 .contains("see that node2 answers at 198.51.100.99", "--allow-unsafe").doesNotContain("answers at 192.0.2.12");
     }
+
+    private static final String PAIR = """
+            node 1: a
+            node 2: b
+            primitive ilo-a stonith:fence_ipmilan params ip=192.0.2.1 username=u password=hunter2 pcmk_host_list=a pcmk_delay_base=10s
+            primitive ilo-b stonith:fence_ipmilan params ip=192.0.2.2 username=u password=hunter2 pcmk_host_list=%s
+            primitive web ocf:pacemaker:Dummy op monitor interval=10s
+            """;
+
+    @Test
+    void ofARunningPairNobodyKnowsWhichNodeRunsTheService() throws UnusableFileException {
+        assertThat(text(report(imported(PAIR.formatted("b"))))).contains("Any of 2 hostsat worst: the node is fenced; what ran there",
+                "until it is repaired, one of a and b cannot be fenced", "A delay decides: b is fenced",
+                "has passwords of ilo-a and ilo-b").doesNotContain("hunter2");
+    }
+
+    @Test
+    void newTargetsOfAFenceDeviceAreCheckedByHand() throws UnusableFileException {
+        assertThat(text(ReportText.html(review(imported(PAIR.formatted("b"))).since(imported(PAIR.formatted("c")),
+                new Checker(Rules.standard()))))).contains("new targets and outlets of ilo-b");
+    }
 }

@@ -1,0 +1,72 @@
+package org.quorate.report;
+
+import static org.quorate.export.pcs.ShellQuoting.word;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Nodes;
+import org.quorate.diff.Comparison;
+import org.quorate.diff.ResourceMove;
+import org.quorate.export.change.ObjectChange;
+import org.quorate.model.Primitive;
+import org.quorate.text.Ranges;
+
+/// How changes get into a cluster, and what that does to it.
+///
+/// @param sources the names of the cluster's files
+record Applying(Comparison comparison, List<String> sources) {
+
+    private static final Set<String> TARGETS = Set.of("pcmk_host_map", "pcmk_host_list", "plug", "port", "ip", "ipaddr");
+
+    List<Html> section() {
+        List<Html> lines = new ArrayList<>();
+        comparison.hazards().forEach(hazard -> lines.add(Html.of("li", (hazard.what() + " " + hazard.instead()).strip())));
+        comparison.moves().stream().collect(Collectors.groupingBy(ResourceMove::kind, TreeMap::new,
+                Collectors.mapping(ResourceMove::resource, Collectors.toList())))
+                .forEach((kind, names) -> lines.add(Html.of("li", "Pacemaker will %s %s.".formatted(kind.word().toLowerCase(Locale.ROOT),
+                        Ranges.of(names.stream().distinct().toList())))));
+        if (lines.isEmpty()) {
+            lines.add(Html.of("li", "By the prediction, no resource stops or moves."));
+        }
+        Renamed.of(comparison).forEach(renamed -> lines.add(Html.of("li",
+                "%s and %s are one thing: it is down between that stop and that start.".formatted(renamed.from(), renamed.to()))));
+        rewired().ifPresent(text -> lines.add(Html.of("li", text)));
+        newAddresses().forEach(text -> lines.add(Html.of("li", text)));
+        comparison.script(Optional.empty()).leftOut().forEach(work -> lines.add(Html.of("li", "By hand: " + work.message())));
+        String command = "quorate diff %s DESIGN --format pcs%s".formatted(sources.size() == 1 ? word(sources.getFirst()) : "FOLDER",
+                comparison.hazards().isEmpty() ? "" : " --allow-unsafe");
+        return List.of(Html.of("h2", "Apply the changes"),
+                Html.of("p", Html.of("code", command),
+                        " writes a script that applies them with pcs; DESIGN is the file of this design%s."
+                                .formatted(sources.size() == 1 ? "" : ", FOLDER has the cluster's files"),
+                        " They come before the acceptance tests."),
+                Html.of("ul", lines));
+    }
+
+    /// No script gives a machine its address.
+    private Stream<String> newAddresses() {
+        Nodes old = Facts.of(comparison.before().topology()).nodes();
+        return Facts.of(comparison.after().topology()).nodes().all().stream().flatMap(node -> old.find(node.name()).stream()
+                .flatMap(earlier -> Inventory.addresses(comparison.after().topology(), node).stream()
+                        .filter(address -> !Inventory.addresses(comparison.before().topology(), earlier).contains(address)))
+                .map(address -> "By hand, before: see that %s answers at %s.".formatted(node.name(), address)));
+    }
+
+    /// Whether a device reaches the machine that it names is in no file.
+    private Optional<String> rewired() {
+        List<String> devices = comparison.changes().stream().filter(change -> change.kind() != ObjectChange.Kind.REMOVED)
+                .filter(change -> change.values().stream().anyMatch(value -> TARGETS.contains(value.name())))
+                .flatMap(change -> comparison.after().topology().find(change.element(), Primitive.class).stream())
+                .filter(Primitive::isFenceDevice).map(Primitive::name).toList();
+        return devices.isEmpty() ? Optional.empty()
+                : Optional.of("By hand, before: see that the new targets and outlets of %s are those of the machines."
+                        .formatted(Ranges.of(devices)));
+    }
+}
