@@ -32,6 +32,23 @@ final class CompletionCommand implements Callable<Integer> {
 
     private static final Set<String> FILES = Set.of("FILE", "OUT", "DESIGN", "EARLIER");
 
+    /// Around picocli's function, which knows neither `~/` nor `--format=`.
+    private static final String BASH = """
+
+            function _quorate() {
+              local COMP_WORDS=("${COMP_WORDS[@]}") COMP_CWORD=$COMP_CWORD
+              if [[ ${COMP_WORDS[COMP_CWORD]} == = ]]; then
+                COMP_WORDS[COMP_CWORD]=
+              elif [[ ${COMP_WORDS[COMP_CWORD-1]} == = ]]; then
+                COMP_WORDS=("${COMP_WORDS[@]:0:COMP_CWORD-1}" "${COMP_WORDS[COMP_CWORD]}")
+                COMP_CWORD=$((COMP_CWORD - 1))
+              fi
+              # without an answer bash completes the name of a file
+              [[ ${COMP_WORDS[COMP_CWORD]} == [~$]* ]] || _complete_quorate
+            }
+            complete -F _quorate -o default -o bashdefault quorate
+            """;
+
     private final Streams streams;
     private final Supplier<CommandLine> program;
 
@@ -49,7 +66,7 @@ final class CompletionCommand implements Callable<Integer> {
         CommandLine all = program.get();
         all.getSubcommands().values().forEach(command -> describeValues(command.getCommandSpec()));
         streams.out().print(switch (shell) {
-            case bash -> AutoComplete.bash("quorate", all);
+            case bash -> AutoComplete.bash("quorate", all) + BASH;
             case zsh -> ZshCompletion.of(all);
             case fish -> fish(all);
         });

@@ -6,6 +6,7 @@ import org.quorate.finding.Similar;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -19,6 +20,9 @@ final class Misuse {
         CommandSpec command = wrong.getCommandLine().getCommandSpec();
         return switch (wrong) {
             case MissingParameterException missing when missing.getMissing().stream().allMatch(ArgSpec::isPositional) -> needs(command);
+            case MissingParameterException missing when missing.getMissing().getFirst() instanceof OptionSpec option ->
+                    "%s needs %s %s: %s".formatted(command.name(), option.longestName(), option.paramLabel(),
+                            String.join(" ", option.description()));
             case UnmatchedArgumentException unmatched when unmatched.isUnknownOption() -> {
                 String option = unmatched.getUnmatched().getFirst().split("=", 2)[0];
                 yield "there is no option " + option + "." + Similar.hint(option, command.optionsMap().keySet());

@@ -73,7 +73,7 @@ public final class DesignFile {
     /// Writes a script, which its owner may run.
     public static void writeScript(Path file, String text) throws IOException {
         writeText(file, text);
-        if (Files.getFileStore(file).supportsFileAttributeView("posix")) {
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Set<PosixFilePermission> permissions = new HashSet<>(Files.getPosixFilePermissions(file));
             permissions.add(PosixFilePermission.OWNER_EXECUTE);
             Files.setPosixFilePermissions(file, permissions);

@@ -67,6 +67,7 @@ class ShellTest {
 
     @Test
     void aWrongCallIsToldHowItGoes() {
+        assertThat(CommandsTest.run("export", "shop.yaml").err()).startsWith("quorate: export needs --format <format>: pcs, cib, ");
         assertThat(CommandsTest.run("diff").err()).startsWith("quorate: diff needs DESIGN DESIGN, as in: quorate diff shop.yaml cib.xml");
         assertThat(CommandsTest.run("check", "shop.yaml", "--formt=json").err()).contains("no option --formt. Did you mean --format?");
     }
@@ -85,7 +86,8 @@ class ShellTest {
 
     @ParameterizedTest
     @CsvSource({"che, check", "check --fail-on w, warning", "check --format sa, sarif", "check sam, samples", "completion f, fish",
-            "export --format ans, ansible", "export -o pom, pom.xml", "new --template two, two-node-qdevice", "explain FEN-0, FEN-03"})
+            "export --format ans, ansible", "export -o pom, pom.xml", "new --template two, two-node-qdevice", "explain FEN-0, FEN-03",
+            "export --format = ans, ansible", "check --fail-on =, warning"})
     void bashCompletes(String typed, String expected) throws IOException {
         String script = folder.resolve("completion").toString();
         Files.writeString(Path.of(script), CommandsTest.run("completion", "bash").out());
@@ -93,7 +95,7 @@ class ShellTest {
         assertThat(RealTool.require("bash")
                 .run(Path.of("."), "-c",
                         "source " + script + "; COMP_WORDS=(quorate " + typed + "); COMP_CWORD=$(( ${#COMP_WORDS[@]} - 1 ));"
-                                + " _complete_quorate; printf '%s\\n' \"${COMPREPLY[@]}\"").said()).contains(expected);
+                                + " _quorate; printf '%s\\n' \"${COMPREPLY[@]}\"").said()).contains(expected);
     }
 
     /// The line is typed into an interactive zsh, whose `quorate` prints its arguments.

@@ -28,19 +28,20 @@ import org.quorate.app.control.Labels;
 /// an icon; every command is in the menus too.
 public final class Toolbar extends HBox {
 
-    private static final double OVERLAYS_FIT = 1400;
     private static final double ARRANGE_FITS = 1120;
     private static final List<Command> OVERLAYS = List.of(Command.OVERLAY_NONE, Command.OVERLAY_POWER, Command.OVERLAY_NETWORK, Command.OVERLAY_FENCING,
             Command.OVERLAY_QUORUM, Command.OVERLAY_PLACEMENT, Command.OVERLAY_SERVICES, Command.OVERLAY_FINDINGS);
 
     private final Actions actions;
+    private final SegmentedButton overlays;
+    private final MenuButton overlayMenu;
 
     public Toolbar(Actions actions, ReadOnlyDoubleProperty zoom) {
         this.actions = actions;
         getStyleClass().add("toolbar");
         List<Node> arrange = buttons(Command.ALIGN_LEFT, Command.DISTRIBUTE_ACROSS, Command.SNAP);
-        SegmentedButton overlays = overlays();
-        MenuButton overlayMenu = overlayMenu();
+        overlays = overlays();
+        overlayMenu = overlayMenu();
         Button search = search();
         section(buttons(Command.NEW, Command.OPEN, Command.SAVE));
         section(buttons(Command.UNDO, Command.REDO));
@@ -56,14 +57,22 @@ public final class Toolbar extends HBox {
         getChildren().addAll(new Spacer(), search);
         getChildren().addAll(zoom(zoom).stream().toList());
         widthProperty().subscribe(width -> {
-            boolean wide = width.doubleValue() >= OVERLAYS_FIT;
-            present(overlays, wide);
-            present(overlayMenu, !wide);
             arrange.forEach(button -> present(button, width.doubleValue() >= ARRANGE_FITS));
             present(arrangeEnd, width.doubleValue() >= ARRANGE_FITS);
             search.setText(width.doubleValue() >= ARRANGE_FITS ? "Find or run" : "");
             search.pseudoClassStateChanged(javafx.css.PseudoClass.getPseudoClass("icon-only"), width.doubleValue() < ARRANGE_FITS);
         });
+    }
+
+    /// The overlays stand side by side where all their words fit.
+    @Override
+    protected void layoutChildren() {
+        double others = getManagedChildren().stream().filter(child -> child != overlays && child != overlayMenu)
+                .mapToDouble(child -> child.prefWidth(-1) + getSpacing()).sum();
+        boolean fit = snappedLeftInset() + others + overlays.prefWidth(-1) + snappedRightInset() <= getWidth();
+        present(overlays, fit);
+        present(overlayMenu, !fit);
+        super.layoutChildren();
     }
 
     private void section(List<Node> buttons) {

@@ -13,6 +13,8 @@ import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.app.Frames;
 import org.quorate.app.Stages;
 import org.quorate.app.action.Actions;
@@ -56,6 +58,18 @@ class ToolbarTest {
     private static List<String> chosen(FxRobot robot) {
         return robot.lookup(".segment").queryAllAs(ToggleButton.class).stream().filter(ToggleButton::isSelected).map(ToggleButton::getText)
                 .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1200, true", "200, false"})
+    void overlaysStandSideBySideWhereTheirWordsFit(double width, boolean fit, FxRobot robot) {
+        Toolbar toolbar = robot.lookup(".toolbar").query();
+        Frames.after(() -> {
+            toolbar.setMinWidth(width);
+            toolbar.setMaxWidth(width);
+        });
+        assertThat(robot.lookup(".segments").query().isVisible()).isEqualTo(fit);
+        assertThat(robot.lookup("#tool-overlay").query().isVisible()).isNotEqualTo(fit);
     }
 
     @Test
