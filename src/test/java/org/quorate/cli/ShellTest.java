@@ -38,6 +38,11 @@ class ShellTest {
         for (int i = 0; i < words.length; i++) {
             words[i] = words[i].matches(".*\\.(yaml|xml|conf|sh|html)") ? folder.resolve(words[i]).toString() : words[i];
         }
+        if (words[0].equals("learn") && words.length == 3) {
+            // only what began as the lesson's design is scored
+            Files.delete(Path.of(words[2]));
+            CommandsTest.run("learn", words[1], "-o", words[2]);
+        }
         int output = List.of(words).indexOf("-o") + 1;
         if (output > 0) {
             Files.deleteIfExists(Path.of(words[output]));
