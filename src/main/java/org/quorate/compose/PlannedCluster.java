@@ -47,7 +47,7 @@ public final class PlannedCluster {
 
     private List<ElementId> racks() {
         List<ElementId> racks = drop(PaletteItem.RACK, plan.racks(), List.of());
-        drop(PaletteItem.PDU, racks.size() * plan.feeds(), racks);
+        racks.forEach(rack -> drop(PaletteItem.PDU, plan.feeds(), List.of(rack)));
         return racks;
     }
 

@@ -9,6 +9,7 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.quorate.app.control.Buttons;
@@ -57,7 +58,7 @@ final class AcceptPart extends VBox {
         reason.setOnAction(_ -> button.fire());
         getChildren().addAll(Labels.wrapped("Or accept it as it is", "strong"),
                 Labels.wrapped("Reason, kept in the design and in the report", "muted"), reason,
-                row("Accepted by", by), row("Comes back on", until), row(button, all, missing));
+                row("Accepted by", by), row("Comes back on", until), new FlowPane(6, 4, button, all, missing));
         addEventHandler(MouseEvent.MOUSE_CLICKED, event -> {
             if (event.getTarget() == this || event.getTarget() instanceof javafx.scene.text.Text) {
                 write();

@@ -67,7 +67,9 @@ public final class Notices {
     /// Shows a note that stays until it is answered or closed; one with the same id is replaced. Unlike a bar it moves nothing.
     public void offer(String id, String text, Map<String, Runnable> answers) {
         close(id);
-        note(text, answers).setId(id);
+        HBox note = note(text, answers);
+        note.setId(id);
+        note.getStyleClass().add("asking");
     }
 
     /// Says something for five seconds.

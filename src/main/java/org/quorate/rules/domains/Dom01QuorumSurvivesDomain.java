@@ -1,8 +1,8 @@
 package org.quorate.rules.domains;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
@@ -60,7 +60,7 @@ final class Dom01QuorumSurvivesDomain implements Rule {
         if (after.isQuorate()) {
             return Stream.empty();
         }
-        int left = after.partitions().stream().mapToInt(PartitionVotes::votes).max().orElse(0);
+        int left = left(after);
         Problem problem = Problem.of("The loss of %s takes quorum: %s left together, and %d are needed."
                 .formatted(domain, left == 1 ? "1 vote is" : left + " votes are", votes.quorum()), domain.element())
                 .because("Quorum is %d of %d expected votes.".formatted(votes.quorum(), votes.expected()));
@@ -70,16 +70,28 @@ final class Dom01QuorumSurvivesDomain implements Rule {
         return Stream.of(domain.kind() == FailureDomain.Kind.SITE ? problem.as(Severity.WARNING) : problem);
     }
 
-    /// A host that moves must not take the trouble along.
+    /// A host that moves must not take the trouble along, nor add to that of another place.
     private static boolean survives(Facts before, Facts changed, FailureDomain domain) {
-        Set<ElementId> fatal = fatal(changed);
-        return !fatal.contains(domain.element()) && fatal(before).containsAll(fatal);
+        Map<ElementId, Integer> then = fatal(before);
+        Map<ElementId, Integer> now = fatal(changed);
+        return !now.containsKey(domain.element())
+                && now.entrySet().stream().allMatch(left -> left.getValue() >= then.getOrDefault(left.getKey(), Integer.MAX_VALUE));
     }
 
-    private static Set<ElementId> fatal(Facts facts) {
+    /// The domains whose loss takes quorum, with the votes that are left together.
+    private static Map<ElementId, Integer> fatal(Facts facts) {
         QuorumOutlook outlook = QuorumOutlook.of(facts);
-        return facts.failureDomains().all().stream()
-                .filter(domain -> isShared(facts, domain) && !outlook.after(facts.failureDomains().outage(domain)).isQuorate())
-                .map(FailureDomain::element).collect(Collectors.toSet());
+        Map<ElementId, Integer> fatal = new HashMap<>();
+        facts.failureDomains().all().stream().filter(domain -> isShared(facts, domain)).forEach(domain -> {
+            VoteState after = outlook.after(facts.failureDomains().outage(domain));
+            if (!after.isQuorate()) {
+                fatal.put(domain.element(), left(after));
+            }
+        });
+        return fatal;
+    }
+
+    private static int left(VoteState after) {
+        return after.partitions().stream().mapToInt(PartitionVotes::votes).max().orElse(0);
     }
 }
