@@ -48,7 +48,11 @@ final class DiskNotices {
         work.store().path().ifPresent(file -> work.tasks().run("Reading " + work.store().name(),
                 _ -> Differences.between(mine, Opened.read(file).design()).size(),
                 count -> ask(count == 0 ? ", without a difference in meaning" : ", " + Count.of(count, "object differs", "objects differ")),
-                _ -> ask("")));
+                _ -> {
+                    // the window may have the only good copy
+                    work.session().markLost(work.store().isChangedOnDisk());
+                    ask(", and cannot be read as a design any more");
+                }));
     }
 
     /// @param difference from what the window shows

@@ -8,15 +8,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.Diagram.Spot;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
+import org.quorate.model.Host;
+import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Template;
+import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.Removal;
 import org.quorate.model.edit.Renaming;
@@ -87,7 +92,7 @@ public final class Copying {
         Map<ElementId, Spot> spots = new LinkedHashMap<>();
         fitting.diagram().spots().forEach((id, spot) -> Optional.ofNullable(ids.get(id)).ifPresent(copy -> spots.put(copy, aside(spot, fitting, id))));
         String label = copies.size() == 1 ? "Copy " + fitting.topology().elements().iterator().next().name() : "Copy " + copies.size() + " elements";
-        Edit edit = Edit.put(label, copies).then(Edit.of(label, each -> each.withDiagram(each.diagram().with(spots))));
+        Edit edit = Edit.put(label, copies).then(Edit.put(label, watching(design, copies, names))).then(Edit.of(label, each -> each.withDiagram(each.diagram().with(spots))));
         return Optional.of(new Offer(label, edit, roots(fitting).stream().map(ids::get).toList()));
     }
 
@@ -100,6 +105,18 @@ public final class Copying {
                     && design.topology().all(Template.class).anyMatch(other -> other.name().equals(template.name()));
             default -> false;
         };
+    }
+
+    /// The device for watchdogs lists the copies of the hosts that it lists: each has a watchdog of its own.
+    private static List<Primitive> watching(Design design, List<Element> copies, Map<String, String> names) {
+        Set<String> made = copies.stream().filter(Host.class::isInstance).map(Element::name).collect(Collectors.toSet());
+        return design.topology().fenceDevices().filter(Copying::isWatchdog).flatMap(device -> device.parameter("pcmk_host_list").stream().flatMap(list -> {
+            List<String> listed = List.of(list.split("[\\s,;]+"));
+            String more = listed.stream().flatMap(node -> Optional.ofNullable(names.get(node)).stream())
+                    .filter(copy -> made.contains(copy) && !listed.contains(copy)).distinct().collect(Collectors.joining(","));
+            return more.isEmpty() ? Stream.empty() : Stream.of(device.withInstanceAttributes(
+                    NvSet.with(device.instanceAttributes(), "pcmk_host_list", Optional.of(Value.of(list + "," + more)))));
+        })).toList();
     }
 
     private static boolean isWatchdog(Primitive device) {

@@ -2,6 +2,7 @@ package org.quorate.compose;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
@@ -16,6 +17,9 @@ import org.quorate.model.edit.Renaming;
 /// for the user they are one thing.
 public final class Naming {
 
+    /// what parts the names in the host lists of fence devices
+    private static final Pattern SEPARATOR = Pattern.compile("[\\s,;:=]");
+
     private Naming() {
     }
 
@@ -29,6 +33,9 @@ public final class Naming {
         }
         Element element = found.get();
         List<ElementId> together = together(design, element);
+        if (SEPARATOR.matcher(name).find() && isNode(design, together)) {
+            return Verdict.refused("A node's name has no blank, comma, colon, semicolon or equals sign");
+        }
         Optional<Element> clash = design.topology().elements().stream()
                 .filter(other -> !together.contains(other.id()) && clashes(element, other, name)).findFirst();
         return clash.map(other -> Verdict.refused("There is another " + name)).orElseGet(() ->
@@ -39,6 +46,11 @@ public final class Naming {
     private static List<ElementId> together(Design design, Element element) {
         return design.topology().elements().stream().filter(other -> other.id().equals(element.id())
                 || other.name().equals(element.name()) && (isOn(other, element) || isOn(element, other))).map(Element::id).toList();
+    }
+
+    private static boolean isNode(Design design, List<ElementId> together) {
+        return together.stream().flatMap(id -> design.topology().find(id).stream())
+                .anyMatch(element -> element instanceof ClusterNode || element instanceof Primitive primitive && primitive.isRemoteConnection());
     }
 
     private static boolean isOn(Element node, Element machine) {

@@ -38,11 +38,13 @@ public final class Replugging {
                 .filter(pdu -> hosts.stream().anyMatch(host -> draws(plugged(all, host), pdu) && !draws(host.supplies(), pdu))).toList();
         List<Pdu> left = all.stream()
                 .filter(pdu -> hosts.stream().anyMatch(host -> !draws(plugged(all, host), pdu) && draws(host.supplies(), pdu))).toList();
-        String state = left.isEmpty() ? Count.form(hosts.size(), " is", " are") + " not plugged into " + names(taken)
-                : " still " + Count.form(hosts.size(), "draws", "draw") + " power from " + names(left);
+        boolean oneRack = hosts.stream().map(Host::place).distinct().count() == 1;
+        String wanted = !oneRack ? "the PDUs of their racks" : taken.isEmpty() ? "the PDUs of this rack" : names(taken);
+        boolean allLeave = hosts.stream().allMatch(host -> left.stream().anyMatch(pdu -> draws(host.supplies(), pdu)));
+        String state = oneRack && allLeave ? " still " + Count.form(hosts.size(), "draws", "draw") + " power from " + names(left)
+                : Count.form(hosts.size(), " is", " are") + " not plugged into " + wanted;
         Edit edit = ids.stream().map(id -> Edit.of("", design -> replugged(design, id)))
-                .reduce(Edit.of(taken.isEmpty() ? "Take power from this rack" : "Take power from " + names(taken), design -> design),
-                        Edit::then);
+                .reduce(Edit.of("Take power from " + wanted, design -> design), Edit::then);
         return Optional.of(new Offer(names(hosts) + state, edit, ids));
     }
 

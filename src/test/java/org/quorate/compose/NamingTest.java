@@ -45,4 +45,10 @@ class NamingTest {
     void its_own_name_is_no_clash() {
         assertThat(best(room, Naming.of(room, id("node1"), "node1"))).isEqualTo(room);
     }
+
+    @Test
+    void aNodeGetsNoNameThatAHostListWouldTakeForTwo() {
+        assertThat(Naming.of(Room.design(), Room.id("node1"), "node 1").sentence()).startsWith("A node's name has no blank");
+        assertThat(Naming.of(Room.design(), Room.id("rack-a"), "rack 1").choices()).isNotEmpty();
+    }
 }

@@ -3,6 +3,7 @@ package org.quorate.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,5 +64,13 @@ class PlannedClusterTest {
     void whatIsNoAddressIsRefused() {
         assertThatIllegalArgumentException().isThrownBy(() -> planned(3, 3, 0, 0, Plan.Service.NGINX, "10.0.300.1"))
                 .withMessage("An address such as 10.0.0.11 is expected, not 10.0.300.1.");
+    }
+
+    @Test
+    void aCopyOfAHostIsFencedByItsWatchdogToo() {
+        Design design = planned(2, 3, 1, 2, Plan.Service.NGINX, "10.0.0.200");
+        Design more = Copying.duplicate(design, List.of(Room.id(design, Host.class, "remote1"))).orElseThrow().edit().apply(design);
+        assertThat(Room.get(more, Primitive.class, "watchdog").parameter("pcmk_host_list")).contains("node1,node2,node3,remote1,remote2");
+        assertSound(more);
     }
 }

@@ -51,4 +51,11 @@ class RepluggingTest {
         Design moved = moved(design, "node1", "rack-b");
         assertThat(Replugging.after(moved.topology(), moved(moved, "node3", "hall-1").topology())).isEmpty();
     }
+
+    @Test
+    void hostsOfSeveralRacksAreSpokenOfTogether() {
+        Offer offer =
+                Replugging.after(design.topology(), moved(moved(design, "node1", "rack-b"), "node3", "rack-a").topology()).orElseThrow();
+        assertThat(offer.effect()).isEqualTo("node1 and node3 are not plugged into the PDUs of their racks");
+    }
 }

@@ -50,6 +50,13 @@ final class DesignClipboard {
                 .or(() -> clip(text).flatMap(clip -> Copying.paste(design, clip)));
     }
 
+    /// Whether what was cut is still missing, and can come back only as a copy, since one of its names has been given to something else.
+    boolean hasLostItsName(Design design) {
+        return cut.filter(last -> written.equals(Clipboard.getSystemClipboard().getString())
+                && last.ids().stream().noneMatch(design.topology().elements()::contains)
+                && Reinstatement.of(last.before(), last.after(), design).isEmpty()).isPresent();
+    }
+
     /// @return empty when something else is on the clipboard
     private static Optional<Design> clip(@Nullable String text) {
         if (text == null || !DesignText.looksLikeDesign(text)) {

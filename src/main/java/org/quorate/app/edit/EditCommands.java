@@ -86,6 +86,11 @@ public final class EditCommands {
     }
 
     private void paste() {
+        if (clipboard.hasLostItsName(session.design())) {
+            clipboard.leftDesign();
+            notices.offer("pasted-as-copy", "Its name was taken meanwhile, so it comes as a copy: without the constraints and fencing that referred to it.",
+                    Map.of("OK", () -> { }));
+        }
         clipboard.into(session.design()).ifPresentOrElse(paste, () -> notices.say("There is nothing of a design on the clipboard."));
     }
 

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javafx.scene.control.TextArea;
 import javafx.stage.Stage;
 import javafx.stage.WindowEvent;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,29 @@ class SavingTest {
         window.fire("Save it again");
         assertThat(TestWindow.read(file)).isEqualTo(window.design());
         assertThat(window.session().isUnsaved()).isFalse();
+    }
+
+    @Test
+    void norIsOneWhoseFileWasEmptied(TestWindow window) throws Exception {
+        Files.writeString(window.open(TestWindow.threeNodes()), "");
+        Frames.until(() -> window.session().isUnsaved());
+        assertThat(window.labels("#changed-on-disk .label")).first().asString().endsWith("cannot be read as a design any more.");
+    }
+
+    @Test
+    void notesCountWhileTheyAreTyped(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.settle();
+        TextArea notes = window.lookup("#inspector .text-area").queryAs(TextArea.class);
+        Frames.after(() -> {
+            window.stage().requestFocus();
+            notes.requestFocus();
+        });
+        Frames.after(() -> notes.appendText(" More "));
+        Frames.until(() -> window.session().isUnsaved());
+        assertThat(notes.getText()).endsWith(" More ");
+        assertThat(notes.getCaretPosition()).isEqualTo(notes.getLength());
+        Frames.after(window.lookup("#canvas").query()::requestFocus);
     }
 
     @Test

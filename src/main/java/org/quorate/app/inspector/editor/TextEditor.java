@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javafx.animation.PauseTransition;
 import javafx.css.PseudoClass;
 import javafx.geometry.Side;
 import javafx.scene.control.Button;
@@ -21,6 +22,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.control.Typing;
@@ -129,7 +131,20 @@ public final class TextEditor<T> implements Editor<T> {
             area.setWrapText(true);
             area.setPrefRowCount(4);
             HBox.setHgrow(area, Priority.ALWAYS);
-            return new TextEditor<>(Codec.TEXT, changed, area, new HBox(area), prompt, true);
+            TextEditor<String> editor = new TextEditor<>(Codec.TEXT, changed, area, new HBox(area), prompt, true);
+            // one types here for minutes, so each pause puts the text into the design, and with it into the recovery file
+            PauseTransition pause = new PauseTransition(Duration.millis(400));
+            pause.setOnFinished(_ -> {
+                if (area.isFocused() && editor.value != null && !area.getText().equals(editor.value)) {
+                    changed.accept(area.getText());
+                }
+            });
+            area.textProperty().subscribe((_, _) -> {
+                if (area.isFocused()) {
+                    pause.playFromStart();
+                }
+            });
+            return editor;
         };
     }
 
