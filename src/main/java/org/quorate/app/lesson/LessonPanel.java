@@ -89,6 +89,8 @@ final class LessonPanel extends BorderPane {
         bar.getStyleClass().add("lesson-bar");
         steps.getStyleClass().add("lesson-steps");
         scroll.setFitToWidth(true);
+        // the finished steps follow this width, and would keep it from shrinking for the scroll bar
+        steps.setMinWidth(0);
         scroll.setFocusTraversable(false);
         setTop(new VBox(head, bar));
         setCenter(scroll);
