@@ -37,7 +37,7 @@ public final class Checklist {
     private static Item item(Lesson lesson, Score score, Goal goal) {
         if (goal.fault().isPresent()) {
             String fault = goal.fault().get();
-            return new Item(goal.isMet(), (goal.isMet() ? "mended: " : "to mend: ") + fault,
+            return new Item(goal.isMet(), (goal.isMet() ? "no longer so: " : "to mend: ") + fault,
                     goal.actual().filter(actual -> !actual.equals(goal.rule().orElse("") + " " + fault)).orElse(""), Optional.empty());
         }
         boolean wanted = goal.rule().filter(lesson.goals().found()::contains).isPresent();

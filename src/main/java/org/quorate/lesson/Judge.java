@@ -188,7 +188,8 @@ public final class Judge {
 
     private static Goal goal(Time time, int seconds, long millis) {
         return Goal.of("%s is %d s or more".formatted(time.subject(), seconds), millis >= seconds * 1000L,
-                "it is " + (millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms"));
+                millis < 0 ? "another node has it: a delay protects the target of its device"
+                        : "it is " + (millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms"));
     }
 
     /// A design on which a scenario cannot be played misses all that it expects, so that a class has the same goals.

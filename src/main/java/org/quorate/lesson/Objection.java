@@ -53,7 +53,7 @@ public final class Objection {
                             .formatted(fact.resource()));
             case ORDER -> order(answer);
             case NOTICED -> isLess(first)
-                    ? "Then the others would give up before their timeouts have run out, and take a slow node for a dead one."
+                    ? "Then the others would give up before their timeouts have run out. Have you counted all that they wait for?"
                     : "Then the others would go on waiting although their timeouts have run out.";
             case SETTLED -> isLess(first) ? "Then a step would have to be left out. Noticing, fencing and starting each take their time."
                     : "Then the cluster would stand idle for a while. It begins each step as soon as the one before is done.";

@@ -2,6 +2,7 @@ package org.quorate.lesson;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -51,7 +52,13 @@ public enum Time {
         long kept = nodes.stream().max(Comparator.comparingLong(node -> placed.entrySet().stream()
                 .filter(entry -> !devices.contains(entry.getKey()) && entry.getValue().equals(Optional.of(node))).count()))
                 .map(node -> delay(facts, node)).orElse(0L);
-        return Math.max(kept - nodes.stream().mapToLong(node -> delay(facts, node)).min().orElse(0), facts.fenceDelays().byPriority());
+        long byPriority = facts.fenceDelays().byPriority();
+        LongSummaryStatistics all = nodes.stream().mapToLong(node -> delay(facts, node)).summaryStatistics();
+        if (nodes.isEmpty()) {
+            return 0;
+        }
+        // below 0, another node has it
+        return byPriority == 0 && kept == all.getMin() ? kept - all.getMax() : Math.max(kept - all.getMin(), byPriority);
     }
 
     private static long delay(Facts facts, String node) {

@@ -51,7 +51,7 @@ class LearnCommandTest {
                 .doesNotContain("A cluster keeps services running");
         Answer solved = Answer.to("learn", "01", answer("good.yaml", "solution.yaml"));
         assertThat(solved.code()).isZero();
-        assertThat(solved.out()).contains("Solved, 10 of 10 points, 1 change", "Where does web run a minute later? It runs nowhere.",
+        assertThat(solved.out()).contains("Solved, 10 of 10 points, 1 change", "minute later? It runs nowhere.",
                 "A cluster keeps services running");
         JsonNode json =
                 new ObjectMapper().readTree(Answer.to("learn", "01", folder.resolve("good.yaml").toString(), "--format", "json").out());

@@ -214,7 +214,7 @@ class LessonsTest {
         LessonFolder review = Lessons.named("13").orElseThrow();
         List<Checklist.Item> items = Checklist.of(review.lesson(), changed(review, "shop04", "shop4"));
         assertThat(items.getFirst().text()).isEqualTo("1 of 10 mistakes mended");
-        assertThat(items.get(1).text()).isEqualTo("mended: fence-shop4 names shop04, which is no node");
+        assertThat(items.get(1).text()).isEqualTo("no longer so: fence-shop4 names shop04, which is no node");
         assertThat(items.get(2).text()).isEqualTo("the design has no error");
         assertThat(items.toString()).doesNotContain("QUO-", "NET-");
     }
@@ -246,8 +246,8 @@ class LessonsTest {
         assertThat(changed(Lessons.named("3").orElseThrow(), "token: 30000", "token: 10s").missed()).extracting(Goal::text)
                 .contains("node1 crashes: web runs", "node1 crashes: all is done within 60 s");
         LessonFolder race = Lessons.named("5").orElseThrow();
-        assertThat(new Judge(race.lesson(), race.start()).score(race.attempt("trap-wrong-device.yaml")).missed()).extracting(Goal::text)
-                .contains("the head start of the node with the services is 15 s or more");
+        assertThat(new Judge(race.lesson(), race.start()).score(race.attempt("trap-wrong-device.yaml")).missed()).extracting(Goal::actual)
+                .contains(Optional.of("another node has it: a delay protects the target of its device"));
     }
 
     @Test
