@@ -144,7 +144,7 @@ final class FrontPage {
         sentences.add((corrections.isEmpty() ? "No error or warning is left in the design"
                 : Count.of(corrections.size(), "warning is", "warnings are") + " left")
                 + (accepted == 0 ? "" : "; " + Count.of(accepted, "finding is", "findings are") + " accepted")
-                + (notes == 0 ? "" : "; " + Count.of(notes, "note is", "notes are") + " worth knowing")
+                + (notes == 0 ? "" : "; the rules have " + Count.of(notes, "note"))
                 + (silent == 0 ? "" : "; " + Count.of(silent, "rule") + " could not judge") + ".");
         sentences.add("By the votes, %s%s.".formatted(review.allowance(),
                 review.facts().origins().corosync() ? "" : ", if corosync.conf is as usual"));
