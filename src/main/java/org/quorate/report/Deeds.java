@@ -31,6 +31,7 @@ final class Deeds {
 
     /// the machine dies and keeps its power, so that its management controller answers
     private static final String CRASH = "echo c > /proc/sysrq-trigger";
+    private static final String LINKS_FIRST = "Only if corosync-cfgtool -s shows all links of the node as connected:";
 
     private final Review review;
     private final ClusterCommands commands;
@@ -43,7 +44,9 @@ final class Deeds {
     List<Deed> of(Event event) {
         return switch (event) {
             case Event.Crash(Part part, var _) -> List.of(crash(part));
-            case Event.Fail(Part part) -> part.aspect() == Part.Aspect.LINK ? filter("-I", part) : List.of(fail(part));
+            case Event.Fail(Part part) when part.aspect() == Part.Aspect.LINK ->
+                    Stream.concat(Stream.of(Deed.byHand(LINKS_FIRST)), filter("-I", part).stream()).toList();
+            case Event.Fail(Part part) -> List.of(fail(part));
             case Event.Standby(String node, boolean on) ->
                     List.of(Deed.command(commands.standby(node, on)));
             case Event.Maintenance(String node, boolean on) ->

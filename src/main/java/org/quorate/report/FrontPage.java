@@ -292,7 +292,7 @@ final class FrontPage {
         List<Html> section = new ArrayList<>(List.of(Html.of("h2", "What it survives")));
         if (Risks.isPowerUnknown(review)) {
             section.add(Html.of("p", "A host that fails here keeps its power, as in a crash. "
-                    + "Power, switches and places that the design does not have were not tried."));
+                    + "Power, networks, switches and places that the design does not have were not tried."));
         }
         section.add(table.html("survive"));
         room.ifPresent(text -> section.add(Html.of("p", text)));

@@ -137,6 +137,7 @@ class AcceptanceTestsTest {
                         .withLinks(List.of(new Corosync.Link(1, Optional.empty(), Map.of("mcastport", "5500")))));
         List<AcceptanceTest> tests = tests(six.design());
         assertThat(deeds(test(tests, "One of corosync's links fails, and later another"))).containsSubsequence(
+                "Only if corosync-cfgtool -s shows all links of the node as connected:",
                 "node1# ip6tables -I INPUT -p udp --dport 5405 -j DROP", "node1# ip6tables -D INPUT -p udp --dport 5405 -j DROP",
                 "node1# ip6tables -I INPUT -p udp --dport 5500 -j DROP");
         assertThat(deeds(test(tests, "A cluster node is cut off from the others"))).allMatch(deed -> deed.contains("--dport 5405:5500"));

@@ -279,6 +279,7 @@ class ReportTextTest {
     void ofARunningPairNobodyKnowsWhichNodeRunsTheService() throws UnusableFileException {
         assertThat(text(report(imported(PAIR.formatted("b"))))).contains("Any of 2 hostsat worst: the node is fenced; what ran there",
                 "until it is repaired, one of a and b cannot be fenced", "A delay decides: b is fenced",
+                "begin with the node that runs least",
                 "has passwords of ilo-a and ilo-b").doesNotContain("hunter2");
     }
 
