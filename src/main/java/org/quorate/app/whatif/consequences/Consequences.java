@@ -21,6 +21,7 @@ record Consequences(Snapshot snapshot, Optional<Verdict> opinion, Optional<Row.P
         Facts facts = snapshot.facts();
         Outcome outcome = snapshot.outcome();
         List<Row> rows = new ArrayList<>();
+        Conclusion.of(snapshot).ifPresent(rows::add);
         Casualties.of(facts, outcome.dead()).ifPresent(rows::add);
         rows.addAll(Ballots.of(snapshot));
         rows.addAll(Fences.of(snapshot));

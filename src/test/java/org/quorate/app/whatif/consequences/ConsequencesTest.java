@@ -63,6 +63,24 @@ class ConsequencesTest {
     }
 
     @Test
+    void theEndSaysWhatRunsAgainAndWhatItWaitedFor() throws UnclearEventException {
+        Design design = template("scale-out-16-64-64");
+        assertThat(rows(design, END, "rack-b").getFirst()).isInstanceOfSatisfying(Verdict.class, end -> {
+            assertThat(end.sign()).isEqualTo(Sign.OK);
+            assertThat(end.text()).isEqualTo("In the end 32 resources run again at 8:35");
+            assertThat(end.lines()).containsExactly("Nothing started before 7:53: Pacemaker waits until all 4 lost nodes are fenced.");
+        });
+        assertThat(all(rows(design, 60_000, "rack-b"), Verdict.class)).noneMatch(row -> row.text().startsWith("In the end"));
+    }
+
+    @Test
+    void theEndNamesWhatIsNotRecovered() throws UnclearEventException {
+        Design design = Designs.cluster().hosts(3).fenceEach().resource("web").location("web", "node2", "-INFINITY")
+                .location("web", "node3", "-INFINITY").design();
+        assertThat(verdict(rows(design, END, "node:node1"), "In the end").text()).isEqualTo("In the end web is not recovered");
+    }
+
+    @Test
     void theRestKeepsQuorumWithItsVotesAndWhatItCanStillLose() throws UnclearEventException {
         List<Row> rows = rows(template("three-node-remotes-guests"), END, "host:node3");
         Verdict quorum = verdict(rows, "The rest keeps quorum");
