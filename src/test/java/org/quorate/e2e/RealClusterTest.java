@@ -164,6 +164,8 @@ class RealClusterTest {
         Map<String, String> recovered = cluster.until("web runs again", () -> running(cluster.status()), running -> "guest1".equals(running.get("web")) && !"node2".equals(running.get("vm1")));
 
         assertThat(recovered.get("vm1")).isIn("node1", "node3");
+        assertThat(cluster.run("node1", Map.of(), "crm_mon", "-1r", "--output-as=xml").output()).as("where the script looks for fencing")
+                .containsPattern("<fence_event [^>]*target=\"node2\"");
         assertThat(cluster.events()).noneMatch(event -> event.contains("DOUBLE-START"));
     }
 
