@@ -123,6 +123,7 @@ public final class AgentDemand {
 
     private static List<AgentDemand> address() {
         return List.of(number("arp_interval"), number("arp_count"),
+                start("the address alone as ip, and its length as cidr_netmask", it -> it.is("ip", ".+/\\d+")),
                 start("an address and not a name as ip", it -> it.is("ip", "[A-Za-z][A-Za-z0-9.-]*")),
                 start("1 to 32 or a dotted mask as cidr_netmask",
                         it -> it.is("ip", IPV4) && it.isOther("cidr_netmask", " *(0*([1-9]|[12]\\d|3[0-2])|\\d+(\\.\\d+){3}) *")),

@@ -9,6 +9,7 @@ import org.quorate.model.AgentName;
 import org.quorate.model.Bundle;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Numbers;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -77,7 +78,8 @@ public final class AgentNeeds {
         return switch (facts.resources().outermost(primitive)) {
             case Bundle _ -> false;
             case Clone clone -> clone.meta(NOTIFY).or(() -> NvSet.text(facts.topology().cluster().resourceDefaults(), NOTIFY))
-                    .filter(CibBoolean::isTrue).isEmpty();
+                    .map(value -> !CibBoolean.isTrue(value))
+                    .orElseGet(() -> !facts.topology().cluster().unknown().contains(ClusterPart.RESOURCE_DEFAULTS));
             default -> true;
         };
     }

@@ -45,7 +45,7 @@ public final class Fencing {
 
     static Fencing of(Topology topology, Nodes nodes, SbdFacts sbd, Origins origins) {
         return new Fencing(topology, nodes, sbd, topology.fenceDevices().map(device -> FenceDevice.of(device, role(device, topology))).toList(),
-                origins.cib());
+                origins.hasDevices(topology.cluster()));
     }
 
     /// the `target-role` that counts: its own, that of what it is in, the default for all resources

@@ -26,6 +26,12 @@ public record Origins(boolean cib, boolean corosync, boolean sbd) {
         return new Origins(cib && !partial, corosync, cluster.sbd().isPresent() || !fromCib && !fromCorosync);
     }
 
+    /// Whether the fence devices are known, be it from a part of the CIB.
+    boolean hasDevices(Cluster cluster) {
+        return cib || !cluster.unknown().isEmpty()
+                && Stream.of(ClusterPart.FENCE_DEVICES, ClusterPart.PARAMETERS).noneMatch(cluster.unknown()::contains);
+    }
+
     /// Whether somebody has drawn what corosync connects. An option that was told is not yet the whole file.
     private static boolean isConnected(Topology topology) {
         return !topology.cluster().corosync().links().isEmpty()

@@ -100,7 +100,8 @@ final class TextReport implements CheckReport {
             Matcher option = OPTION.matcher(reason);
             if (unjudged.getFirst().ofFile()) {
                 out.printf("  not judged %s (%s; %s)%n", reason, Count.of(unjudged.size(), "rule"),
-                        isCompletable(design) && reason.startsWith("The cluster's") ? "add them, or --assume rest=none" : "add the file");
+                        !reason.startsWith("The cluster's") ? "add the file"
+                                : isCompletable(design) ? "add them, or --assume rest=none" : "the CIB has them");
             } else if (option.matches() && Assumption.named(option.group(2)).isPresent()) {
                 out.printf("  not judged %s: --assume %s=... (%s)%n", option.group(1), option.group(2), rules);
             } else {

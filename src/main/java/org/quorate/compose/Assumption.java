@@ -109,7 +109,8 @@ public enum Assumption {
 
     /// Resources have parameters and operations, whether a text says them or not.
     private static Cluster whole(Cluster cluster) {
-        return cluster.withUnknown(cluster.unknown().stream().filter(part -> !cluster.unknown().contains(ClusterPart.RESOURCES)
+        boolean hasAny = !cluster.unknown().containsAll(List.of(ClusterPart.RESOURCES, ClusterPart.FENCE_DEVICES));
+        return cluster.withUnknown(cluster.unknown().stream().filter(part -> hasAny
                 && (part == ClusterPart.PARAMETERS || part == ClusterPart.OPERATIONS)).toList());
     }
 

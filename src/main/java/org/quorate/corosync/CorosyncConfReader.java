@@ -5,7 +5,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
@@ -105,6 +107,11 @@ public final class CorosyncConfReader {
             throw unusable(number, Syntax.indexOfContent(line) + 1,
                     "the name of a section around this option has other characters than letters, digits, '.', '_', '-' and '/': " + odd.get());
         }
+        int hidden = IntStream.range(0, colon).filter(at -> isInvisible(line.charAt(at))).findFirst().orElse(-1);
+        if (hidden >= 0) {
+            throw unusable(number, hidden + 1, "an invisible character stands here (U+%04X, %s); corosync takes it for a part of the name"
+                    .formatted((int) line.charAt(hidden), Character.getName(line.charAt(hidden)).toLowerCase(Locale.ROOT)));
+        }
         if (!CorosyncConf.Option.isName(key)) {
             throw unusable(number, Syntax.indexOfContent(line) + 1,
                     "the name of an option has letters, digits, '.', '_', '-' and '/'; corosync takes no other characters");
@@ -131,6 +138,10 @@ public final class CorosyncConfReader {
 
     private List<CorosyncConf.Item> items() {
         return open.element().items();
+    }
+
+    private static boolean isInvisible(char c) {
+        return c > 0x7f && (Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT);
     }
 
     private static int indexOfControl(String line) {

@@ -52,6 +52,8 @@ class HostileCorosyncConfTest {
                 Arguments.of("quorum {\n  provider\n}\n", "Line 14, column 3: neither 'section {' nor 'option: value' nor '}'."),
                 Arguments.of("quorum {\n  two_node = 1\n}\n", "Line 14, column 3: neither 'section {' nor 'option: value' nor '}'."),
                 Arguments.of("quorum {\n  \"two_node\": 1\n}\n", "Line 14, column 3: " + NAME),
+                Arguments.of("quorum {\n \u00a0two_node: 1\n}\n", "Line 14, column 2: an invisible character stands here "
+                        + "(U+00A0, no-break space); corosync takes it for a part of the name."),
                 Arguments.of("quorum {\n  two node: 1\n}\n", "Line 14, column 3: " + NAME),
                 Arguments.of("quorum {\n  zwölf: 12\n}\n", "Line 14, column 3: " + NAME),
                 Arguments.of("quorum {\n  $(reboot): 12\n}\n", "Line 14, column 3: " + NAME),

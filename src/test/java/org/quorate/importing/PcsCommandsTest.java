@@ -19,6 +19,7 @@ import org.quorate.model.Clone;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.whatif.Play;
 
 class PcsCommandsTest {
 
@@ -123,5 +124,24 @@ class PcsCommandsTest {
                 Partial.read("Resource: a (class=ocf provider=pacemaker type=Dummy)\n  Attributes: fake=1\n").design().topology().cluster()
                         .unknown()).contains(ClusterPart.NODES, ClusterPart.FENCE_DEVICES, ClusterPart.CONSTRAINTS)
                 .doesNotContain(ClusterPart.RESOURCES);
+    }
+
+    @Test
+    void aDeviceIsJudgedWhateverElseTheClusterHas() throws Exception {
+        Design design = Partial.read("""
+                pcs cluster setup shop n1 n2
+                pcs stonith create pve fence_pve ip=192.0.2.9 pcmk_host_list=n1,n2
+                """).design();
+
+        assertThat(Partial.findings(design)).anyMatch(finding -> finding.contains("FEN-57"));
+        assertThat(Play.fenced(Play.on(design).then("node:n1"))).isEqualTo("n1 by nobody");
+        assertThat(Partial.findings(Assumption.REST.of("none").apply(design))).noneMatch(finding -> finding.contains("RES-24"));
+    }
+
+    @Test
+    void whatIsNotKnownStopsNothingAndHidesNoFailure() throws Exception {
+        Design design = Partial.read("pcs cluster setup shop n1 n2\n" + FIRST).design();
+
+        assertThat(Play.on(design).then("crash:a").fate("a").orElseThrow().why()).isEqualTo("it is started again");
     }
 }

@@ -37,7 +37,7 @@ final class Copied {
     /// a web page has such blanks; within a value they may be meant
     private static final Pattern HARD_BLANKS = Pattern.compile("(?m)^[^=\"\\r\\n]*\u00a0|\u00a0$");
     /// a line of a letter, or a command after the shortest of prompts; a heading of pcs is none
-    private static final Pattern PROSE = Pattern.compile("(?!\\w+:$|No )\\p{Lu}[^={}]*|-- ?|[#$] (?:sudo )?(?:pcs|crm) .*");
+    private static final Pattern PROSE = Pattern.compile("(?!\\w+:$|No )\\p{Lu}[^={}]*|-- ?| ?[#$] (?:sudo )?(?:pcs|crm) .*");
 
     private final NamedText file;
     private final String[] lines;

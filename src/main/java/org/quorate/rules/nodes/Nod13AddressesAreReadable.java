@@ -35,7 +35,9 @@ final class Nod13AddressesAreReadable implements Rule {
                         .flatMap(node -> node.addresses().stream().map(address -> new Use(node, address, true)));
         Stream<Use> machines = facts.topology().all(PhysicalElement.class).flatMap(Nod13AddressesAreReadable::uses);
         Stream<Use> services = facts.topology().all(Primitive.class).filter(each -> BRINGING.contains(each.agent().type()))
-                .flatMap(each -> each.parameter("ip").stream().map(address -> new Use(each, address, true)));
+                .flatMap(each -> each.parameter("ip").stream()
+                        // RES-46 speaks of a length behind it
+                        .map(address -> new Use(each, address, !each.agent().type().equals("IPaddr2"))));
         // the same slip shows on a machine and on the node that it runs
         return Stream.of(cluster, machines, services).flatMap(uses -> uses)
                 .filter(use -> !use.address().isEmpty())

@@ -49,6 +49,8 @@ final class Ops11KnownWords implements Rule {
 
     private static final List<String> OF_OPERATIONS =
             List.of("interval", "timeout", "on-fail", "role", "enabled", "start-delay", "interval-origin", "record-pending");
+    /// what else some schema takes there, or pcs puts elsewhere
+    private static final Set<String> BY_SCHEMA = Set.of("description", "requires", "prereq", "disabled", "OCF_CHECK_LEVEL");
     /// of agents that are in common use, whether the catalogue has them or not
     private static final List<String> PROVIDERS = List.of("heartbeat", "pacemaker", "linbit", "percona", "rabbitmq", "openstack", "redhat",
             "glusterfs", "lustre", "neutron");
@@ -229,6 +231,15 @@ final class Ops11KnownWords implements Rule {
     }
 
     private static Stream<Problem> optionsOfOperations(Primitive primitive) {
+        return Stream.concat(primitive.operations().stream().flatMap(each -> each.options().keySet().stream())
+                .filter(name -> !OF_OPERATIONS.contains(name) && !BY_SCHEMA.contains(name) && nearest(name, OF_OPERATIONS).isEmpty())
+                .distinct()
+                .map(name -> Problem.of("An operation of %s has %s, which is no option of operations.".formatted(primitive.name(), name),
+                        primitive.id()).because("The CIB's schema refuses it. To pcs a parameter of the agent has to stand before op.")),
+                misspelt(primitive));
+    }
+
+    private static Stream<Problem> misspelt(Primitive primitive) {
         return ofOperations("An operation of %s has".formatted(primitive.name()), primitive.operations().stream().flatMap(each -> Stream
                 .concat(each.options().keySet().stream(), Stream.concat(names(each.meta()), names(each.attributes())))),
                 List.of(primitive.id()));

@@ -14,7 +14,7 @@ final class Quo06ColdStartNeedsEveryNode implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        if (!facts.votes().waitForAll()) {
+        if (!facts.votes().waitForAll() || facts.nodes().clusterNodes().size() == 1) {
             return Stream.empty();
         }
         return Stream.of(Problem.of("After a full outage nothing starts until all %d cluster nodes have been up together."

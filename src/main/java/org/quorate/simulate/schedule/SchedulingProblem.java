@@ -101,7 +101,7 @@ public final class SchedulingProblem {
 
     /// The CIB of a design as a running cluster has it, without a status.
     static XmlElement cib(Facts facts, Info info) {
-        XmlElement configuration = CibOutline.of(running(AgentLimits.in(facts)), NodeIds.of(facts.topology())).configuration();
+        XmlElement configuration = CibOutline.of(running(facts, AgentLimits.in(facts)), NodeIds.of(facts.topology())).configuration();
         Map<String, String> attributes = new HashMap<>();
         facts.topology().cluster().validateWith().ifPresent(name -> attributes.put("validate-with", name));
         attributes.put("crm_feature_set", Release.isThree(facts.topology(), info) ? "3.20.0" : "3.16.0");
@@ -111,12 +111,13 @@ public final class SchedulingProblem {
         return new XmlElement("cib", attributes, List.of(configuration));
     }
 
-    /// A DC with sbd on its node tells the scheduler that nodes have watchdogs, which are as good as a fence device.
+    /// A DC with sbd on its node tells the scheduler that nodes have watchdogs, which are as good as a fence device. Devices that are
+    /// not known are taken as working in the same way.
     ///
     /// Source: daemons/controld/controld_schedulerd.c (`force_local_option`), lib/pengine/unpack.c (`unpack_config`)
-    private static Topology running(Topology topology) {
+    private static Topology running(Facts facts, Topology topology) {
         Cluster cluster = topology.cluster();
-        return cluster.sbd().isEmpty() ? topology
+        return cluster.sbd().isEmpty() && facts.fencing().isKnown() ? topology
                 : topology.withCluster(cluster.withProperties(NvSet.with(cluster.properties(), "have-watchdog", Optional.of(Value.of("true")))));
     }
 

@@ -7,6 +7,8 @@ import java.util.stream.Collectors;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.model.Cluster;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.Assignment;
 
@@ -24,9 +26,11 @@ final class Unwatched {
 
     Unwatched(Facts facts) {
         this.facts = facts;
-        names = facts.topology().cluster().validateWith().isEmpty() ? Set.of() : facts.topology().all(Primitive.class)
-                .filter(primitive -> !primitive.isFenceDevice() && primitive.guestNode().isEmpty() && !isWatched(primitive))
-                .map(Primitive::name).collect(Collectors.toUnmodifiableSet());
+        Cluster cluster = facts.topology().cluster();
+        names = cluster.validateWith().isEmpty() || cluster.unknown().contains(ClusterPart.OPERATIONS) ? Set.of()
+                : facts.topology().all(Primitive.class)
+                        .filter(primitive -> !primitive.isFenceDevice() && primitive.guestNode().isEmpty() && !isWatched(primitive))
+                        .map(Primitive::name).collect(Collectors.toUnmodifiableSet());
     }
 
     private static boolean isWatched(Primitive primitive) {

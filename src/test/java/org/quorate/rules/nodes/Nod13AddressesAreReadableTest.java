@@ -29,7 +29,7 @@ class Nod13AddressesAreReadableTest {
     @Test
     void theLengthOfTheNetworkIsNoPartOfIt() {
         RuleVerdict.of(rule, at("10.0.0.91/24")).finds("node1 has the address 10.0.0.91/24; only 10.0.0.91 belongs there.");
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("vip", "ocf:heartbeat:IPaddr2").param("vip", "ip", "192.0.2.3/24"))
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("vip", "ocf:heartbeat:IPaddr").param("vip", "ip", "192.0.2.3/24"))
                 .finds("vip has the address 192.0.2.3/24; only 192.0.2.3 belongs there.");
     }
 

@@ -128,4 +128,10 @@ class Ops11KnownWordsTest {
                 .finds("r has the agent ocf:precona:prm, which is not known; probably ocf:percona:prm is meant.");
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("r", "ocf:percona:prm")).findsNothing();
     }
+
+    @Test
+    void aParameterThatHasSlippedIntoAnOperation() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("r").operation("r", "monitor", "30s", "nic", "eth0"))
+                .finds("An operation of r has nic, which is no option of operations.");
+    }
 }

@@ -30,6 +30,7 @@ class Res46AgentsAcceptItTest {
             SAPHanaTopology  | clone | SID=ha1                                      | SID=HA1
             SAPInstance      | alone | InstanceName=HA1_ASCS00                      | InstanceName=HA1_ASCS00_host
             drbd             | roles | drbd_resource=r0,r1                          | drbd_resource=r0
+            IPaddr2          | alone | ip=10.0.0.1/22                               | ip=10.0.0.1
             ping             | clone | host_list=a,b                                | host_list=a
             Route            | alone | destination=default                          | gateway=10.0.0.1
             portblock        | alone | action=block tickle_dir=/t                   | action=unblock
