@@ -84,6 +84,15 @@ public final class AgentNeeds {
         };
     }
 
+    /// Whether PostgreSQL replicates among nodes of which the cluster has none: no instance then gets a promotion score.
+    ///
+    /// Source: resource-agents heartbeat/pgsql (`have_master_right`)
+    public static boolean listsNoNode(Facts facts, Primitive primitive) {
+        List<String> named = primitive.parameter("node_list").stream().flatMap(list -> Stream.of(list.strip().split("\\s+"))).toList();
+        return primitive.agent().type().equals("pgsql") && !named.isEmpty() && !facts.nodes().all().isEmpty()
+                && facts.nodes().all().stream().noneMatch(node -> named.stream().anyMatch(node.name()::equalsIgnoreCase));
+    }
+
     /// The nodes that may run a Galera instance and on which its agent refuses to start. The agent knows the replicas of a bundle by the
     /// names of their hosts, and these are not judged.
     public static List<Node> unnamed(Facts facts, Primitive primitive) {

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.analysis.Facts;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.cib.CibExporter;
@@ -40,7 +41,7 @@ final class RealTools {
     List<Verdict> verdicts(Design design) throws Refusal, IOException {
         Path folder = Files.createTempDirectory("quorate-tools-");
         try {
-            List<Verdict> verdicts = new ArrayList<>(cib(design, folder));
+            List<Verdict> verdicts = new ArrayList<>(Facts.of(design.topology()).origins().cib() ? cib(design, folder) : List.of());
             verdicts.addAll(corosync(design, folder));
             return verdicts;
         } finally {

@@ -51,8 +51,12 @@ record Listing(String cib, String clusterName, String corosync, Optional<Sbd> sb
         List<ClusterPart> unknown = draft.unknown().stream()
                 .filter(part -> members.isEmpty() || part != ClusterPart.NODES && part != ClusterPart.QUORUM_DEVICES).toList();
         String lacking = unknown.stream().map(ClusterPart::words).collect(Collectors.joining(", "));
-        String unsaid = unsaid(form) + (lacking.isEmpty() ? "" : " Not known: %s. Rules that need them do not judge.".formatted(lacking))
-                + (counted ? " The nodes are numbered from 1; corosync.conf has their ids." : "");
+        String unsaid =
+                unsaid(form)
+                        + (lacking.isEmpty() ? ""
+                                : " Not known: %s. Rules that need them do not judge, unless it is assumed that there are none."
+                                        .formatted(lacking))
+                        + (counted ? " The nodes are numbered from 1; corosync.conf has their ids." : "");
         return new Listing(XmlText.of(draft.cib(ids)), draft.name(), draft.corosync(), draft.sbd(), unknown, Stream.concat(
                 problems.stream().map(Listing::warning), Stream.of(new FileProblem(Severity.INFO, 0, 0, unsaid, files.getFirst().name())))
                 .toList());

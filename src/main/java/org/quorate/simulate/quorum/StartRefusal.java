@@ -1,6 +1,7 @@
 package org.quorate.simulate.quorum;
 
 import java.util.Optional;
+import org.quorate.analysis.CorosyncRefusals;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Unread;
 import org.quorate.analysis.Votes;
@@ -53,9 +54,14 @@ final class StartRefusal {
         if (facts.links().count() > facts.links().most()) {
             return Optional.of("it has %d links, and %s carries %d".formatted(facts.links().count(), facts.links().transport(), facts.links().most()));
         }
-        Optional<String> plain = facts.encryption().flatMap(encryption -> encryption.refusal(facts.links()));
-        if (plain.isPresent()) {
-            return plain;
+        if (read && facts.links().isKnet() && facts.topology().all(ClusterNode.class)
+                .map(node -> node.addresses().stream().filter(address -> !address.isEmpty()).count()).filter(links -> links > 0).distinct().count() > 1) {
+            return Optional.of("not all nodes have the same number of links");
+        }
+        Optional<String> unfit = facts.encryption().flatMap(encryption -> encryption.refusal(facts.links()))
+                .or(() -> CorosyncRefusals.of(facts).findFirst());
+        if (unfit.isPresent()) {
+            return unfit;
         }
         Votes votes = facts.votes();
         boolean tieBreakerOff = corosync.isQuorumOptionOn("auto_tie_breaker") && !votes.tieBreaker();

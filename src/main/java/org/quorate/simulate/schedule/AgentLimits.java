@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.AgentDemand;
 import org.quorate.analysis.AgentNeeds;
 import org.quorate.analysis.Facts;
@@ -36,8 +37,9 @@ final class AgentLimits {
 
     private static Optional<Resource> fewerPromoted(Facts facts, Primitive primitive) {
         return facts.resources().cloneOf(primitive.name()).filter(Clone::isPromotable)
-                .flatMap(clone -> AgentDemand.unmet(facts.resources(), primitive).stream()
-                        .flatMap(demand -> demand.promoted().stream().boxed()).filter(most -> most < clone.promotedMax())
+                .flatMap(clone -> Stream.concat(Stream.of(0).filter(_ -> AgentNeeds.listsNoNode(facts, primitive)),
+                        AgentDemand.unmet(facts.resources(), primitive).stream().flatMap(demand -> demand.promoted().stream().boxed()))
+                        .filter(most -> most < clone.promotedMax())
                         .min(Comparator.naturalOrder()).map(most -> withMeta(clone, "promoted-max", most.toString())));
     }
 

@@ -1,14 +1,18 @@
 package org.quorate.simulate.whatif;
 
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.quorate.analysis.Durations;
+import java.util.stream.Stream;
+import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.model.Clone;
 import org.quorate.model.Cluster;
 import org.quorate.model.ClusterPart;
+import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.Assignment;
 
@@ -23,24 +27,28 @@ final class Unwatched {
 
     private final Facts facts;
     private final Set<String> names;
+    /// those whose promoted instances have none: a monitor without a role is for the others
+    private final Set<String> whenPromoted;
 
     Unwatched(Facts facts) {
         this.facts = facts;
         Cluster cluster = facts.topology().cluster();
-        names = cluster.validateWith().isEmpty() || cluster.unknown().contains(ClusterPart.OPERATIONS) ? Set.of()
-                : facts.topology().all(Primitive.class)
-                        .filter(primitive -> !primitive.isFenceDevice() && primitive.guestNode().isEmpty() && !isWatched(primitive))
-                        .map(Primitive::name).collect(Collectors.toUnmodifiableSet());
+        List<Primitive> known = cluster.validateWith().isEmpty() || cluster.unknown().contains(ClusterPart.OPERATIONS) ? List.of()
+                : facts.topology().all(Primitive.class).filter(primitive -> !primitive.isFenceDevice() && primitive.guestNode().isEmpty())
+                        .toList();
+        names = without(known.stream(), monitor -> !Actions.isOfPromoted(monitor));
+        whenPromoted =
+                without(known.stream().filter(each -> facts.resources().cloneOf(each.name()).filter(Clone::isPromotable).isPresent()),
+                        Actions::isOfPromoted);
     }
 
-    private static boolean isWatched(Primitive primitive) {
-        return primitive.operations().stream().anyMatch(operation -> operation.name().equals("monitor")
-                && Durations.millis(operation.interval()).filter(millis -> millis > 0).isPresent()
-                && !"false".equalsIgnoreCase(operation.options().get("enabled")));
+    private static Set<String> without(Stream<Primitive> primitives, Predicate<Operation> monitor) {
+        return primitives.filter(each -> Actions.monitors(each).noneMatch(monitor)).map(Primitive::name)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     boolean isEmpty() {
-        return names.isEmpty();
+        return names.isEmpty() && whenPromoted.isEmpty();
     }
 
     /// What has died without anybody noticing, now or before.
@@ -50,7 +58,8 @@ final class Unwatched {
     Set<String> silent(ClusterCondition before, Set<String> dead, Predicate<Node> inPlace) {
         Set<String> silent = new LinkedHashSet<>();
         before.placement().forEach((instance, holder) -> {
-            boolean died = dead.contains(instance) && names.contains(Assignment.resource(instance))
+            boolean died = dead.contains(instance)
+                    && (before.running().isPromoted(instance, holder) ? whenPromoted : names).contains(Assignment.resource(instance))
                     || before.silent().contains(instance) && !isConnection(instance);
             if (died && facts.nodes().find(holder).filter(inPlace).isPresent()) {
                 silent.add(instance);

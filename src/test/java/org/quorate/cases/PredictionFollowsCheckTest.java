@@ -1,0 +1,84 @@
+package org.quorate.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.RealTool;
+import org.quorate.cli.Answer;
+
+/// What `check` says cannot work does not work in `simulate` either.
+class PredictionFollowsCheckTest {
+
+    private static final String NODES = """
+            node 1: a
+            node 2: b
+            primitive fence stonith:external/sbd
+            """;
+    private static final String COROSYNC = """
+            totem {
+                version: %s
+                cluster_name: shop
+            }
+            quorum {
+                provider: corosync_votequorum
+            }
+            nodelist {
+                node {
+                    name: a
+                    nodeid: 1
+                    ring0_addr: 192.0.2.1
+                    %s
+                }
+                node {
+                    name: b
+                    nodeid: 2
+                    ring0_addr: 192.0.2.2
+                }
+            }
+            """;
+
+    @ParameterizedTest
+    @CsvSource({"'', false, true", "role=Promoted, true, false"})
+    void aMonitorNoticesOnlyTheInstancesOfItsRole(String role, boolean ofPromoted, boolean ofOther) {
+        String cluster = NODES + """
+                primitive data ocf:pacemaker:Stateful op monitor interval=10s %s
+                clone both data meta promotable=true
+                location first both role=Promoted 100: a
+                """.formatted(role);
+
+        assertThat(Answer.typing(cluster, "simulate", "-", "--do", "crash:data@a").out().contains("The monitor of data"))
+                .isEqualTo(ofPromoted);
+        assertThat(Answer.typing(cluster, "simulate", "-", "--do", "crash:data@b").out().contains("The monitor of data"))
+                .isEqualTo(ofOther);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a b, true", "x y, false"})
+    void postgresIsPromotedOnlyAmongNodesOfTheCluster(String list, boolean isPromoted) {
+        String cluster = NODES + """
+                primitive db ocf:heartbeat:pgsql params rep_mode=sync master_ip=192.0.2.9 restore_command=true node_list="%s"
+                clone both db meta promotable=true notify=true
+                """.formatted(list);
+
+        assertThat(Answer.typing(cluster, "simulate", "-").out().contains("(promoted)")).isEqualTo(isPromoted);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, ring1_addr: 198.51.100.1, not all nodes have the same number of links", "3, '', totem does not say version: 2"})
+    void whatCorosyncRefusesDoesNotComeUp(String version, String more, String reason) {
+        Answer answer = Answer.typing(COROSYNC.formatted(version, more), "simulate", "-");
+
+        assertThat(answer.out()).isEqualTo("No node comes up, since corosync does not start: " + reason + ".\n");
+        assertThat(answer.code()).isEqualTo(1);
+    }
+
+    @Test
+    void crmVerifyIsNotAskedAboutACibThatIsNotKnown() {
+        RealTool.require("corosync");
+
+        assertThat(Answer.typing(COROSYNC.formatted(2, ""), "check", "--tools", "-").out()).contains("1 error,")
+                .doesNotContain("crm_verify");
+    }
+}
