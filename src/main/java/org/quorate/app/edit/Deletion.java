@@ -74,7 +74,7 @@ record Deletion(List<ElementId> chosen, Set<ElementId> all, Design design) {
         Map<Term, Long> counts = contents.all().stream().collect(Collectors.groupingBy(Term::of, TreeMap::new, Collectors.counting()));
         boolean machines = counts.keySet().stream().anyMatch(MAIN::contains);
         List<String> inside = counts.entrySet().stream().filter(entry -> !machines || MAIN.contains(entry.getKey()))
-                .map(entry -> entry.getKey().counted(entry.getValue())).toList();
+                .map(entry -> entry.getValue() == 1 ? entry.getKey().one() : entry.getKey().counted(entry.getValue())).toList();
         return Optional.of("Delete %s with %s %s?".formatted(what, places.size() == 1 ? "its" : "their", Names.listed(inside)));
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
 import org.quorate.simulate.quorum.QuorumTable;
+import org.quorate.text.Count;
 
 /// Votes and quorum in words and numbers, without anything visible.
 public final class QuorumWords {
@@ -38,11 +39,15 @@ public final class QuorumWords {
                 : "Not quorate, even with all nodes: %d of %d votes.".formatted(votes.nodeVotes() + votes.device(), votes.quorum());
     }
 
-    /// For the status bar: `Quorum needs 2 of 3 votes · 1 may fail`
+    /// For the status bar: `Quorum needs 2 of 3 votes · 1 node may fail`
     public String line() {
         return votes.nodes().isEmpty() ? "No cluster nodes"
                 : "Quorum needs %d of %d votes · %s".formatted(votes.quorum(), votes.expected(),
-                table.tolerated().isPresent() ? table.tolerated().getAsInt() + " may fail" : "never quorate");
+                table.tolerated().isPresent() ? nodes(table.tolerated().getAsInt()) + " may fail" : "never quorate");
+    }
+
+    private static String nodes(int count) {
+        return count == 0 ? "no node" : Count.of(count, "node");
     }
 
     /// Label and value, line by line.

@@ -17,6 +17,7 @@ import org.quorate.simulate.prevention.Precautions;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.quorum.VoteState;
+import org.quorate.text.Count;
 
 final class Dom01QuorumSurvivesDomain implements Rule {
 
@@ -61,8 +62,8 @@ final class Dom01QuorumSurvivesDomain implements Rule {
             return Stream.empty();
         }
         int left = left(after);
-        Problem problem = Problem.of("The loss of %s takes quorum: %s left together, and %d are needed."
-                .formatted(domain, left == 1 ? "1 vote is" : left + " votes are", votes.quorum()), domain.element())
+        Problem problem = Problem.of("The loss of %s takes quorum: %s left together, and %s needed."
+                .formatted(domain, Count.of(left, "vote is", "votes are"), Count.of(votes.quorum(), "is", "are")), domain.element())
                 .because("Quorum is %d of %d expected votes.".formatted(votes.quorum(), votes.expected()));
         for (Edit edit : Precautions.forQuorum(facts, outage, changed -> survives(facts, changed, domain))) {
             problem = problem.choice(edit);

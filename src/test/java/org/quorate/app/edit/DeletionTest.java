@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
+import org.quorate.compose.Contents;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.Host;
 import org.quorate.model.Names;
 import org.quorate.template.Templates;
 
@@ -32,5 +36,13 @@ class DeletionTest {
         Deletion one = Deletion.of(design, List.of(note));
         assertThat(one.all()).containsExactly(note);
         assertThat(one.isWorthAsking(false)).isFalse();
+    }
+
+    @Test
+    void oneHostIsNotCounted() {
+        Design design = Designs.cluster().site("hall").rack("rack-1", "hall").host("node1")
+                .change(Host.class, "node1", host -> host.withPlace(Optional.of(ElementId.of("rack-1")))).design();
+        assertThat(Deletion.question(Contents.of(design, List.of(ElementId.of("rack-1"))))).contains("Delete rack-1 with its host?");
+        assertThat(Deletion.question(Contents.of(design, List.of(ElementId.of("hall"))))).contains("Delete hall with its rack and host?");
     }
 }

@@ -22,6 +22,12 @@ class Dom01QuorumSurvivesDomainTest {
     }
 
     @Test
+    void oneVoteIsNeeded() {
+        RuleVerdict.of(rule, Designs.cluster().rack("A").hosts(2).place("host1", "A").place("host2", "A").quorum("two_node", "1"))
+                .finds("The loss of rack A takes quorum: 0 votes are left together, and 1 is needed.");
+    }
+
+    @Test
     void spread() {
         RuleVerdict.of(rule, Designs.cluster().rack("A").rack("B").rack("C").hosts(5).place("host1", "A").place("host2", "A").place("host3", "B")
                 .place("host4", "B").place("host5", "C")).findsNothing();
