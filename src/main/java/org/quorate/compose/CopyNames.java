@@ -58,9 +58,13 @@ final class CopyNames {
         String name = old;
         for (Map.Entry<String, String> copied : names.entrySet().stream()
                 .sorted(Comparator.comparingInt((Map.Entry<String, String> entry) -> entry.getKey().length()).reversed()).toList()) {
-            String part = "(?<![A-Za-z0-9])" + Pattern.quote(copied.getKey()) + "(?![A-Za-z0-9])";
-            name = name.replaceAll(part, Matcher.quoteReplacement(copied.getValue()));
+            name = speakingOf(name, copied.getKey(), copied.getValue());
         }
         return name.equals(old) ? Optional.empty() : Optional.of(fresh.wanted(name));
+    }
+
+    /// A name with another word in the place of one: `fence-node1`, but not `fence-node10`, speaks of `node1`.
+    static String speakingOf(String name, String old, String word) {
+        return name.replaceAll("(?<![A-Za-z0-9])" + Pattern.quote(old) + "(?![A-Za-z0-9])", Matcher.quoteReplacement(word));
     }
 }

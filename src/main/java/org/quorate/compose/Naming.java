@@ -3,13 +3,18 @@ package org.quorate.compose;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Fencing;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.FencingLevel;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
+import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.Renaming;
 
@@ -24,6 +29,15 @@ public final class Naming {
     }
 
     public static Verdict of(Design design, ElementId id, String name) {
+        return of(design, id, name, true);
+    }
+
+    /// For the element alone: so a node gets another name than its machine.
+    public static Verdict alone(Design design, ElementId id, String name) {
+        return of(design, id, name, false);
+    }
+
+    private static Verdict of(Design design, ElementId id, String name, boolean asOne) {
         Optional<Element> found = design.topology().find(id);
         if (found.isEmpty()) {
             return Verdict.refused("There is nothing to rename");
@@ -32,14 +46,14 @@ public final class Naming {
             return Verdict.refused("A name is needed");
         }
         Element element = found.get();
-        List<ElementId> together = together(design, element);
+        List<ElementId> together = asOne ? together(design, element) : List.of(id);
         if (SEPARATOR.matcher(name).find() && isNode(design, together)) {
             return Verdict.refused("A node's name has no blank, comma, colon, semicolon or equals sign");
         }
         Optional<Element> clash = design.topology().elements().stream()
                 .filter(other -> !together.contains(other.id()) && clashes(element, other, name)).findFirst();
         return clash.map(other -> Verdict.refused("There is another " + name)).orElseGet(() ->
-                Verdict.of(new Offer(element.name() + " is called " + name, edit(design, together, element.name(), name), List.of(id))));
+                Verdict.of(new Offer(element.name() + " is called " + name, edit(design, together, element.name(), name, asOne), List.of(id))));
     }
 
     /// the element, and what has its name because it is the same thing in the cluster
@@ -64,13 +78,30 @@ public final class Naming {
 
     private static boolean clashes(Element element, Element other, String name) {
         boolean sameWorld = element instanceof ClusterElement == other instanceof ClusterElement;
-        return sameWorld && other.name().equals(name);
+        boolean entryOfNode = element instanceof RemoteNodeEntry && !(other instanceof RemoteNodeEntry);
+        return sameWorld && !entryOfNode && other.name().equals(name);
     }
 
-    private static Edit edit(Design design, List<ElementId> together, String old, String name) {
+    private static Edit edit(Design design, List<ElementId> together, String old, String name, boolean asOne) {
         Edit edit = together.stream().map(id -> Edit.rename(id, name)).reduce(Edit.of("Rename " + old + " to " + name, each -> each), Edit::then);
-        Optional<Primitive> guest = design.topology().all(Primitive.class).filter(primitive -> primitive.guestNode().equals(Optional.of(old))
+        Optional<Primitive> guest = design.topology().all(Primitive.class).filter(primitive -> asOne && primitive.guestNode().equals(Optional.of(old))
                 && primitive.machine().filter(together::contains).isPresent()).findFirst();
-        return guest.map(primitive -> edit.then(Renaming.guestNode(primitive.id(), name))).orElse(edit);
+        Edit renamed = guest.map(primitive -> edit.then(Renaming.guestNode(primitive.id(), name))).orElse(edit);
+        return guest.isPresent() || isNode(design, together) ? fencing(design, old).map(each -> following(each, old, name)).reduce(renamed, Edit::then) : renamed;
+    }
+
+    /// the fence devices and levels that are for one node alone
+    private static Stream<Element> fencing(Design design, String node) {
+        Fencing fencing = Facts.of(design.topology()).fencing();
+        return Stream.concat(
+                design.topology().fenceDevices().filter(device -> fencing.device(device.name()).filter(each -> List.copyOf(each.targets()).equals(List.of(node))).isPresent()),
+                design.topology().all(FencingLevel.class).filter(level -> level.target().equals(new FencingLevel.NodeTarget(node))));
+    }
+
+    /// What is named after a node is named after it again, where that name is free.
+    private static Edit following(Element element, String old, String name) {
+        String wanted = CopyNames.speakingOf(element.name(), old, name);
+        return Edit.of("", design -> ElementId.isValid(wanted) && design.topology().elements().stream().noneMatch(other -> clashes(element, other, wanted))
+                ? Edit.rename(element.id(), wanted).apply(design) : design);
     }
 }

@@ -23,7 +23,7 @@ class NamingTest {
         Design renamed = best(room, Naming.of(room, id("node1"), "alpha"));
         assertThat(renamed.topology().named(Host.class, "alpha")).isPresent();
         assertThat(renamed.topology().named(ClusterNode.class, "alpha")).isPresent();
-        assertThat(get(renamed, Primitive.class, "fence-node1").parameter("pcmk_host_list")).contains("alpha");
+        assertThat(get(renamed, Primitive.class, "fence-alpha").parameter("pcmk_host_list")).contains("alpha");
     }
 
     @Test
@@ -50,5 +50,20 @@ class NamingTest {
     void aNodeGetsNoNameThatAHostListWouldTakeForTwo() {
         assertThat(Naming.of(Room.design(), Room.id("node1"), "node 1").sentence()).startsWith("A node's name has no blank");
         assertThat(Naming.of(Room.design(), Room.id("rack-a"), "rack 1").choices()).isNotEmpty();
+    }
+
+    @Test
+    void onlyTheNodesOwnDevicesAreNamedAfterItAgainAndOnlyByFreeNames() {
+        Design fenced = Room.designs().fence("node1-and-more", "fence_apc", "node1,node2").fence("node1-ilo", "fence_ilo", "node1")
+                .resource("alpha-ilo").design();
+        assertThat(best(fenced, Naming.of(fenced, id("node1"), "alpha")).topology().fenceDevices().map(Primitive::name))
+                .containsExactly("fence-alpha", "node1-and-more", "node1-ilo");
+    }
+
+    @Test
+    void aHostAloneLeavesItsNodeAndItsFencing() {
+        Design renamed = best(room, Naming.alone(room, id("node1"), "old iron"));
+        assertThat(renamed.topology().named(ClusterNode.class, "node1")).isPresent();
+        assertThat(renamed.topology().named(Primitive.class, "fence-node1")).isPresent();
     }
 }

@@ -11,13 +11,13 @@ import java.util.function.UnaryOperator;
 import org.quorate.app.inspector.editor.Field;
 import org.quorate.app.inspector.editor.Form;
 import org.quorate.compose.AgentChange;
+import org.quorate.compose.Naming;
+import org.quorate.compose.Verdict;
 import org.quorate.model.AgentName;
 import org.quorate.model.Components;
-import org.quorate.model.Constraint;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;
-import org.quorate.model.Resource;
 import org.quorate.model.Template;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
@@ -31,10 +31,10 @@ final class ElementEdits {
 
     /// The same change of one element or of several, as one step.
     ///
-    /// @throws IllegalArgumentException if the new name is taken, or several would have it
-    static <R extends Record> Edit of(Form<R> form, List<R> records, UnaryOperator<R> change, Topology topology) {
+    /// @throws IllegalArgumentException if the new name cannot be given, or several would have it
+    static <R extends Record> Edit of(Form<R> form, List<R> records, UnaryOperator<R> change, Design design) {
         if (records.size() == 1) {
-            return of(form, (Element) records.getFirst(), (Element) change.apply(records.getFirst()), topology);
+            return of(form, (Element) records.getFirst(), (Element) change.apply(records.getFirst()), design);
         }
         List<Element> changed = new ArrayList<>();
         Set<String> what = new LinkedHashSet<>();
@@ -45,18 +45,20 @@ final class ElementEdits {
             }
             if (!before.equals(after)) {
                 what.add(what(form, before, after));
-                changed.add(withAgent((Element) before, (Element) after, topology));
+                changed.add(withAgent((Element) before, (Element) after, design.topology()));
             }
         }
         return Edit.put("Change %s of %s".formatted(what.stream().findFirst().orElse("a field"), Count.of(changed.size(), "object")), changed);
     }
 
-    private static <R extends Record> Edit of(Form<R> form, Element before, Element after, Topology topology) {
+    private static <R extends Record> Edit of(Form<R> form, Element before, Element after, Design design) {
         if (!before.name().equals(after.name())) {
-            requireFree(after, topology);
-            return Edit.rename(before.id(), after.name());
+            return switch (Naming.alone(design, before.id(), after.name())) {
+                case Verdict.Offers offers -> offers.best().edit();
+                case Verdict.Refusal(String reason) -> throw new IllegalArgumentException(reason + ".");
+            };
         }
-        return Edit.put("Change %s of %s".formatted(what(form, (Record) before, (Record) after), after.name()), withAgent(before, after, topology));
+        return Edit.put("Change %s of %s".formatted(what(form, (Record) before, (Record) after), after.name()), withAgent(before, after, design.topology()));
     }
 
     /// A primitive that is made from a template has the template's agent and none of its own; on its own it keeps that agent.
@@ -75,19 +77,6 @@ final class ElementEdits {
     static Edit of(Form<Design> form, Design before, Design after) {
         return Edit.of("Change " + what(form, before, after) + " of the design", design -> design.withInfo(after.info()).withSettings(after.settings())
                 .withTopology(new Topology(design.topology().elements(), after.topology().cluster(), after.topology().intentions())));
-    }
-
-    private static void requireFree(Element renamed, Topology topology) {
-        Optional<Element> other = topology.elements().stream()
-                .filter(each -> !each.id().equals(renamed.id()) && each.name().equals(renamed.name()) && isOneNamespace(each, renamed)).findFirst();
-        if (other.isPresent()) {
-            throw new IllegalArgumentException("Something else is called " + renamed.name() + ".");
-        }
-    }
-
-    private static boolean isOneNamespace(Element one, Element other) {
-        return one.getClass() == other.getClass() || one instanceof Resource && other instanceof Resource
-                || one instanceof Constraint && other instanceof Constraint;
     }
 
     private static <R extends Record> String what(Form<R> form, Record before, Record after) {

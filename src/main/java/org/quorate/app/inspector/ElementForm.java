@@ -26,7 +26,7 @@ final class ElementForm<R extends Record> {
         this.session = session;
         ids = elements.stream().map(Element::id).toList();
         editor = RecordEditor.of(form).create(context,
-                change -> commit.accept(ElementEdits.of(form, present(), change, session.design().topology())));
+                change -> commit.accept(ElementEdits.of(form, present(), change, session.design())));
         editor.node().getStyleClass().add("element-form");
         show();
     }

@@ -242,6 +242,7 @@ public final class InspectorPanel implements Panel {
             Element element = elements.getFirst();
             Label title = new Label(part(element) + " " + element.name(), Kinds.icon(Kinds.of(element, session.facts()), 16));
             title.getStyleClass().add("part-title");
+            shows.add(() -> session.design().topology().find(element.id()).ifPresent(present -> title.setText(part(present) + " " + present.name())));
             body.getChildren().add(title);
         }
         body.getChildren().add(form.node());

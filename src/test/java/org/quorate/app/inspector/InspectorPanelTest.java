@@ -3,12 +3,16 @@ package org.quorate.app.inspector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import javafx.css.PseudoClass;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.compose.Naming;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 
@@ -35,6 +39,31 @@ class InspectorPanelTest {
         window.run(Command.UNDO);
         assertThat(host(window, host.id())).isEqualTo(host);
         assertThat(memory.getText()).isEqualTo("64 GiB");
+    }
+
+    @Test
+    void aNodesNameIsCheckedAsOnTheCanvas(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        Design before = window.design();
+        window.select(before.topology().named(ClusterNode.class, "node1").orElseThrow().id());
+        TextField name = window.lookup("#field-name .text-field").queryAs(TextField.class);
+        window.enter(name, "node 1");
+        assertThat(window.labels(".field-error")).anyMatch(text -> text.startsWith("A node's name has no blank"));
+        assertThat(window.design()).isSameAs(before);
+        window.enter(name, "lion");
+        assertThat(window.design().topology().named(ClusterNode.class, "lion")).isPresent();
+    }
+
+    @Test
+    void aNewNameShowsEverywhere(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        ElementId host = window.design().topology().named(Host.class, "node1").orElseThrow().id();
+        window.select(host);
+        window.settle();
+        window.commit(Naming.of(window.design(), host, "lion").choices().getFirst().edit());
+        window.settle();
+        assertThat(window.labels(".part-title")).containsExactlyInAnyOrder("Cluster node lion", "Host lion");
+        assertThat(window.lookup("#field-machine .list-cell").queryAllAs(Labeled.class).stream().map(Labeled::getText)).contains("lion").doesNotContain("node1");
     }
 
     private static Host host(TestWindow window, ElementId id) {

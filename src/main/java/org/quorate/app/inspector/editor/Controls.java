@@ -107,8 +107,14 @@ public final class Controls {
             HBox.setHgrow(box, Priority.ALWAYS);
             HBox line = new HBox(box, go);
             line.getStyleClass().add("field-line");
+            AtomicReference<String> called = new AtomicReference<>("");
             return editor(line, value -> {
                 shown.set(value);
+                String name = box.getConverter().toString(value);
+                // the box asks for the name only when it gets another value
+                if (!name.equals(called.getAndSet(name))) {
+                    quietly(box, null);
+                }
                 quietly(box, value);
                 go.setVisible(value.isPresent());
             }, () -> {
