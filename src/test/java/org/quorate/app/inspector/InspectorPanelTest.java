@@ -63,7 +63,8 @@ class InspectorPanelTest {
         window.commit(Naming.of(window.design(), host, "lion").choices().getFirst().edit());
         window.settle();
         assertThat(window.labels(".part-title")).containsExactlyInAnyOrder("Cluster node lion", "Host lion");
-        assertThat(window.lookup("#field-machine .list-cell").queryAllAs(Labeled.class).stream().map(Labeled::getText)).contains("lion").doesNotContain("node1");
+        assertThat(window.lookup("#field-machine .list-cell").queryAllAs(Labeled.class).stream().map(Labeled::getText)).contains("lion")
+                .doesNotContain("node1");
     }
 
     private static Host host(TestWindow window, ElementId id) {
