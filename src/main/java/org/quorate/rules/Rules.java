@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -35,11 +36,16 @@ public final class Rules {
 
     /// The rules of this program, and those of the [RuleProvider]s on the class path.
     public static Rules standard() {
-        return standard(Rules.class.getClassLoader());
+        // the launcher knows when there is none, and looking opens each jar
+        return "none".equals(System.getProperty("quorate.providers")) ? own() : standard(Rules.class.getClassLoader());
     }
 
     static Rules standard(ClassLoader providers) {
-        return own().with(ServiceLoader.load(RuleProvider.class, providers).stream().flatMap(provider -> provider.get().rules().stream()).toList());
+        try {
+            return own().with(ServiceLoader.load(RuleProvider.class, providers).stream().flatMap(provider -> provider.get().rules().stream()).toList());
+        } catch (ServiceConfigurationError broken) {
+            throw new IllegalStateException("A jar with rules cannot be used.", broken);
+        }
     }
 
     private static Rules own() {
