@@ -186,6 +186,12 @@ public record Survey(List<NamedText> files) {
                 problems.add(note(Severity.WARNING, "The settings of sbd differ on %s.".formatted(Names.listed(others)), first));
             }
         });
+        List<NamedText> naming = ofSbd().stream().filter(file -> new SbdText(file.text()).node().isPresent()).toList();
+        if (!naming.isEmpty() && topology.cluster().sbd().isPresent()) {
+            problems.add(note(Severity.INFO, ("-n %s of SBD_OPTS is left out: a design has one set of sbd's settings for all nodes. "
+                    + "Keep each node's name in its own file.").formatted(new SbdText(naming.getFirst().text()).node().orElseThrow()),
+                    naming.getFirst()));
+        }
         Set<String> nodes = nodes(topology).keySet();
         List<NamedText> ofHardware = files.stream().filter(file -> new MachineText(file.text()).hasHardware()).toList();
         List<String> seen = nodes.stream().filter(node -> ofHardware.stream().anyMatch(file -> file.isOf(node))).toList();

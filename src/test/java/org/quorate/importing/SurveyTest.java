@@ -94,4 +94,12 @@ class SurveyTest {
         assertThatThrownBy(() -> Importer.read(List.of(new NamedText("sbd", "SBD_DEVICE=/dev/sdb\n")), false))
                 .hasMessage("sbd: it goes with a CIB or a corosync.conf, and there is none.");
     }
+
+    @Test
+    void theNameThatSbdHasForItsNodeIsLeftOutAndTold() throws Exception {
+        Imported imported = read("true", new NamedText("sbd", "SBD_OPTS=\"-v -n a\"\n"));
+
+        assertThat(imported.design().topology().cluster().sbd().map(Sbd::options)).contains(Map.of("SBD_OPTS", "-v"));
+        assertThat(imported.problems()).extracting(FileProblem::message).anyMatch(text -> text.startsWith("-n a of SBD_OPTS is left out"));
+    }
 }
