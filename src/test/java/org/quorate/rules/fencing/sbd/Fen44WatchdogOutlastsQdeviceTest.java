@@ -1,8 +1,13 @@
 package org.quorate.rules.fencing.sbd;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
+import org.quorate.model.Design;
+import org.quorate.model.Sbd;
 import org.quorate.rules.RuleVerdict;
 
 class Fen44WatchdogOutlastsQdeviceTest {
@@ -18,7 +23,7 @@ class Fen44WatchdogOutlastsQdeviceTest {
 
     @Test
     void itStartsAllTheSame() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).qdevice("ffsplit").sbd("/dev/sdb")).as(Severity.INFO).offersNothing();
+        RuleVerdict.of(rule, withDisk(Map.of("watchdog", 5))).as(Severity.INFO).offersNothing();
         RuleVerdict.of(rule, Designs.cluster().nodes(2).qdevice("ffsplit").sbd().sbdOption("SBD_WATCHDOG_TIMEOUT", "30"))
                 .as(Severity.WARNING).everyFixRemoves();
     }
@@ -32,5 +37,18 @@ class Fen44WatchdogOutlastsQdeviceTest {
     @Test
     void noQuorumDevice() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd()).findsNothing();
+    }
+
+    @Test
+    void withDisksOnlyTheirHeaderTells() {
+        RuleVerdict.of(rule, withDisk(Map.of()))
+                .lacks("How long sbd's watchdog waits is not known: it stands in the header of the disks (sbd -d DISK dump).");
+        RuleVerdict.of(rule, withDisk(Map.of("watchdog", 35))).findsNothing();
+    }
+
+    private static Design withDisk(Map<String, Integer> header) {
+        Design design = Designs.cluster().nodes(2).qdevice("ffsplit").design();
+        return design.withTopology(design.topology().withCluster(design.topology().cluster()
+                .withSbd(Optional.of(new Sbd(List.of("/dev/sdb"), Map.of("SBD_WATCHDOG_TIMEOUT", "35"), header)))));
     }
 }
