@@ -95,6 +95,9 @@ final class FixCommand implements Callable<Integer> {
         }
         fixed.open().forEach(finding -> streams.notes().println(Terminal.line("%s is for you to decide, with --ask: %s"
                 .formatted(finding.rule(), finding.fixes().stream().map(Fix::label).collect(Collectors.joining("; or: "))))));
+        Arming.race(fixed.applied(), left.findings()).ifPresent(race -> streams.notes().println(
+                "Fencing is now on, and after a split the nodes may fence each other: settle %s before the cluster gets these changes."
+                        .formatted(race.rule())));
         if (!dryRun) {
             write(design, fixed.design());
         }

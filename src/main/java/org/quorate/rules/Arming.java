@@ -25,6 +25,12 @@ public final class Arming {
         return IN_TURN.contains(finding.rule());
     }
 
+    /// The fence race, if it is still undecided after corrections that have switched fencing on.
+    public static Optional<Finding> race(List<Correction> applied, List<Finding> left) {
+        return applied.stream().noneMatch(correction -> correction.finding().rule().equals(IN_TURN.getFirst())) ? Optional.empty()
+                : left.stream().filter(finding -> finding.rule().equals("FEN-28")).findFirst();
+    }
+
     /// The error that a remedy has to wait for: a fence device would switch off the wrong machine.
     public static Optional<Finding> awaited(Finding finding, List<Finding> findings) {
         return !is(finding) || !finding.subjects().isEmpty() ? Optional.empty()

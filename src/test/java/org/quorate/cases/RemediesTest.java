@@ -127,4 +127,19 @@ class RemediesTest {
         assertThat(both.code()).isZero();
         assertThat(both.err()).contains("NET-12 Use knet").doesNotContain("RES-24");
     }
+
+    @Test
+    void fencingThatIsSwitchedOnBeforeItsRaceIsDecidedIsTold(@TempDir Path folder) throws IOException {
+        Path design = folder.resolve("d.yaml");
+        Path cluster = Files.writeString(folder.resolve("crm.txt"), """
+                node 1: node1
+                node 2: node2
+                primitive f1 stonith:fence_ipmilan params ip=192.0.2.1 username=u password_script=/p pcmk_host_list=node1
+                primitive f2 stonith:fence_ipmilan params ip=192.0.2.2 username=u password_script=/p pcmk_host_list=node2
+                property stonith-enabled=false
+                """);
+        assertThat(Answer.to("import", cluster.toString(), "n2.conf", "-o", design.toString()).code()).isZero();
+        assertThat(Answer.to("fix", design.toString()).err()).contains("Fencing is now on", "settle FEN-28 before");
+        assertThat(Answer.to("fix", design.toString()).err()).doesNotContain("Fencing is now on");
+    }
 }
