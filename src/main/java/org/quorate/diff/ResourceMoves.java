@@ -10,9 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.cib.XmlElement;
 import org.quorate.diff.ResourceMove.Kind;
 import org.quorate.model.Info;
 import org.quorate.model.Nv;
@@ -26,8 +24,6 @@ import org.quorate.simulate.schedule.Role;
 import org.quorate.simulate.schedule.Scheduler;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.schedule.Startup;
-import org.quorate.simulate.schedule.StatusReading;
-import org.quorate.simulate.schedule.StatusWriting;
 
 /// What Pacemaker does when everything runs as one design says, and the configuration of another one is pushed.
 ///
@@ -51,11 +47,11 @@ final class ResourceMoves {
 
     List<ResourceMove> all(Info info) {
         SchedulingProblem old = SchedulingProblem.of(before, info);
-        ClusterState running = Startup.of(old).state();
+        Startup started = Startup.of(old);
+        ClusterState running = started.state();
         Map<String, Places> from = places(running.problem(), Scheduler.assign(running.problem(), running));
         Set<String> changed = changed();
-        ClusterState pushed = read(StatusWriting.cib(ClusterState.fresh(SchedulingProblem.of(after, info))), StatusWriting.cib(running))
-                .restarting(changed);
+        ClusterState pushed = started.given(SchedulingProblem.of(after, info)).restarting(changed);
         Assignment first = Scheduler.assign(pushed.problem(), pushed);
         ClusterState settled = pushed.settled();
         Map<String, Places> to = places(settled.problem(), Scheduler.assign(settled.problem(), settled));
@@ -66,13 +62,6 @@ final class ResourceMoves {
         names.forEach(
                 name -> moves.addAll(moves(name, from.getOrDefault(name, new Places()), to.getOrDefault(name, new Places()), restarts)));
         return moves;
-    }
-
-    /// the later configuration with the present status
-    private static ClusterState read(XmlElement configured, XmlElement running) {
-        Stream<XmlElement> configuration = configured.children().stream().filter(child -> !child.name().equals("status"));
-        Stream<XmlElement> status = running.children().stream().filter(child -> child.name().equals("status"));
-        return StatusReading.of(new XmlElement("cib", configured.attributes(), Stream.concat(configuration, status).toList()));
     }
 
     private Map<String, Places> places(SchedulingProblem problem, Assignment assignment) {

@@ -37,6 +37,7 @@ final class FrontPage {
     private static final String OTHER = "Other things";
 
     private final Review review;
+    private final Risks all;
     private final List<Risk> risks;
     private final List<Recovery> recoveries;
     private final Optional<String> room;
@@ -44,7 +45,7 @@ final class FrontPage {
 
     FrontPage(Review review) {
         this.review = review;
-        Risks all = new Risks(review);
+        all = new Risks(review);
         recoveries = review.isRefused() ? List.of() : all.survived();
         risks = review.isRefused() ? List.of()
                 : Stream.of(all.open().stream(), all.dark().stream(), slow().stream()).flatMap(each -> each).toList();
@@ -295,6 +296,7 @@ final class FrontPage {
                     + "Power, networks, switches and places that the design does not have were not tried."));
         }
         section.add(table.html("survive"));
+        Stream.of(review.start(), all.loose(), all.untried()).flatMap(Optional::stream).forEach(text -> section.add(Html.of("p", text)));
         room.ifPresent(text -> section.add(Html.of("p", text)));
         return section;
     }

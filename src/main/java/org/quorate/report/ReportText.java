@@ -75,7 +75,7 @@ public final class ReportText {
     private static List<Object> body(Review review) {
         ForkJoinTask<Html> figure = ForkJoinTask.adapt(() -> Figure.of(review)).fork();
         ForkJoinTask<List<Html>> upkeep = forked(review, () -> new Upkeep(review).section());
-        ForkJoinTask<List<Html>> tests = forked(review, () -> TestSheet.of(AcceptanceTests.of(review), ClusterCommands.of(review.facts())));
+        ForkJoinTask<List<Html>> tests = forked(review, () -> TestSheet.of(AcceptanceTests.of(review), review));
         FrontPage front = new FrontPage(review);
         Foundations foundations = new Foundations(review);
         return List.of(front.head(), front.verdict(), review.changes().map(changes -> changes.section(review.rules())).orElse(List.of()),

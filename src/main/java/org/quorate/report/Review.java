@@ -3,10 +3,16 @@ package org.quorate.report;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Origins;
 import org.quorate.diff.Comparison;
 import org.quorate.finding.Finding;
@@ -17,6 +23,7 @@ import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.Placement;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.simulate.sweep.Sweep;
@@ -25,6 +32,8 @@ import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.Outcome.Fate;
 import org.quorate.simulate.whatif.Outcome.Turn;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
 /// What the engines say of a design: all that a report is made of.
 ///
@@ -64,7 +73,7 @@ public record Review(
                 result,
                 Cause.of(checker, design, result),
                 whatIf,
-                Sweep.of(facts, whatIf, false).run(1, (_, _) -> {}, () -> false),
+                singleFailures(facts, whatIf),
                 QuorumTable.of(facts),
                 Optional.empty(),
                 List.of());
@@ -83,8 +92,48 @@ public record Review(
     public Review since(Design earlier, Origins said, List<String> sources, Checker checker) {
         Optional<String> lacked = facts.origins().cib() && !said.cib() ? Optional.of("The CIB")
                 : Optional.of("corosync.conf").filter(_ -> facts.origins().corosync() && !said.corosync());
-        return new Review(design, hash, facts, rules, result, causes, whatIf, failures, quorum,
-                Optional.of(Changes.of(Comparison.of(earlier, design, checker), checker, sources, lacked)), files);
+        Changes changed = Changes.of(Comparison.of(earlier, design, checker), checker, sources, lacked);
+        Optional<WhatIf> stayed =
+                changed.arePending() && said.cib() && !isRefused() ? stayed(Facts.of(earlier.topology())) : Optional.empty();
+        return new Review(design, hash, facts, rules, result, causes, stayed.orElse(whatIf),
+                stayed.map(each -> singleFailures(facts, each)).orElse(failures), quorum, Optional.of(changed), files);
+    }
+
+    /// The cluster with the changes, if its services then stand elsewhere than after a fresh start. With other nodes, how they get
+    /// there depends on the order of the work.
+    private Optional<WhatIf> stayed(Facts earlier) {
+        return Optional.of(earlier).filter(each -> nodeNames(each).equals(nodeNames(facts)))
+                .map(each -> WhatIf.changed(each, facts, design.info())).filter(each -> !elsewhere(each).isEmpty());
+    }
+
+    private static Set<String> nodeNames(Facts facts) {
+        return facts.nodes().all().stream().map(Node::name).collect(Collectors.toSet());
+    }
+
+    private static SweepResult singleFailures(Facts facts, WhatIf whatIf) {
+        return Sweep.of(facts, whatIf, false).run(1, (_, _) -> {}, () -> false);
+    }
+
+    /// A sentence, if the predictions begin with services elsewhere than the drawing has them.
+    Optional<String> start() {
+        Map<String, List<String>> byNode = elsewhere(whatIf);
+        return byNode.isEmpty() ? Optional.empty()
+                : Optional.of(
+                        "The drawing shows a fresh start. The predictions begin with what the changes leave: %s.".formatted(
+                                Names.listed(
+                                        byNode.entrySet().stream().map(each -> Ranges.of(each.getValue()) + " on " + each.getKey())
+                                                .toList(),
+                                        4)));
+    }
+
+    /// by node, the services that a fresh start puts on another one
+    private Map<String, List<String>> elsewhere(WhatIf begun) {
+        Placement fresh = Placement.estimate(facts, design.info());
+        Map<String, List<String>> byNode = new TreeMap<>();
+        services().stream().map(Primitive::name).forEach(name -> Optional.ofNullable(begun.running().placement().get(name))
+                .filter(node -> fresh.node(name).filter(other -> !other.equals(node)).isPresent())
+                .ifPresent(node -> byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(name)));
+        return byNode;
     }
 
     /// A sentence, if the design has a part that the earlier files lack.

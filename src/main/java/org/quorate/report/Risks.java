@@ -11,19 +11,26 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Capacity;
+import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Verdict;
+import org.quorate.model.Bundle;
+import org.quorate.model.Clone;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;
 import org.quorate.model.Term;
+import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Warning;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
@@ -37,9 +44,16 @@ final class Risks {
             List.of(Verdict.Cause.WRONG_MACHINE, Verdict.Cause.NEEDS_SYSTEM, Verdict.Cause.PRETENCE);
 
     private final Review review;
+    /// what follows when one node loses one of corosync's links
+    private final Map<Part, Outcome> links;
+    private final boolean survivesLinks;
 
     Risks(Review review) {
         this.review = review;
+        links = links(review);
+        survivesLinks = links.isEmpty() || Sweep.of(review.facts(), review.whatIf(), true).run(1, (_, _) -> {}, () -> false).failures()
+                .stream().filter(failure -> links.containsKey(part(failure))).allMatch(Failure::isHarmless)
+                && links.values().stream().flatMap(outcome -> outcome.warnings().stream()).noneMatch(Warning.FencingRace.class::isInstance);
     }
 
     /// Failures that come to the same.
@@ -157,21 +171,64 @@ final class Risks {
         outcomes.forEach((part, outcome) -> alike.computeIfAbsent(review.isOfCluster() && felt.contains(kind(part)) ? List.of(kind(part))
                 : isFelt(outcome) ? List.of(kind(part), !outcome.fenced().isEmpty(), changes(outcome) > 0)
                 : List.of(unfenced(List.of(part)).isEmpty()), _ -> new ArrayList<>()).add(part));
-        return alike.values().stream().map(parts -> recovery(parts, outcomes))
+        return Stream.concat(alike.values().stream().map(parts -> recovery(named(parts, ", "), parts, outcomes)), link().stream())
                 .sorted(java.util.Comparator.comparingLong(Recovery::typical).reversed()).toList();
+    }
+
+    /// One node loses one of corosync's links; empty: there is none, or the cluster does not get over each such loss.
+    private Optional<Recovery> link() {
+        return links.isEmpty() || !survivesLinks ? Optional.empty()
+                : Optional.of(recovery(review.facts().links().count() == 1 ? "The cluster link of one node"
+                        : "One cluster link of one node, while its others work", List.copyOf(links.keySet()), links));
+    }
+
+    private static Map<Part, Outcome> links(Review review) {
+        Map<Part, Outcome> outcomes = new LinkedHashMap<>();
+        List<Node> nodes = review.facts().nodes().clusterNodes();
+        if (!review.isRefused() && review.facts().origins().corosync() && nodes.size() > 1) {
+            nodes.stream()
+                    .flatMap(node -> IntStream.range(0, review.facts().links().count()).mapToObj(link -> Part.link(node.element(), link)))
+                    .filter(part -> review.facts().faultTree().number(part).isPresent())
+                    .forEach(part -> outcomes.put(part, review.whatIf().next(review.whatIf().running(), List.of(new Event.Fail(part)))));
+        }
+        return outcomes;
+    }
+
+    /// The failures of the network that no table has.
+    Optional<String> untried() {
+        return review.facts().nodes().clusterNodes().size() < 2 ? Optional.empty()
+                : Optional.of((links.isEmpty() ? "The loss of a cluster link or of a whole network is in no table"
+                        : survivesLinks ? "The loss of a whole network is in no table"
+                        : "The loss of a cluster link can stop services. It is in no table, nor is that of a whole network")
+                        + ": quorate sweep --all tries it.");
+    }
+
+    /// A sentence on the services that neither a preference nor a stickiness holds where they run.
+    Optional<String> loose() {
+        Facts facts = review.facts();
+        List<Primitive> services = review.services();
+        List<String> names = facts.resources().topLevel().filter(resource -> !(resource instanceof Clone || resource instanceof Bundle))
+                .filter(resource -> facts.resources().primitives(resource).allMatch(each -> services.contains(each) && facts.resources()
+                        .inherited(each, "resource-stickiness", facts.topology().cluster().resourceDefaults()).isEmpty()))
+                .filter(resource -> facts.locations().allowed(resource).size() > 1 && facts.locations().preferred(resource).isEmpty())
+                .map(Element::name).toList();
+        return names.isEmpty() ? Optional.empty()
+                : Optional.of("No resource-stickiness is set for " + Ranges.of(names)
+                        + ". Unless a constraint holds it, Pacemaker may stop such a service and start it elsewhere to even out the load: "
+                        + "when a node returns, or when another resource fails, even a fence device. A stickiness prevents that.");
     }
 
     private boolean isFelt(Outcome outcome) {
         return !outcome.fenced().isEmpty() || changes(outcome) > 0;
     }
 
-    private Recovery recovery(List<Part> parts, Map<Part, Outcome> outcomes) {
+    private Recovery recovery(String what, List<Part> parts, Map<Part, Outcome> outcomes) {
         List<Outcome> all = parts.stream().map(part -> Objects.requireNonNull(outcomes.get(part))).toList();
         Outcome worst = all.stream().max(java.util.Comparator.comparing((Outcome each) -> changes(each) > 0)
                 .thenComparing(each -> !each.fenced().isEmpty())).orElseThrow();
         String happens = !isFelt(worst) ? "nothing stops, nothing moves"
                 : (all.stream().map(this::happens).distinct().count() > 1 ? "at worst: " : "") + happens(worst);
-        return new Recovery(named(parts, ", "), happens, isFelt(worst) ? seconds(parts, outcomes, Outcome::settled) : 0,
+        return new Recovery(what, happens, isFelt(worst) ? seconds(parts, outcomes, Outcome::settled) : 0,
                 isFelt(worst) ? seconds(parts, outcomes, Outcome::settledAtLatest) : 0, unfenced(parts));
     }
 

@@ -14,7 +14,8 @@ final class TestSheet {
     private TestSheet() {
     }
 
-    static List<Html> of(List<AcceptanceTest> tests, ClusterCommands commands) {
+    static List<Html> of(List<AcceptanceTest> tests, Review review) {
+        ClusterCommands commands = ClusterCommands.of(review.facts());
         Html head = Html.of("thead", Html.of("tr", Stream.of("", "What must happen")
                 .map(text -> Html.of("th", text).with("scope", "col")).toList(),
                 Stream.of("Expected", "At the latest", "Measured").map(text -> Html.of("th", text).with("scope", "col").styled("n"))
@@ -28,7 +29,9 @@ final class TestSheet {
                                 + "After each test, put everything back, run ",
                         Html.of("code", commands.cleanUp()), ", and wait until the cluster is at rest. "
                                 + "A test is passed when every line has happened in time. "
-                                + "Each test begins with everything where the drawing shows it: move it there first, and clear the move. "
+                                + review.start().map(start -> start + " Before each test, move everything there, and clear the move. ")
+                                        .orElse("Each test begins with everything where the drawing shows it: "
+                                                + "move it there first, and clear the move. ")
                                 + "Where nodes are equal, Pacemaker may choose another one than the one named here. "
                                 + "What stays stopped for want of a node runs again when that node is back.")
                         .styled("flow"),

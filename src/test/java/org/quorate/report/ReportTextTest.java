@@ -216,7 +216,7 @@ class ReportTextTest {
         Design design = sosreport();
         Design accepted = design.withSettings(Settings.DEFAULT.withWaivers(List.of(new Settings.Waiver("FEN-38", Optional.empty(), "so"))));
         assertThat(text(ReportText.html(review(accepted).since(accepted, ALL, List.of("case.tgz"), new Checker(Rules.standard())))))
-                .contains("the cluster has 0 errors and 3 warnings. The design changes nothing of it. 2 warnings are left")
+                .contains("the cluster has 0 errors and 4 warnings. The design changes nothing of it. 3 warnings are left")
                 .doesNotContain("changes are applied", "Apply the changes");
     }
 
@@ -267,6 +267,13 @@ class ReportTextTest {
                 .contains("see that node2 answers at 198.51.100.99", "--allow-unsafe").doesNotContain("answers at 192.0.2.12");
     }
 
+    @Test
+    void anAddressThatTheNodeItselfDoesNotListIsToBeCorrected() throws IOException, UnusableFileException {
+        assertThat(review(sosreport()).corrections()).map(cause -> cause.finding()).filteredOn(finding -> finding.rule().equals("NET-16"))
+                .singleElement().satisfies(finding -> assertThat(finding.because().getFirst())
+                        .contains("the node's own list (ip address), have only 192.0.2.11"));
+    }
+
     private static final String PAIR = """
             node 1: a
             node 2: b
@@ -287,5 +294,38 @@ class ReportTextTest {
     void newTargetsOfAFenceDeviceAreCheckedByHand() throws UnusableFileException {
         assertThat(text(ReportText.html(review(imported(PAIR.formatted("b"))).since(imported(PAIR.formatted("c")),
                 new Checker(Rules.standard()))))).contains("new targets and outlets of ilo-b");
+    }
+
+    @Test
+    void predictionsBeginWhereTheChangesLeaveAService() throws UnusableFileException {
+        String sticky = PAIR.formatted("b") + "rsc_defaults resource-stickiness=100\n";
+        Review fresh = review(imported(sticky));
+        String other = "a".equals(fresh.whatIf().running().placement().get("web")) ? "b" : "a";
+        Review changed = fresh.since(imported(sticky + "location cli-prefer-web web inf: " + other + "\n"), new Checker(Rules.standard()));
+
+        assertThat(changed.whatIf().running().placement()).containsEntry("web", other);
+        assertThat(text(ReportText.html(changed))).contains("the changes leave: web on " + other, "2" + other + "web")
+                .doesNotContain("No resource-stickiness");
+    }
+
+    @Test
+    void aServiceThatNothingHoldsIsNamed() throws UnusableFileException {
+        assertThat(text(report(imported(PAIR.formatted("b"))))).contains("No resource-stickiness is set for web.",
+                "The loss of a cluster link or of a whole network is in no table");
+    }
+
+    @Test
+    void theLossOfALinkIsAmongTheFailures() throws IOException, UnusableFileException {
+        assertThat(text(report(sosreport()))).contains("One cluster link of one node, while its others worknothing stops",
+                "The loss of a whole network is in no table");
+    }
+
+    @Test
+    void aPairThatLosesItsOnlyLinkFencesOneNode() throws IOException, UnusableFileException {
+        String corosync = Files.readString(Path.of("src/test/resources/cases/n2.conf"));
+        String pair = PAIR.formatted("node2").replace(": a", ": node1").replace(": b", ": node2").replace("list=a", "list=node1");
+        assertThat(text(report(Importer.read(List.of(new NamedText("crm.txt", pair),
+                new NamedText("corosync.conf", corosync.replaceAll(".*ring1_addr.*", ""))), false).design())))
+                .contains("The cluster link of one nodethe node is fenced");
     }
 }

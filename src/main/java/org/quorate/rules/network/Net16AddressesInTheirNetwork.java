@@ -18,6 +18,7 @@ import org.quorate.model.PhysicalElement;
 import org.quorate.model.Port;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.text.Names;
 
 final class Net16AddressesInTheirNetwork implements Rule {
 
@@ -31,8 +32,10 @@ final class Net16AddressesInTheirNetwork implements Rule {
         return Stream.of(unread(facts), outside(facts), portless(facts)).flatMap(problems -> problems);
     }
 
-    /// An address of a link without a known network, on a machine whose addresses are known.
+    /// An address of a link without a known network, on a machine whose addresses are known. A plan may lack a port; an import has
+    /// all that the node has listed.
     private static Stream<Problem> portless(Facts facts) {
+        boolean isImported = facts.topology().cluster().validateWith().isPresent();
         return facts.topology().all(ClusterNode.class).flatMap(node -> {
             List<Port> ports = facts.topology().find(node.machine(), Machine.class).map(Machine::ports).orElse(List.of());
             List<String> own =
@@ -43,7 +46,11 @@ final class Net16AddressesInTheirNetwork implements Rule {
                             .filter(address -> Addresses.isNumeric(address) && !own.contains(Addresses.plain(address)))
                             .map(address -> Problem.of("corosync uses %s on %s, and no known port of that machine has the address."
                                     .formatted(address, node.name()), node.id())
-                                    .because("Unless the list of its ports is incomplete, that link is down.").as(Severity.INFO));
+                                    .because(isImported
+                                            ? "Its ports, which an import takes from the node's own list (ip address), have only "
+                                                    + Names.listed(own, 4) + ". Unless one is missing there, that link is down."
+                                            : "Unless the list of its ports is incomplete, that link is down.")
+                                    .as(isImported ? Severity.WARNING : Severity.INFO));
         });
     }
 

@@ -1,5 +1,8 @@
 package org.quorate.simulate.schedule;
 
+import java.util.stream.Stream;
+import org.quorate.cib.XmlElement;
+
 /// A cluster that has started from nothing and come to rest: plan after plan, since guest nodes, promotion scores and the attributes that
 /// agents set are there only when something runs.
 ///
@@ -9,5 +12,19 @@ public record Startup(ClusterState state, Assignment assignment) {
 
     public static Startup of(SchedulingProblem problem) {
         return new Settling(problem).settled(ClusterState.fresh(problem));
+    }
+
+    /// The moment at which this cluster has got another configuration: everything still runs where it ran.
+    public ClusterState given(SchedulingProblem later) {
+        XmlElement configured = StatusWriting.cib(ClusterState.fresh(later));
+        Stream<XmlElement> configuration = configured.children().stream().filter(child -> !child.name().equals("status"));
+        Stream<XmlElement> status = StatusWriting.cib(state).children().stream().filter(child -> child.name().equals("status"));
+        return StatusReading.of(new XmlElement("cib", configured.attributes(), Stream.concat(configuration, status).toList()));
+    }
+
+    /// This cluster when it has got another configuration and come to rest again.
+    public Startup changedTo(SchedulingProblem later) {
+        ClusterState pushed = given(later);
+        return new Settling(pushed.problem()).settled(pushed);
     }
 }

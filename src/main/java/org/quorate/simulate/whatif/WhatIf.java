@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAvailability.Attempt;
@@ -47,7 +48,7 @@ public final class WhatIf {
     private final Upkeep upkeep;
     private final ClusterCondition running;
 
-    private WhatIf(Facts facts, Info info, SchedulingProblem problem, Engine engine, Optional<Present> present) {
+    private WhatIf(Facts facts, Info info, SchedulingProblem problem, Engine engine, Function<WhatIf, ClusterCondition> start) {
         this.facts = facts;
         this.engine = engine;
         this.problem = problem;
@@ -55,7 +56,7 @@ public final class WhatIf {
         order = new FencingOrder(facts.fencing(), info.pacemaker());
         judge = new Judge(facts, order);
         upkeep = new Upkeep(facts);
-        running = present.map(this::start).orElseGet(this::start);
+        running = start.apply(this);
     }
 
     public static WhatIf of(Facts facts) {
@@ -65,12 +66,18 @@ public final class WhatIf {
     /// @param info   says which Pacemaker the design is for
     /// @param engine who places the resources after events; what runs before is always placed by the built-in one
     public static WhatIf of(Facts facts, Info info, Engine engine) {
-        return new WhatIf(facts, info, SchedulingProblem.of(facts, info), engine, Optional.empty());
+        return new WhatIf(facts, info, SchedulingProblem.of(facts, info), engine, whatIf -> whatIf.start(Startup.of(whatIf.problem)));
+    }
+
+    /// Begins with a cluster that ran with an earlier configuration, has got this one and come to rest: what need not move has stayed.
+    public static WhatIf changed(Facts earlier, Facts facts, Info info) {
+        Startup rest = Startup.of(SchedulingProblem.of(earlier, info)).changedTo(SchedulingProblem.of(facts, info));
+        return new WhatIf(facts, info, rest.state().problem(), Engine.BUILT_IN, whatIf -> whatIf.start(rest));
     }
 
     /// Begins with how a running cluster stands, and not with all of it up.
     public static WhatIf now(Facts facts, Info info, Engine engine, Present present) {
-        return new WhatIf(facts, info, present.problem(), engine, Optional.of(present));
+        return new WhatIf(facts, info, present.problem(), engine, whatIf -> whatIf.start(present));
     }
 
     private ClusterCondition start(Present present) {
@@ -81,8 +88,7 @@ public final class WhatIf {
                 Set.of(), Map.of());
     }
 
-    private ClusterCondition start() {
-        Startup startup = Startup.of(problem);
+    private ClusterCondition start(Startup startup) {
         Set<String> standby = new LinkedHashSet<>();
         Set<String> maintenance = new LinkedHashSet<>();
         facts.nodes().all().forEach(node -> {
