@@ -16,6 +16,8 @@ import org.quorate.model.Design;
 import org.quorate.model.Equipment;
 import org.quorate.model.Scenario;
 import org.quorate.rules.Checker;
+import org.quorate.rules.Harm;
+import org.quorate.rules.RulePage;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.ScenarioRun;
@@ -110,11 +112,20 @@ public final class Judge {
         return finding.severity() == Severity.ERROR && !planted.containsKey(finding.rule());
     }
 
-    /// A fault that has only become another error of its concern is not mended. Mistakes that are counted stand each for itself.
+    /// A fault that has only become another error of its concern, or a warning of the same harm, is not mended. Mistakes that are counted
+    /// stand each for itself.
     private boolean keepsOpen(Finding finding, String rule) {
         return finding.rule().equals(rule)
-                || !lesson.areMistakesSought() && isNewError(finding)
+                || !lesson.areMistakesSought() && (isNewError(finding) || isNewWarningLike(finding, rule))
                         && finding.rule().startsWith(rule.substring(0, rule.indexOf('-') + 1));
+    }
+
+    private boolean isNewWarningLike(Finding finding, String rule) {
+        return finding.severity() == Severity.WARNING && !planted.containsKey(finding.rule()) && harm(finding.rule()).equals(harm(rule));
+    }
+
+    private Optional<Harm> harm(String rule) {
+        return checker.rules().page(rule).flatMap(RulePage::harm);
     }
 
     /// @param known the goals of the start

@@ -187,6 +187,12 @@ class LessonsTest {
     }
 
     @Test
+    void equalDelaysDoNotEndTheRace() throws UnusableFileException {
+        Score score = changed(Lessons.all().get(4), "        lanplus: 1\n", "        lanplus: 1\n        pcmk_delay_base: 15s\n");
+        assertThat(score.missed()).extracting(Goal::text).contains("FEN-28 is gone");
+    }
+
+    @Test
     void aDesignOfAnotherLessonHasTheSameGoals() throws UnusableFileException {
         LessonFolder racks = Lessons.all().get(7);
         Judge judge = new Judge(racks.lesson(), racks.start());
