@@ -44,7 +44,7 @@ final class CheckCommand implements Callable<Integer> {
     @Option(names = "--fail-on", defaultValue = "error", description = "the severity from which on the exit code is 1: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
     private Limit limit = Limit.error;
 
-    @Option(names = "--tools", description = "also ask crm_verify and corosync, where they are installed, about what would be exported")
+    @Option(names = "--tools", description = "also ask crm_verify and corosync about what would be exported; they and crm_simulate must be installed")
     private boolean tools;
 
     @Option(names = "--target", paramLabel = "PACEMAKER", description = "also list what an upgrade to that version drops or changes, for instance 3.0 or 3.0.1")

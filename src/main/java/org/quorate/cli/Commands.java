@@ -197,7 +197,8 @@ public final class Commands {
 
     @Command(name = "quorate", description = "Designs Pacemaker clusters. Without a subcommand it opens the window.", mixinStandardHelpOptions = true,
             versionProvider = Version.class, synopsisSubcommandLabel = "[DESIGN] | COMMAND", exitCodeListHeading = "Exit codes:%n",
-            exitCodeList = {"0:It worked, and nothing was found.", "1:Something was found, differs or ended otherwise than expected.",
+            exitCodeList = {"0:It worked. sweep and simulate end so whatever harm they predict.",
+                "1:check found something, diff a difference, or a scenario or lesson ended otherwise than expected.",
                 "2:The input or the options cannot be used.", "70:Quorate has a defect."})
     private static final class Root implements Runnable {
 
