@@ -296,8 +296,8 @@ final class FrontPage {
                     + "Power, networks, switches and places that the design does not have were not tried."));
         }
         section.add(table.html("survive"));
-        Stream.of(review.start(), all.loose(), all.untried()).flatMap(Optional::stream).forEach(text -> section.add(Html.of("p", text)));
-        room.ifPresent(text -> section.add(Html.of("p", text)));
+        Stream.of(room, review.start(), all.loose(), all.untried()).flatMap(Optional::stream)
+                .forEach(text -> section.add(Html.of("p", text)));
         return section;
     }
 

@@ -315,6 +315,11 @@ class ReportTextTest {
     }
 
     @Test
+    void theRoomThatIsLeftFollowsTheFailuresThatItSpeaksOf() {
+        assertThat(text(report(template("three-node-remotes-guests")))).containsSubsequence("Whichever of them fails", "is in no table");
+    }
+
+    @Test
     void theLossOfALinkIsAmongTheFailures() throws IOException, UnusableFileException {
         assertThat(text(report(sosreport()))).contains("One cluster link of one node, while its others worknothing stops",
                 "The loss of a whole network is in no table");
