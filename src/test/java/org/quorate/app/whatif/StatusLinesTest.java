@@ -24,7 +24,7 @@ class StatusLinesTest {
     @Test
     void howManyOfTheLostAreFencedReadsWellForEachNumber() {
         Designs designs = Designs.cluster().hosts(5);
-        List.of("node1", "node2", "node3").forEach(node -> designs.fence("fence-" + node, "fence_ipmilan", node));
+        List.of("node1", "node2", "node3").forEach(node -> designs.fenceAt("fence-" + node, "fence_ipmilan", node));
         Design design = designs.design();
         assertThat(texts(design, "host:host4", "host:host5")).contains("None of the 2 lost nodes can be fenced");
         assertThat(texts(design, "host:host4")).contains("The lost node cannot be fenced");

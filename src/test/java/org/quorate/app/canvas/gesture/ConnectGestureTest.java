@@ -28,7 +28,7 @@ class ConnectGestureTest {
     void asks_which_of_several_kinds_and_commits_the_chosen_one() {
         from(database).finish(bench.on(web));
         assertThat(bench.design()).isSameAs(before);
-        assertThat(bench.asked).hasSize(3);
+        assertThat(bench.asked).hasSize(4);
         bench.answer(0);
         OrderConstraint order = bench.get(OrderConstraint.class, "order-db-3-web-1-mandatory");
         assertThat(order.first()).isEqualTo("db-3");
