@@ -1,5 +1,6 @@
 package org.quorate.app.files;
 
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import javafx.animation.Animation;
@@ -17,7 +18,8 @@ public final class DiskWatch {
     private final Consumer<Boolean> shared;
     private final String window = UUID.randomUUID().toString();
     private final Timeline timer = new Timeline(new KeyFrame(Duration.seconds(2), event -> look()));
-    private boolean told;
+    /// the changed file that has been told of
+    private Optional<FileState> told = Optional.empty();
     private boolean toldGone;
     private boolean toldShared;
 
@@ -32,7 +34,7 @@ public final class DiskWatch {
         this.shared = shared;
         timer.setCycleCount(Animation.INDEFINITE);
         store.listen(() -> {
-            told = false;
+            told = Optional.empty();
             toldGone = false;
             store.path().ifPresentOrElse(file -> openFiles.opened(window, file), () -> openFiles.closed(window));
             lookBeside();
@@ -53,11 +55,11 @@ public final class DiskWatch {
             toldGone = !toldGone;
             gone.accept(toldGone);
         }
-        boolean differs = store.isChangedOnDisk();
-        if (differs && !told) {
+        Optional<FileState> other = store.isChangedOnDisk() ? store.path().flatMap(FileState::of) : Optional.empty();
+        if (other.isPresent() && told.filter(other.get()::hasContentOf).isEmpty()) {
             changed.run();
         }
-        told = differs;
+        told = other;
         lookBeside();
     }
 
