@@ -107,7 +107,7 @@ final class References {
             case ClusterNode node -> node.machine().filter(lost).isPresent();
             case RemoteNodeEntry entry -> nodes.contains(entry.name());
             case Primitive primitive -> primitive.machine().filter(lost).isPresent() || primitive.template().filter(resources::contains).isPresent()
-                    || isIdle(primitive);
+                    || isIdle(primitive) || primitive.isFenceDevice() && primitive.wiring().flatMap(Primitive.Wiring::unit).filter(units::contains).filter(lost).isPresent();
             case Group group -> !group.members().isEmpty() && resources.containsAll(group.members());
             case Clone clone -> resources.contains(clone.child());
             case Constraint constraint -> isFatalFor(constraint);

@@ -19,7 +19,7 @@ public final class Removal {
     }
 
     /// What goes when these go: their constraints, the virtual machines' resources, clones and groups that would be
-    /// empty, fencing levels without devices, fence devices without targets. The order is that of the design.
+    /// empty, fencing levels without devices, fence devices without targets or without their PDU. The order is that of the design.
     public static Set<ElementId> closure(Design design, Collection<ElementId> ids) {
         Elements elements = design.topology().elements();
         Set<ElementId> gone = new HashSet<>(ids);

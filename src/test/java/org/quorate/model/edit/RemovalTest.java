@@ -89,6 +89,13 @@ class RemovalTest {
     }
 
     @Test
+    void thePdusDeviceGoesWithIt() {
+        Design after = without(threeNodes(), ElementId.of("pdu-b1"), ElementId.of("pdu-b2"));
+        assertThat(after.topology().fenceDevices().map(Primitive::name)).contains("fence-pdu-a1").doesNotContain("fence-pdu-b1", "fence-pdu-b2");
+        assertThat(names(after)).contains("fl-remote2-1").doesNotContain("fl-remote2-2");
+    }
+
+    @Test
     void delaysByNodeFollowTheNodes() {
         Design design = Designs.cluster().nodes(3).fence("all", "fence_ipmilan", "node1", "node2", "node3")
                 .param("all", "pcmk_delay_base", "node1:5s;node2:0;node3:1s").design();
