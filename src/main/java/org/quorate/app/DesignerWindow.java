@@ -242,7 +242,10 @@ public final class DesignerWindow {
         files.bind(work.actions());
         work.actions().bind(Command.PLAN, () -> new PlanChoice(dialogs, program.themes().themeProperty(), work.tasks(), work.checker()).ask().ifPresent(files::begin));
         work.actions().bind(Command.NEW_FROM_TEMPLATE, () -> new TemplateChoice(dialogs).ask().ifPresent(files::begin));
-        new EditCommands(work.session(), work.selection(), dialogs, notices, canvas::shows, canvas::paste, canvas::linkRemoval).bind(work.actions());
+        EditCommands edits = new EditCommands(work.session(), work.selection(), dialogs, notices, canvas::shows, canvas::drawnInside,
+                canvas::paste, canvas::linkRemoval);
+        edits.bind(work.actions());
+        work.store().listen(() -> edits.isKeptIn(work.store().path()));
         new PowerCard(work.session(), notices).watch();
         new Wizards(work.session(), dialogs).bind(work.actions());
         new LayoutCommands(work.session(), work.tasks(), dialogs, canvas.model()).bind(work.actions());

@@ -258,6 +258,12 @@ public final class CanvasView extends Region implements CanvasSlot {
         new Insertion(model, choices).duplicateSeveral();
     }
 
+    /// The elements that are drawn in the boxes of these, also in folded ones.
+    public Set<ElementId> drawnInside(Set<ElementId> ids) {
+        model.catchUp();
+        return model.picture().inside(ids);
+    }
+
     /// Pastes where the pointer is, or into what is selected.
     public void paste(Offer offer) {
         Offer pasted = new Pasting(model).of(offer, pointer.at());

@@ -1,7 +1,10 @@
 package org.quorate.app.edit;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import javafx.scene.input.Clipboard;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.control.Copied;
@@ -24,8 +27,10 @@ final class DesignClipboard {
     private String written = "";
     private Optional<Cut> cut = Optional.empty();
 
-    void put(Design clip) {
-        written = DesignText.print(clip, Comments.NONE);
+    /// @param drawnInside what the canvas shows inside of elements
+    void put(Design design, Collection<ElementId> ids, UnaryOperator<Set<ElementId>> drawnInside) {
+        Design clip = Copying.clip(design, ids);
+        written = DesignText.print(clip, Comments.NONE) + LeftBehind.comments(design, clip, drawnInside.apply(clip.topology().elements().ids()));
         cut = Optional.empty();
         Copied.text(written);
     }
@@ -48,6 +53,11 @@ final class DesignClipboard {
         return cut.filter(_ -> written.equals(text)).flatMap(last -> Reinstatement.of(last.before(), last.after(), design)
                         .map(back -> new Offer("Paste what was cut", Edit.of("Paste what was cut", _ -> back), last.ids())))
                 .or(() -> clip(text).flatMap(clip -> Copying.paste(design, clip)));
+    }
+
+    /// What did not come along with that which has been pasted into a design.
+    Optional<String> notCopied(Design design) {
+        return Optional.ofNullable(Clipboard.getSystemClipboard().getString()).flatMap(text -> LeftBehind.sentence(text, design));
     }
 
     /// Whether what was cut is still missing, and can come back only as a copy, since one of its names has been given to something else.

@@ -1,12 +1,16 @@
 package org.quorate.app.edit;
 
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
@@ -16,7 +20,6 @@ import org.quorate.app.document.OwnStep;
 import org.quorate.app.document.Selection;
 import org.quorate.app.shell.Notices;
 import org.quorate.compose.Contents;
-import org.quorate.compose.Copying;
 import org.quorate.compose.Offer;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -27,6 +30,7 @@ import org.quorate.text.Count;
 public final class EditCommands {
 
     private static final String WITH_CONTENTS = "With contents";
+    private static final String NOT_COPIED = "not-copied";
 
     private final DesignClipboard clipboard = new DesignClipboard();
     private final DesignSession session;
@@ -34,24 +38,29 @@ public final class EditCommands {
     private final Dialogs dialogs;
     private final Notices notices;
     private final Predicate<Collection<ElementId>> inSight;
+    private final UnaryOperator<Set<ElementId>> drawnInside;
     private final Consumer<Offer> paste;
     private final Supplier<Optional<Edit>> link;
+    private Optional<Path> file = Optional.empty();
 
     /// @param inSight whether all of these are in sight on the canvas
+    /// @param drawnInside what is drawn inside of these there
     /// @param paste   puts what is pasted where the user points
     /// @param link    removes the link that is selected there
     public EditCommands(DesignSession session, Selection selection, Dialogs dialogs, Notices notices, Predicate<Collection<ElementId>> inSight,
-                        Consumer<Offer> paste, Supplier<Optional<Edit>> link) {
+                        UnaryOperator<Set<ElementId>> drawnInside, Consumer<Offer> paste, Supplier<Optional<Edit>> link) {
         this.paste = paste;
         this.session = session;
         this.selection = selection;
         this.dialogs = dialogs;
         this.notices = notices;
         this.inSight = inSight;
+        this.drawnInside = drawnInside;
         this.link = link;
     }
 
     private void travel(Runnable step) {
+        notices.close(NOT_COPIED);
         step.run();
         selection.restore();
     }
@@ -64,17 +73,23 @@ public final class EditCommands {
         actions.bind(Command.DELETE, Handler.when(() -> !selection.isEmpty(), this::delete));
         actions.bind(Command.CUT, Handler.when(() -> !selection.isEmpty(), this::cut));
         actions.bind(Command.COPY, Handler.when(() -> !selection.isEmpty(), this::copy));
-        session.listen((_, _) -> {
-            if (session.isUntouched()) {
-                clipboard.leftDesign();
-            }
-        });
         actions.bind(Command.PASTE, this::paste);
         actions.bind(Command.PROPERTIES, selection::clear);
     }
 
+    /// Hears that the design was saved or another one opened. What was cut can still be moved in a file that is read again.
+    public void isKeptIn(Optional<Path> now) {
+        if (session.isUntouched()) {
+            notices.close(NOT_COPIED);
+            if (now.isEmpty() || !now.equals(file)) {
+                clipboard.leftDesign();
+            }
+        }
+        file = now;
+    }
+
     private void copy() {
-        clipboard.put(Copying.clip(session.design(), selection.ids()));
+        clipboard.put(session.design(), selection.ids(), drawnInside);
     }
 
     private void cut() {
@@ -86,12 +101,19 @@ public final class EditCommands {
     }
 
     private void paste() {
-        if (clipboard.hasLostItsName(session.design())) {
+        boolean lostItsName = clipboard.hasLostItsName(session.design());
+        if (lostItsName) {
             clipboard.leftDesign();
-            notices.offer("pasted-as-copy", "Its name was taken meanwhile, so it comes as a copy: without the constraints and fencing that referred to it.",
-                    Map.of("OK", () -> { }));
         }
-        clipboard.into(session.design()).ifPresentOrElse(paste, () -> notices.say("There is nothing of a design on the clipboard."));
+        Optional<Offer> offer = clipboard.into(session.design());
+        if (offer.isEmpty()) {
+            notices.say("There is nothing of a design on the clipboard.");
+            return;
+        }
+        paste.accept(offer.get());
+        Stream.concat(lostItsName ? Stream.of("Its name was taken meanwhile, so it comes as a copy, without what referred to it.") : Stream.empty(),
+                        clipboard.notCopied(session.design()).stream())
+                .reduce((one, other) -> one + " " + other).ifPresent(text -> notices.offer(NOT_COPIED, text, Map.of("OK", () -> { })));
     }
 
     /// A selected link goes, and the objects at its ends stay.

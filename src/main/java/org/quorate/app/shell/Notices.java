@@ -19,6 +19,8 @@ import org.quorate.app.control.Buttons;
 public final class Notices {
 
     private static final Duration SHOWN = Duration.seconds(5);
+    /// a longer text gets more lines
+    private static final double WIDEST = 560;
 
     private final VBox bars = new VBox();
     private final VBox notes = new VBox();
@@ -86,7 +88,10 @@ public final class Notices {
     }
 
     private HBox note(String text, Map<String, Runnable> offers) {
-        HBox note = new HBox(new Label(text));
+        Label label = new Label(text);
+        label.setWrapText(true);
+        label.setMaxWidth(WIDEST);
+        HBox note = new HBox(label);
         note.getStyleClass().add("note");
         offers.forEach((verb, run) -> note.getChildren().add(Buttons.of(verb, () -> {
             notes.getChildren().remove(note);

@@ -6,6 +6,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.drawing.View;
 import org.quorate.drawing.ZoomedArrangement;
@@ -126,6 +128,14 @@ public final class Picture {
         Optional<Placed> parent = arrangement.find(placed.parent()).filter(box -> box.kind() != Box.Kind.ROOT);
         boolean place = parent.isEmpty() || parent.get().id().element().isPresent() && parent.get().kind() != Box.Kind.FENCE_STRIP;
         return place ? parent : around(parent.get());
+    }
+
+    /// The elements that the boxes of these show, or those within them.
+    public Set<ElementId> inside(Set<ElementId> ids) {
+        return design().topology().elements().ids().stream()
+                .filter(id -> Stream.iterate(arrangement.show(id), Optional::isPresent, placed -> placed.flatMap(this::around)).flatMap(Optional::stream)
+                        .anyMatch(placed -> placed.id().element().filter(ids::contains).isPresent()))
+                .collect(Collectors.toSet());
     }
 
     /// A box and everything visible inside of it, parents before children.

@@ -1,0 +1,77 @@
+package org.quorate.app.edit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.Designs;
+import org.quorate.app.Frames;
+import org.quorate.app.TestWindow;
+import org.quorate.app.WindowExtension;
+import org.quorate.app.action.Command;
+import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.Host;
+import org.quorate.model.OrderConstraint;
+import org.quorate.model.Primitive;
+import org.quorate.model.Rack;
+import org.quorate.model.edit.Edit;
+
+/// What a paste says of that which does not come along.
+@ExtendWith(WindowExtension.class)
+class PastingTest {
+
+    @Test
+    void anotherDesignIsToldWhatWasNotCopied(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.select(window.design().topology().all(Rack.class).map(Rack::id).toArray(ElementId[]::new));
+        window.run(Command.COPY);
+        window.open(Designs.cluster().resource("mail").design());
+        window.run(Command.PASTE);
+        assertThat(window.design().topology().named(Host.class, "node1")).isPresent();
+        assertThat(window.labels("#not-copied .label")).singleElement().asString().startsWith("Not copied: ")
+                .contains("power feeds ", "networks", "virtual machines", "services", "the settings of SBD").doesNotContain("PDU", "host");
+        window.run(Command.UNDO);
+        assertThat(window.labels("#not-copied .label")).isEmpty();
+    }
+
+    @Test
+    void itsOwnDesignMissesNothing(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.select(window.design().topology().named(Rack.class, "rack-a").orElseThrow().id());
+        window.run(Command.CUT);
+        window.run(Command.PASTE);
+        window.run(Command.PASTE);
+        assertThat(window.design().topology().all(Rack.class)).hasSize(4);
+        assertThat(window.labels("#not-copied .label")).isEmpty();
+    }
+
+    @Test
+    void whatWasCutAndHasLostItsNameComesAsACopyAndSaysSo(TestWindow window) throws Exception {
+        window.open(Designs.cluster().nodes(2).resource("web1").resource("web2").order("web1", "web2").design());
+        window.select(Designs.id("web1"));
+        window.run(Command.CUT);
+        window.commit(Edit.rename(Designs.id("web2"), "web1"));
+        window.run(Command.PASTE);
+        assertThat(window.design().topology().all(Primitive.class)).hasSize(2);
+        assertThat(window.design().topology().all(OrderConstraint.class)).isEmpty();
+        assertThat(window.labels("#not-copied .label")).singleElement().asString()
+                .startsWith("Its name was taken meanwhile, so it comes as a copy").contains("Not copied: order");
+    }
+
+    @Test
+    void aCutIsStillAMoveAfterTheFileWasReadAgain(TestWindow window) throws Exception {
+        Path file = window.open(TestWindow.threeNodes());
+        Design before = window.design();
+        window.select(before.topology().named(Host.class, "node2").orElseThrow().id());
+        window.run(Command.CUT);
+        window.run(Command.SAVE);
+        window.open(file);
+        Frames.until(() -> window.session().isUntouched());
+        window.run(Command.PASTE);
+        assertThat(window.design().topology().all(FencingLevel.class)).containsExactlyElementsOf(before.topology().all(FencingLevel.class).toList());
+        assertThat(window.design().scenarios()).isEqualTo(before.scenarios());
+    }
+}
