@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.quorate.app.action.Command;
 import org.quorate.app.compare.CompareMode;
 import org.quorate.app.compare.Version;
@@ -13,8 +14,11 @@ import org.quorate.app.recovery.Leftover;
 import org.quorate.app.recovery.RecoveryFolder;
 import org.quorate.app.shell.Notices;
 import org.quorate.export.change.Differences;
+import org.quorate.model.Components;
 import org.quorate.model.Design;
+import org.quorate.model.Note;
 import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 /// Says that somebody else has changed the design's file or has it open too, and offers what can be done.
 final class DiskNotices {
@@ -46,13 +50,30 @@ final class DiskNotices {
     void tellChanged() {
         Design mine = work.session().design();
         work.store().path().ifPresent(file -> work.tasks().run("Reading " + work.store().name(),
-                _ -> Differences.between(mine, Opened.read(file).design()).size(),
-                count -> ask(count == 0 ? ", without a difference in meaning" : ", " + Count.of(count, "object differs", "objects differ")),
+                _ -> difference(mine, Opened.read(file).design()), this::ask,
                 _ -> {
                     // the window may have the only good copy
                     work.session().markLost(work.store().isChangedOnDisk());
                     ask(", and cannot be read as a design any more");
                 }));
+    }
+
+    /// `, 2 objects differ`; what is no object of a comparison is somebody's work too
+    static String difference(Design mine, Design other) {
+        int objects = Differences.between(mine, other).size();
+        Map<String, Function<Design, ?>> parts = new LinkedHashMap<>();
+        parts.put("description", design -> Components.with(design.info(), "notes", ""));
+        parts.put("notes", design -> List.of(design.info().notes(), design.topology().all(Note.class).toList()));
+        parts.put("intentions", design -> design.topology().intentions());
+        parts.put("scenarios", Design::scenarios);
+        parts.put("settings of the check", Design::settings);
+        List<String> besides = parts.entrySet().stream().filter(part -> !part.getValue().apply(mine).equals(part.getValue().apply(other)))
+                .map(Map.Entry::getKey).toList();
+        if (objects == 0 && besides.isEmpty()) {
+            return ", without a difference in meaning";
+        }
+        return (besides.isEmpty() ? "" : " in its " + Names.listed(besides))
+                + (objects == 0 ? "" : (besides.isEmpty() ? ", " : "; ") + Count.of(objects, "object differs", "objects differ"));
     }
 
     /// @param difference from what the window shows

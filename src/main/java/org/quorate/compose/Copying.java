@@ -108,12 +108,17 @@ public final class Copying {
     }
 
     /// The device for watchdogs lists the copies of the hosts that it lists: each has a watchdog of its own.
+    /// Of nodes that come from another design, it lists those whose hosts have one.
     private static List<Primitive> watching(Design design, List<Element> copies, Map<String, String> names) {
         Set<String> made = copies.stream().filter(Host.class::isInstance).map(Element::name).collect(Collectors.toSet());
+        Set<ElementId> watched = copies.stream().filter(copy -> copy instanceof Host host && host.watchdog().isPresent()).map(Element::id).collect(Collectors.toSet());
+        Set<String> known = design.topology().all(Host.class).map(Host::name).flatMap(name -> Optional.ofNullable(names.get(name)).stream()).collect(Collectors.toSet());
+        List<String> foreign = copies.stream().filter(copy -> !known.contains(copy.name()) && Naming.machineOfNode(copy).filter(watched::contains).isPresent())
+                .map(Element::name).toList();
         return design.topology().fenceDevices().filter(Copying::isWatchdog).flatMap(device -> device.parameter("pcmk_host_list").stream().flatMap(list -> {
             List<String> listed = List.of(list.split("[\\s,;]+"));
-            String more = listed.stream().flatMap(node -> Optional.ofNullable(names.get(node)).stream())
-                    .filter(copy -> made.contains(copy) && !listed.contains(copy)).distinct().collect(Collectors.joining(","));
+            String more = Stream.concat(listed.stream().flatMap(node -> Optional.ofNullable(names.get(node)).stream()).filter(made::contains), foreign.stream())
+                    .filter(copy -> !listed.contains(copy)).distinct().collect(Collectors.joining(","));
             return more.isEmpty() ? Stream.empty() : Stream.of(device.withInstanceAttributes(
                     NvSet.with(device.instanceAttributes(), "pcmk_host_list", Optional.of(Value.of(list + "," + more)))));
         })).toList();

@@ -68,12 +68,16 @@ public final class Naming {
     }
 
     private static boolean isOn(Element node, Element machine) {
-        Optional<ElementId> on = switch (node) {
+        return machine instanceof Machine && machineOfNode(node).equals(Optional.of(machine.id()));
+    }
+
+    /// Of a cluster node or a remote node; empty for anything else.
+    static Optional<ElementId> machineOfNode(Element node) {
+        return switch (node) {
             case ClusterNode clusterNode -> clusterNode.machine();
             case Primitive primitive when primitive.isRemoteConnection() -> primitive.machine();
             default -> Optional.empty();
         };
-        return machine instanceof Machine && on.equals(Optional.of(machine.id()));
     }
 
     private static boolean clashes(Element element, Element other, String name) {

@@ -196,4 +196,12 @@ class CopyingTest {
         Design twice = Copying.duplicate(design, design.topology().elements().ids()).orElseThrow().edit().apply(design);
         assertThat(twice.topology().fenceDevices()).filteredOn(device -> device.agent().type().equals("fence_watchdog")).hasSize(1);
     }
+
+    @Test
+    void nodesOfAnotherDesignAreListedForTheirWatchdogs() {
+        Design from = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design into = Designs.cluster().nodes(1).fence("watchdog", "fence_watchdog", "node1").design();
+        Design after = Copying.paste(into, Copying.clip(from, List.of(id("rack-b")))).orElseThrow().edit().apply(into);
+        assertThat(get(after, Primitive.class, "watchdog").parameter("pcmk_host_list")).contains("node1,node2,remote2");
+    }
 }

@@ -52,7 +52,13 @@ final class DesignClipboard {
         String text = Clipboard.getSystemClipboard().getString();
         return cut.filter(_ -> written.equals(text)).flatMap(last -> Reinstatement.of(last.before(), last.after(), design)
                         .map(back -> new Offer("Paste what was cut", Edit.of("Paste what was cut", _ -> back), last.ids())))
-                .or(() -> clip(text).flatMap(clip -> Copying.paste(design, clip)));
+                .or(() -> clip(text).flatMap(clip -> Copying.paste(design, clip)).map(DesignClipboard::asPaste));
+    }
+
+    /// The history tells a paste from a duplicate, and a copy from a move.
+    private static Offer asPaste(Offer copy) {
+        String label = copy.edit().label().replaceFirst("^Copy ", "Paste a copy of ");
+        return new Offer(label, Edit.of(label, copy.edit()::apply), copy.shows());
     }
 
     /// What did not come along with that which has been pasted into a design.

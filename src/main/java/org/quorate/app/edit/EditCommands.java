@@ -98,6 +98,10 @@ public final class EditCommands {
         copy();
         session.commit(Edit.remove("Cut " + Deletion.of(before, ids).what(), List.copyOf(Contents.with(before, ids))));
         clipboard.wasCut(ids, before, session.design());
+        int scenarios = before.scenarios().size() - session.design().scenarios().size();
+        if (scenarios > 0) {
+            notices.say(Count.of(scenarios, "scenario goes", "scenarios go") + " with it, until it is pasted into this design.");
+        }
     }
 
     private void paste() {

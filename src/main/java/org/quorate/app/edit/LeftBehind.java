@@ -38,7 +38,8 @@ final class LeftBehind {
         List<Element> elements = clip.topology().elements().stream().toList();
         Set<ElementId> referring = Removal.closure(design, copied);
         Stream<String> lines = design.topology().elements().stream().filter(element -> !copied.contains(element.id()))
-                .filter(element -> drawnInside.contains(element.id()) || referring.contains(element.id()) || isPluggedInto(element, elements))
+                .filter(element -> drawnInside.contains(element.id()) || referring.contains(element.id())
+                        || isPluggedInto(element, elements))
                 .map(element -> "%s%s, id %s: %s".formatted(START, Term.of(element).one(), element.id().value(),
                         element.name().replaceAll("[\\p{C}\\p{Z}]", " ")));
         boolean sbd = design.topology().cluster().sbd().isPresent()

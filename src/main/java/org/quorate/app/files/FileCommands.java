@@ -223,7 +223,8 @@ public final class FileCommands {
     }
 
     private void refused(String name, Exception failure) {
-        dialogs.tell(name + " cannot be opened.", FileProblems.of(failure) + "\n\nThe design on the screen is unchanged.");
+        dialogs.tell(name + " cannot be opened.", FileProblems.of(failure)
+                + (session.design().topology().elements().size() == 0 ? "" : "\n\nThe design on the screen is unchanged."));
     }
 
     private void choose(String title, List<Dialogs.FileKind> kinds) {

@@ -45,6 +45,7 @@ class PastingTest {
         window.run(Command.PASTE);
         window.run(Command.PASTE);
         assertThat(window.design().topology().all(Rack.class)).hasSize(4);
+        assertThat(window.session().steps()).last().asString().startsWith("Paste a copy of ");
         assertThat(window.labels("#not-copied .label")).isEmpty();
     }
 
@@ -66,12 +67,16 @@ class PastingTest {
         Path file = window.open(TestWindow.threeNodes());
         Design before = window.design();
         window.select(before.topology().named(Host.class, "node2").orElseThrow().id());
-        window.run(Command.CUT);
+        Frames.after(() -> {
+            window.actions().run(Command.CUT);
+            assertThat(window.labels(".note .label")).contains("1 scenario goes with it, until it is pasted into this design.");
+        });
         window.run(Command.SAVE);
         window.open(file);
         Frames.until(() -> window.session().isUntouched());
         window.run(Command.PASTE);
-        assertThat(window.design().topology().all(FencingLevel.class)).containsExactlyElementsOf(before.topology().all(FencingLevel.class).toList());
+        assertThat(window.design().topology().all(FencingLevel.class))
+                .containsExactlyElementsOf(before.topology().all(FencingLevel.class).toList());
         assertThat(window.design().scenarios()).isEqualTo(before.scenarios());
     }
 }

@@ -66,7 +66,8 @@ class SavingTest {
     void aSecondChangeOnDiskIsToldToo(TestWindow window) throws Exception {
         Path file = window.open(TestWindow.threeNodes());
         Files.writeString(file, Files.readString(file) + "# only a comment\n");
-        Frames.until(() -> window.labels("#changed-on-disk .label").stream().anyMatch(text -> text.endsWith("without a difference in meaning.")));
+        Frames.until(() -> window.labels("#changed-on-disk .label").stream()
+                .anyMatch(text -> text.endsWith("without a difference in meaning.")));
         Files.writeString(file, "");
         Frames.until(() -> window.session().isUnsaved());
         assertThat(window.labels("#changed-on-disk .label")).first().asString().endsWith("cannot be read as a design any more.");

@@ -91,7 +91,8 @@ class RemovalTest {
     @Test
     void thePdusDeviceGoesWithIt() {
         Design after = without(threeNodes(), ElementId.of("pdu-b1"), ElementId.of("pdu-b2"));
-        assertThat(after.topology().fenceDevices().map(Primitive::name)).contains("fence-pdu-a1").doesNotContain("fence-pdu-b1", "fence-pdu-b2");
+        assertThat(after.topology().fenceDevices().map(Primitive::name)).contains("fence-pdu-a1").doesNotContain("fence-pdu-b1",
+                "fence-pdu-b2");
         assertThat(names(after)).contains("fl-remote2-1").doesNotContain("fl-remote2-2");
     }
 
