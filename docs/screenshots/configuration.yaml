@@ -21,7 +21,7 @@ cluster:
     - {primitive: ip, agent: ocf:heartbeat:IPaddr2, parameters: {ip: 192.0.2.100}}
     - primitive: files
       agent: ocf:heartbeat:Filesystem
-      parameters: {device: /dev/vg0/files, directory: /srv/files, fstype: xfs}
+      parameters: {device: /dev/disk/by-label/files, directory: /srv/files, fstype: xfs}
     - {primitive: db, agent: ocf:heartbeat:pgsql}
     - {primitive: mail, agent: ocf:heartbeat:postfix}
   constraints:
@@ -30,4 +30,6 @@ cluster:
       sets:
         - {resources: [files, db]}
         - {resources: [ip, mail], options: {sequential: "false"}}
+    - {order: files-before-db, first: files, then: db}
+    - {order: files-before-mail, first: files, then: mail}
   fencing: {by: [controller], secret: bmc-password}
