@@ -119,7 +119,7 @@ final class Risks {
         return nodes.isEmpty() ? Optional.empty()
                 : Optional.of(new Risk("The power of %s%s, if its management controller dies with it"
                         .formatted(nodes.size() == 1 ? "" : "one of ", Ranges.of(nodes)),
-                        "what ran there, until a person confirms that the node is down: nothing else is known to fence it", false,
+                        "what ran there, until a person confirms that the node is down: no other way is sure to fence it", false,
                         Optional.empty()));
     }
 
@@ -274,7 +274,7 @@ final class Risks {
     private String happens(Outcome outcome) {
         String moved =
                 changes(outcome) == 0 ? "" : outcome.fenced().isEmpty() ? "services move or start again" : "what ran there starts again";
-        String fenced = Count.form(outcome.fenced().size(), "the node is fenced", "the nodes are fenced");
+        String fenced = Count.form(outcome.fenced().size(), "one node is fenced", "several nodes are fenced");
         return outcome.fenced().isEmpty() ? moved : moved.isEmpty() ? fenced : fenced + "; " + moved;
     }
 

@@ -284,7 +284,7 @@ class ReportTextTest {
 
     @Test
     void ofARunningPairNobodyKnowsWhichNodeRunsTheService() throws UnusableFileException {
-        assertThat(text(report(imported(PAIR.formatted("b"))))).contains("Any of 2 hostsat worst: the node is fenced; what ran there",
+        assertThat(text(report(imported(PAIR.formatted("b"))))).contains("Any of 2 hostsat worst: one node is fenced; what ran there",
                 "until it is repaired, one of a and b cannot be fenced", "A delay decides: b is fenced",
                 "begin with the node that runs least",
                 "has passwords of ilo-a and ilo-b").doesNotContain("hunter2");
@@ -331,6 +331,6 @@ class ReportTextTest {
         String pair = PAIR.formatted("node2").replace(": a", ": node1").replace(": b", ": node2").replace("list=a", "list=node1");
         assertThat(text(report(Importer.read(List.of(new NamedText("crm.txt", pair),
                 new NamedText("corosync.conf", corosync.replaceAll(".*ring1_addr.*", ""))), false).design())))
-                .contains("The cluster link of one nodethe node is fenced");
+                .contains("The cluster link of one nodeone node is fenced");
     }
 }

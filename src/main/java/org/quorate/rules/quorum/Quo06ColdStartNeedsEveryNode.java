@@ -17,8 +17,8 @@ final class Quo06ColdStartNeedsEveryNode implements Rule {
         if (!facts.votes().waitForAll() || facts.nodes().clusterNodes().size() == 1) {
             return Stream.empty();
         }
-        return Stream.of(Problem.of("After a full outage nothing starts until all %d cluster nodes have been up together."
-                        .formatted(facts.nodes().clusterNodes().size()))
+        return Stream.of(Problem.of("After a full outage nothing starts until all %d cluster nodes%s have been up together."
+                        .formatted(facts.nodes().clusterNodes().size(), facts.topology().quorumDevice().isPresent() ? " and the quorum device" : ""))
                 .because(facts.topology().cluster().corosync().quorum().containsKey("wait_for_all")
                         ? "wait_for_all is set." : "two_node implies wait_for_all."));
     }

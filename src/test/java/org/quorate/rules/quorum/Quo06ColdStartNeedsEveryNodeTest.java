@@ -15,6 +15,12 @@ class Quo06ColdStartNeedsEveryNodeTest {
     }
 
     @Test
+    void theQuorumDeviceIsWaitedForToo() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(3).qdevice("lms").quorum("wait_for_all", "1"))
+                .finds("After a full outage nothing starts until all 3 cluster nodes and the quorum device have been up together.");
+    }
+
+    @Test
     void threeNodesDoNot() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3)).findsNothing();
     }
