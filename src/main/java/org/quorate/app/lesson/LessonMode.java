@@ -161,6 +161,7 @@ public final class LessonMode {
 
     private void begin(Ready ready) {
         end();
+        window.whatIf().leave();
         opening = true;
         store.open(ready.design());
         opening = false;

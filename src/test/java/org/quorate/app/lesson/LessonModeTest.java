@@ -85,6 +85,15 @@ class LessonModeTest {
     }
 
     @Test
+    void aLessonEndsWhatIf(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.run(Command.WHAT_IF_MODE);
+        assertThat(window.actions().get(Command.WHAT_IF_MODE).onProperty().get()).isTrue();
+        new LessonRoom(window).open("02-count-the-votes");
+        assertThat(window.actions().get(Command.WHAT_IF_MODE).onProperty().get()).isFalse();
+    }
+
+    @Test
     void aFinishedStepUnfolds(TestWindow window) throws Exception {
         new LessonRoom(window).open("03-minute-by-minute");
         window.fire("#lesson-next");
