@@ -90,6 +90,7 @@ public final class AgentNeeds {
     public static boolean listsNoNode(Facts facts, Primitive primitive) {
         List<String> named = primitive.parameter("node_list").stream().flatMap(list -> Stream.of(list.strip().split("\\s+"))).toList();
         return primitive.agent().type().equals("pgsql") && !named.isEmpty() && !facts.nodes().all().isEmpty()
+                && !facts.topology().cluster().unknown().contains(ClusterPart.NODES)
                 && facts.nodes().all().stream().noneMatch(node -> named.stream().anyMatch(node.name()::equalsIgnoreCase));
     }
 

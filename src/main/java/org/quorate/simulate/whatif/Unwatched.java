@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Cluster;
 import org.quorate.model.ClusterPart;
@@ -38,7 +39,9 @@ final class Unwatched {
                         .toList();
         names = without(known.stream(), monitor -> !Actions.isOfPromoted(monitor));
         whenPromoted =
-                without(known.stream().filter(each -> facts.resources().cloneOf(each.name()).filter(Clone::isPromotable).isPresent()),
+                without(known.stream()
+                        .filter(each -> facts.resources().outermost(each) instanceof Bundle
+                                || facts.resources().cloneOf(each.name()).filter(Clone::isPromotable).isPresent()),
                         Actions::isOfPromoted);
     }
 
