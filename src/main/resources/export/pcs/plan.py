@@ -1,12 +1,13 @@
 # What would change.
-SECRET = re.compile(r"(?i)(.*[ _-])?(pass|passphrase|passcode|pwd|secret|secret_?key|private_?key|api_?key|token|community|hexadecimal_kg)$|.*(password|passwd)$")
-WITHIN = re.compile(r"(?i)(pass|passwd|password|passphrase|pwd|secret|token)[\"']?\s*[=:]\s*\S|://[^/@\s]*:[^/@\s]+@")
+SECRET = re.compile(r"""@SECRET_NAME@""")
+WITHIN = re.compile(r"""@SECRET_VALUE@""")
 
 
 def is_secret(label, value):
     secrets = [os.environb[name.encode()].decode() for name in os.environ.get("SECRETS", "").split() if name in os.environ]
-    named = os.path.exists("hidden") and label.split(" if ")[0].split(" ")[-1] in open("hidden", encoding="utf-8").read().split()
-    return named or SECRET.match(label) or WITHIN.search(value) or any(secret == value or len(secret) > 7 and secret in value for secret in secrets)
+    parameter = re.sub(r"( if .*| \(\d+\))$", "", label, flags=re.S).split(" ")[-1]
+    named = os.path.exists("hidden") and parameter in open("hidden", encoding="utf-8").read().split()
+    return named or SECRET.fullmatch(parameter) or WITHIN.search(value) or any(secret == value or len(secret) > 7 and secret in value for secret in secrets)
 
 
 def printable(value):

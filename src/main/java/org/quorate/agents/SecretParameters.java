@@ -8,12 +8,14 @@ import java.util.stream.Stream;
 /// Which parameters hold what should not be read by everyone. A file or a program that has the secret is none itself.
 public final class SecretParameters {
 
-    private static final Pattern NAME = Pattern.compile("(?i)(.*[_-])?(password|passwd|pass|passphrase|passcode|pwd|secret|secret_?key|private[_-]?key"
-            + "|api_?key|token|community|hexadecimal_kg)|.*(password|passwd)");
+    private static final String WORDS = "password|passwd|passphrase|passcode|pass|pwd|secret|secret[_-]?key|private[_-]?key"
+            + "|api[_-]?key|token";
+
+    private static final Pattern NAME = Pattern.compile("(?i)(.*[_-])?(" + WORDS + "|community|hexadecimal_kg)|.*(password|passwd)");
 
     /// `password=x` in options, `-e DB_PASS=x` for a container, `"password": "x"` in JSON, `--password x` for a program
-    private static final Pattern WITHIN = Pattern.compile("(?i)(?<![A-Za-z0-9])(?:[A-Za-z0-9]+[_-])*(?:password|passwd|passphrase|passcode|pass|pwd|secret"
-            + "|secret[_-]?key|private[_-]?key|api[_-]?key|token|[A-Za-z0-9]+(?:password|passwd))[\"']?(?:\\s*[=:]\\s*|(?<=--[A-Za-z0-9_-]{1,40})\\s+)"
+    private static final Pattern WITHIN = Pattern.compile("(?i)(?<![A-Za-z0-9])(?:[A-Za-z0-9]+[_-])*(?:" + WORDS
+            + "|[A-Za-z0-9]+(?:password|passwd))[\"']?(?:\\s*[=:]\\s*|(?<=--[A-Za-z0-9_-]{1,40})\\s+)"
             + "([\"']?)([^\\s,;&\"'}]+)");
 
     /// `user:password@host`
@@ -32,6 +34,16 @@ public final class SecretParameters {
     /// Whether a value must not be shown, because of its parameter or of a password within it.
     public static boolean isSecret(String parameter, String value) {
         return !value.isEmpty() && (isSecret(parameter) || hasSecret(value));
+    }
+
+    /// For scripts: what the whole name of a secret parameter matches, in the syntax that Java and Python share.
+    public static String namePattern() {
+        return NAME.pattern();
+    }
+
+    /// For scripts, in that syntax: what is found in each value with a password within it, and in some that only look so.
+    public static String valuePattern() {
+        return "(?i)(" + WORDS + ")[\"']?\\s*[=:]\\s*\\S|--[\\w-]*(" + WORDS + ")\\s+\\S|://[^/@\\s]*:[^/@\\s]+@|" + LOGIN.pattern();
     }
 
     /// A line as far as it can be shown: up to its first password.

@@ -36,6 +36,11 @@ public record ValueChange(String name, Optional<String> before, Optional<String>
 
     private String masked(String value) {
         String parameter = name.replaceFirst("^(meta|utilization) ", "");
-        return !value.contains("QUORATE-SECRET(") && SecretParameters.isSecret(parameter, value) ? "(secret)" : value;
+        boolean marked = before.filter(ValueChange::namesSecret).or(() -> after.filter(ValueChange::namesSecret)).isPresent();
+        return !namesSecret(value) && (marked || SecretParameters.isSecret(parameter, value)) ? "(secret)" : value;
+    }
+
+    private static boolean namesSecret(String value) {
+        return value.contains("QUORATE-SECRET(");
     }
 }

@@ -15,11 +15,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.SecretParameters;
 
 /// What stands below the guarded script's line of dashes: bash and a Python helper from the resources, without what a design cannot reach.
 ///
 /// In a resource, `#? forming joining` at the end of a line keeps that line for scripts with one of these needs. On a line of its own it
-/// does so for all up to the next empty line.
+/// does so for all up to the next empty line. `@SECRET_NAME@` and `@SECRET_VALUE@` stand for the patterns of [SecretParameters].
 record CommonPart(Set<Need> needs) {
     private static final Pattern LINE = Pattern.compile("(?m)^(.+?) +#\\? (.+)\n");
     private static final Pattern PARAGRAPH = Pattern.compile("(?m)^#\\? (.+)\n((?:.+\n)+\n*)");
@@ -78,7 +79,8 @@ record CommonPart(Set<Need> needs) {
 
                 main "$@"
                 """.formatted("-".repeat(118), changing.collect(Collectors.joining(", ")), reachable(bash, ".bash"),
-                reachable(python, ".py").replace("\n\n\n", "\n\n"));
+                reachable(python, ".py").replace("\n\n\n", "\n\n").replace("@SECRET_NAME@", SecretParameters.namePattern())
+                        .replace("@SECRET_VALUE@", SecretParameters.valuePattern()));
     }
 
     /// The beginning of what `sha256sum` prints.

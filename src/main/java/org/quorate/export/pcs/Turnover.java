@@ -21,7 +21,7 @@ record Turnover(List<String> leaving, List<String> coming) {
     }
 
     /// The functions that `build` and `push` call. Each line of the configuration has the id of what it says, so lines can be compared in
-    /// any order.
+    /// any order. No free text of the cluster is printed: the script cannot know what is a secret there.
     void helpers(ScriptText text, Spelling spelling) {
         text.lines("""
 
@@ -31,10 +31,9 @@ record Turnover(List<String> leaving, List<String> coming) {
 
                 review() {
                     trap - EXIT
-                    echo "The push replaces or removes this, whoever has set it ('quorate diff before.xml new.xml' says all):"
-                    settings before.xml | grep -vxFf <(settings new.xml) | sed -E 's/^/  - /
-                        / (name|value)="[^"]*(pass|pwd|secret|token|key|community|_kg|:.*@)/I s/ value="[^"]*"/ value="(secret)"/' ||
-                        echo "  nothing"
+                    echo "The push replaces or removes this, whoever has set it. Any value may be a secret; before.xml has them:"
+                    settings before.xml | grep -vxFf <(settings new.xml) |
+                        sed -E 's/^/  - /; s/ (value|options|description)="[^"]*"/ \\1="(hidden)"/g' || echo "  nothing"
                     held=$(standing before.xml | sed -nE '/unmanaged|maintenance|standby|OFFLINE/p')
                 """);
         if (removes()) {

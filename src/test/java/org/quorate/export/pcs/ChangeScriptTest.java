@@ -152,7 +152,27 @@ class ChangeScriptTest {
         Outcome outcome = onACluster("live resource update db op monitor interval=10s on-fail=block; bash change.bash build");
 
         assertThat(outcome.output()).containsPattern("  - <op .*on-fail=\"block\"")
-                .containsPattern("  - <nvpair .*name=\"passwd\" value=\"\\(secret\\)\"").doesNotContain("hunter2", "web", "f1");
+                .containsPattern("  - <nvpair .*name=\"passwd\" value=\"\\(hidden\\)\"").doesNotContain("hunter2", "web", "f1");
+    }
+
+    @Test
+    void noSecretIsPrintedWhateverItsParameterIsCalled() throws IOException {
+        Design before = Designs.cluster().nodes(2).resource("db", "ocf:pacemaker:Dummy").param("db", "fake", "QUORATE-SECRET(pin)")
+                .param("db", "state", "--pin QUORATE-SECRET(pin)").design();
+        Design after = Designs.cluster().nodes(2).design();
+        Files.writeString(folder.resolve("cib.xml"), cib(before, ExportOptions.DEFAULT).replace("QUORATE-SECRET(pin)", "a&quot;hunter2")
+                .replace("<primitive ", "<primitive description=\"password=hunter2\" "));
+
+        Outcome outcome = build(before, after);
+
+        assertThat(outcome.said()).contains("name=\"fake\"", "name=\"state\"", "new.xml is ready").doesNotContain("hunter2");
+    }
+
+    /// on cib.xml
+    private Outcome build(Design before, Design after) {
+        RealTool.require("pcs");
+        return new ScriptRun(folder, ChangeScript.of(before, after, List.of(), ExportOptions.DEFAULT).text()).run(Map.of(), "build",
+                "cib.xml");
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -127,6 +128,21 @@ class ChangesByHandTest {
         Outcome outcome = after("pcs -f $F stonith update f1 password=hunter2 && pcs -f $F resource update db pgport=$'\\u009b31m'");
 
         assertThat(outcome.output()).contains("- password: (secret)", "~ pgport: '\\x9b31m' -> 5432").doesNotContain("hunter2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"private-key, hunter2,", "options, --password hunter2,", "options, api_key=hunter2,", "login, a:hunter2@db1,",
+            "options, dbpass=hunter2,",
+            "password, hunter2, <rule id='r' score='0'><expression id='e' attribute='a' operation='defined'/></rule>"})
+    void hidesAllThatQuorateTakesForASecret(String name, String value, @Nullable String rule) throws IOException {
+        String set = "<instance_attributes id='s'>%s<nvpair id='p' name='%s' value='%s'/></instance_attributes>"
+                .formatted(rule == null ? "" : rule, name, value);
+        Files.writeString(folder.resolve("secret.xml"),
+                Files.readString(folder.resolve("built.xml")).replaceFirst("</primitive>", set + "$0"));
+
+        Outcome outcome = RealTool.require("python3").run(folder, "cib.py", "plan", "secret.xml", "built.xml");
+
+        assertThat(outcome.said()).contains("- " + name, ": (secret)").doesNotContain("hunter2");
     }
 
     /// A node that was offline before the push is left so; without a push it is missing.
