@@ -34,6 +34,10 @@ record Turnover(List<String> leaving, List<String> coming) {
                     echo "The push replaces or removes this, whoever has set it. Any value may be a secret; before.xml has them:"
                     settings before.xml | grep -vxFf <(settings new.xml) |
                         sed -E 's/^/  - /; s/ (value|options|description)="[^"]*"/ \\1="(hidden)"/g' || echo "  nothing"
+                    if ! grep -q '<node_state ' before.xml; then
+                        echo "What Pacemaker would do is not known, nor whether something runs unmanaged: this CIB has no status."
+                        echo "Build without a file, or from what 'pcs cluster cib' prints on the running cluster."; return
+                    fi
                     held=$(standing before.xml | sed -nE '/unmanaged|maintenance|standby|OFFLINE/p')
                 """);
         if (removes()) {

@@ -175,6 +175,18 @@ class ChangeScriptTest {
                 "cib.xml");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"<status/>", ""})
+    void withoutAStatusItIsNotKnownWhatPacemakerWouldDo(String status) throws IOException {
+        Design before = Designs.cluster().nodes(2).resource("db", "ocf:pacemaker:Dummy").design();
+        Files.writeString(folder.resolve("cib.xml"), cib(before, ExportOptions.DEFAULT).replace("<status/>", status));
+
+        Outcome outcome = build(before, Designs.cluster().nodes(2).design());
+
+        assertThat(outcome.said()).contains("What Pacemaker would do is not known", "has no status", "new.xml is ready")
+                .doesNotContain("  nothing", "OFFLINE");
+    }
+
     @Test
     void aBuildThatFailedIsNotPushed() throws IOException {
         Outcome outcome = onACluster("live resource create cache ocf:pacemaker:Dummy; bash change.bash build; bash change.bash push");
