@@ -41,7 +41,12 @@ record Turnover(List<String> leaving, List<String> coming) {
                     held=$(standing before.xml | sed -nE '/unmanaged|maintenance|standby|OFFLINE/p')
                 """);
         if (removes()) {
-            text.inside(spelling.command("if grep -v Stopped <<<\"$held\" | cut -f1 | grep -xF",
+            text.lines("""
+                        # What runs unmanaged, also by the name of the resource that it is an instance or a container of
+                        loose=$(CIB_file=before.xml crm_mon -1r --output-as=xml | sed -nE '/ active="true".* managed="false"/!d
+                            s/^ *<resource id="([^":]*).*/\\1/p; s/-(docker|podman|rkt)-[0-9]+$//p' | sort -u)
+                    """);
+            text.inside(spelling.command("if <<<\"$loose\" grep -xF",
                     leaving.stream().flatMap(name -> Stream.of("-e", name)).toList()));
             text.inside(List.of("then echo \"Not built: that runs and is not managed, so it cannot be removed.\" >&2; exit 1; fi"));
             text.inside(spelling.command("cp before.xml stopping.xml; pcs -f stopping.xml", disable()));

@@ -7,11 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
 import org.quorate.RandomShop;
@@ -24,7 +27,9 @@ import org.quorate.export.change.ConfigurationValues;
 import org.quorate.export.change.Differences;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Bundle;
 import org.quorate.model.Design;
+import org.quorate.model.Foreign;
 
 /// The configuration before a change, and the change script run on it with the real pcs, is the configuration after it.
 class ChangeScriptTest {
@@ -185,6 +190,75 @@ class ChangeScriptTest {
 
         assertThat(outcome.said()).contains("What Pacemaker would do is not known", "has no status", "new.xml is ready")
                 .doesNotContain("  nothing", "OFFLINE");
+    }
+
+    private static Designs plain() {
+        return Designs.cluster().nodes(2).property("stonith-enabled", "false").resource("web", "ocf:pacemaker:Dummy");
+    }
+
+    /// `outer` is of that kind, and holds `inner`.
+    private static Design wrapped(String kind) {
+        Designs inner = plain().resource("inner", "ocf:pacemaker:Dummy");
+        return (switch (kind) {
+            case "group" -> inner.group("outer", "inner");
+            case "clone" -> inner.clone("outer", "inner");
+            case "unique clone" -> inner.clone("outer", "inner").meta("outer", "globally-unique", "true");
+            case "cloned group" -> inner.group("both", "inner").clone("outer", "both");
+            case "bundle" -> inner.with(bundle(Optional.of("inner")));
+            default -> plain().with(bundle(Optional.empty()));
+        }).design();
+    }
+
+    private static Bundle bundle(Optional<String> child) {
+        return new Bundle(Designs.id("outer"), "outer", Optional.empty(), new Bundle.Container("podman", Map.of("image", "shop")),
+                child.map(_ -> new Bundle.ContainerNetwork(Optional.empty(), Map.of("control-port", "3121"), List.of())), Optional.empty(),
+                child, List.of(), List.of(), Foreign.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            group        | resource meta outer is-managed=false | inner
+            clone        | resource meta outer is-managed=false | inner
+            clone        | node maintenance node2               | inner
+            unique clone | resource unmanage outer              | inner
+            cloned group | resource meta outer maintenance=true | inner
+            bundle       | resource unmanage outer              | outer
+            bundle       | resource unmanage inner              | inner
+            empty bundle | property set maintenance-mode=true   | outer
+            unique clone | resource unmanage web                |
+            bundle       | resource unmanage web                |
+            """)
+    void whatRunsUnmanagedWithinAnotherIsNotRemoved(String kind, String command, @Nullable String named) throws IOException {
+        RealTool.require("crm_simulate");
+        Files.writeString(folder.resolve("cib.xml"), cib(wrapped(kind), ExportOptions.DEFAULT));
+        Outcome prepared = new ScriptRun(folder, """
+                set -e
+                crm_simulate -x cib.xml -q 1 -u node1 -u node2 -S -O cib.xml
+                # crm_simulate notes a replica as a cluster node; the controller notes it as a remote one
+                sed -i '/<node id="outer-0"/d; s/<node_state id="outer-0"/& remote_node="true" in_ccm="true"/' cib.xml
+                crm_simulate -x cib.xml -S -O cib.xml
+                pcs -f cib.xml %s""".formatted(command)).run(Map.of());
+        assertThat(prepared.exit()).as(prepared.said()).isZero();
+
+        Outcome outcome = build(wrapped(kind), plain().design());
+
+        if (named == null) {
+            assertThat(outcome.said()).containsPattern("(?s)While what is removed stops.*> Stop +inner.*new.xml is ready");
+        } else {
+            assertThat(outcome.error()).contains("Not built: that runs and is not managed");
+            assertThat(outcome.output().lines()).contains(named);
+            assertThat(folder.resolve("built")).doesNotExist();
+        }
+    }
+
+    @Test
+    void whatIsUnmanagedAndDoesNotRunIsRemoved() throws IOException {
+        Files.writeString(folder.resolve("cib.xml"), cib(wrapped("empty bundle"), ExportOptions.DEFAULT));
+        Outcome prepared = new ScriptRun(folder,
+                "pcs -f cib.xml resource unmanage outer && crm_simulate -x cib.xml -q 1 -u node1 -S -O cib.xml").run(Map.of());
+        assertThat(prepared.exit()).as(prepared.said()).isZero();
+
+        assertThat(build(wrapped("empty bundle"), plain().design()).said()).contains("new.xml is ready");
     }
 
     @Test
