@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -163,6 +164,8 @@ class PredictionFollowsCheckTest {
                 "wait for each other to stop");
         assertThat(resting.out()).doesNotContain("moved", "stopped");
         assertThat(lost.out()).contains("wait for each other to start").doesNotContain("moved");
+        assertThat(List.of(resting, lost)).allSatisfy(answer -> assertThat(answer.lines("engine")).singleElement().asString()
+                .matches(engine.equals("builtin") ? "builtin .estimate." : "crm_simulate \\S+ .ordering loops by Quorate's estimate."));
     }
 
     @Test

@@ -4,17 +4,21 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Where every resource instance goes, named as `crm_simulate` names them.
 ///
-/// @param engine who says so: `builtin (estimate)`, or `crm_simulate` with its version
+/// @param engine who says so: `builtin (estimate)`, or `crm_simulate` with its version, and with what of it is not that tool's
 /// @param places by instance, in the order of the configuration
 /// @param fenced nodes that are fenced on the way
 public record Assignment(String engine, Map<String, Placed> places, List<String> fenced) {
 
     /// the built-in engine's name
     public static final String BUILT_IN = "builtin (estimate)";
+
+    /// follows the name of another engine where the built-in one has overruled it
+    private static final String OWN_LOOPS = " (ordering loops by Quorate's estimate)";
 
     public Assignment {
         places = Collections.unmodifiableMap(new LinkedHashMap<>(places));
@@ -30,11 +34,11 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
         Map<String, Placed> promoted = new LinkedHashMap<>(places);
         promoted.replaceAll((instance, placed) -> placed.runs() && later.places.entrySet().stream().anyMatch(other -> other.getValue().role() == Role.PROMOTED
                 && other.getValue().runsOn().equals(placed.runsOn()) && resource(other.getKey()).equals(resource(instance))) ? placed.promoted() : placed);
-        return new Assignment(engine, promoted, fenced);
+        return new Assignment(engineWith(later), promoted, fenced);
     }
 
     /// With the reasons of another engine for what neither of them starts: crm_simulate gives none. What cannot stop stays as that one has it, since
-    /// crm_simulate plans such stops all the same.
+    /// crm_simulate plans such stops all the same. The engine's name then says so.
     public Assignment explainedBy(Assignment other) {
         boolean deadlocked = other.places.values().stream().anyMatch(placed -> placed.reason().filter(Reason.DEADLOCK::equals).isPresent());
         Map<String, Placed> explained = new LinkedHashMap<>(places);
@@ -44,7 +48,8 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
             boolean waits = known.reason().filter(Reason.CIRCLE::equals).isPresent();
             return stays || waits || isIdle(placed) && isIdle(known) ? known : placed;
         });
-        return new Assignment(engine, explained, fenced);
+        boolean loops = deadlocked || other.places.values().stream().anyMatch(placed -> placed.reason().equals(Optional.of(Reason.CIRCLE)));
+        return new Assignment(loops ? engine + OWN_LOOPS : engine, explained, fenced);
     }
 
     private static boolean isIdle(Placed placed) {
@@ -57,7 +62,11 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
         places.forEach((instance, placed) -> placed.runsOn().ifPresent(node -> nodes.put(instance, node)));
         Map<String, Placed> settled = new LinkedHashMap<>(CloneNumbers.kept(later.places, nodes));
         settled.replaceAll((instance, placed) -> placed.from(places.getOrDefault(instance, placed).before()));
-        return new Assignment(engine, settled, fenced);
+        return new Assignment(engineWith(later), settled, fenced);
+    }
+
+    private String engineWith(Assignment later) {
+        return later.engine.endsWith(OWN_LOOPS) ? later.engine : engine;
     }
 
     /// The resource that an instance is of: its name without the number.

@@ -80,8 +80,8 @@ public final class SecondOpinion {
             return new Verdict(Sign.INFO, "crm_simulate is not installed here", List.of("Debian: apt install pacemaker-cli-utils"));
         }
         try {
-            return compared(tool.get().name(), ours.getLast(), whatIf.apply(Engine.crmSimulate(tool.get())).play(instants).getLast());
-        } catch (UncheckedIOException | CrmSimulate.Failure silent) {
+            return compared(ours.getLast(), whatIf.apply(Engine.crmSimulate(tool.get())).play(instants).getLast());
+        } catch (UncheckedIOException silent) {
             return new Verdict(Sign.WARNING, "crm_simulate did not answer", List.of(String.valueOf((silent.getCause() == null ? silent : silent.getCause()).getMessage())));
         }
     }
@@ -90,7 +90,8 @@ public final class SecondOpinion {
         return fate.flatMap(Outcome.Fate::to).map(node -> node + (fate.get().role().after() ? " (promoted)" : "")).orElse("nowhere");
     }
 
-    private static Verdict compared(String name, Outcome ours, Outcome theirs) {
+    private static Verdict compared(Outcome ours, Outcome theirs) {
+        String name = theirs.engine();
         List<String> different = new ArrayList<>();
         for (Outcome.Fate fate : ours.fates()) {
             String here = place(Optional.of(fate));

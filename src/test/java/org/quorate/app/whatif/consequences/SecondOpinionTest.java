@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
 import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
 import org.quorate.app.document.DesignSession;
@@ -42,6 +43,17 @@ class SecondOpinionTest {
         Row.Verdict other = SecondOpinion.of(engine -> WhatIf.of(facts, Info.EMPTY, engine), instants, List.of(wrong));
         assertThat(other.sign()).isEqualTo(Row.Sign.WARNING);
         assertThat(other.lines()).singleElement().asString().startsWith("vm-guest1: nodeX here, node");
+    }
+
+    @Test
+    void theToolIsNotSaidToAgreeOnWhatItWasTold() throws Exception {
+        RealTool.require("crm_simulate");
+        Facts looped = Designs.cluster().nodes(3).fenceEach().resource("a").resource("b").order("a", "b").order("b", "a").facts();
+        WhatIf own = WhatIf.of(looped);
+        List<List<Event>> instants = List.of(List.of(own.words().event("standby:node3")));
+
+        assertThat(SecondOpinion.of(engine -> WhatIf.of(looped, Info.EMPTY, engine), instants, own.play(instants)).text())
+                .endsWith("(ordering loops by Quorate's estimate) agrees");
     }
 
     @Test
