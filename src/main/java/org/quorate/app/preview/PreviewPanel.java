@@ -74,6 +74,7 @@ public final class PreviewPanel implements Panel {
     private final ToggleButton part = new ToggleButton(null, new FontIcon("mdi2s-selection"));
     private final Label wrong = stateLabel("export-errors");
     private final Label complete = stateLabel("export-complete");
+    private final Label caution = stateLabel("export-caution");
     private final Label state = new Label();
     /// made when the panel is first shown
     private Optional<ScriptView> script = Optional.empty();
@@ -106,7 +107,11 @@ public final class PreviewPanel implements Panel {
         result = new Derived<>(session, design -> wantedFormat.isDesignFile() ? design : session.meaning().design(), this::export,
                 tasks.background(), tasks.foreground(), REST,
                 content.sceneProperty().map(Objects::nonNull).orElse(false));
-        content.getChildren().addAll(head(), wrong, complete);
+        content.getChildren().addAll(head(), wrong, complete, caution);
+        caution.getStyleClass().add("told");
+        caution.setGraphic(new FontIcon("mdi2i-information"));
+        caution.visibleProperty().bind(caution.textProperty().isNotEmpty());
+        caution.managedProperty().bind(caution.visibleProperty());
         complete.setText("The text is being made.");
         content.getStyleClass().add("preview");
         format.setValue(wantedFormat);
@@ -253,7 +258,8 @@ public final class PreviewPanel implements Panel {
     /// @param whole what is saved and copied
     /// @param shown the same with passwords hidden
     /// @param hazards on the way of a script of changes
-    private record Exported(ExportResult whole, ExportResult shown, List<Hazard> hazards) {
+    /// @param caution what the exporter says of applying the text
+    private record Exported(ExportResult whole, ExportResult shown, List<Hazard> hazards, Optional<String> caution) {
     }
 
     private Exported export(Design design) {
@@ -264,7 +270,8 @@ public final class PreviewPanel implements Panel {
         ExportResult whole = written(before, design, options);
         Design hidden = OpenSecrets.hidden(design);
         return new Exported(whole, hidden == design ? whole : written(OpenSecrets.hidden(before), hidden, options),
-                isOfChanges() ? Hazards.of(before, design, Differences.between(before, design)) : List.of());
+                isOfChanges() ? Hazards.of(before, design, Differences.between(before, design)) : List.of(),
+                isOfChanges() || whole.text().isEmpty() ? Optional.empty() : wantedFormat.exporter().caution(options));
     }
 
     /// @param before where a script of changes begins
@@ -283,9 +290,11 @@ public final class PreviewPanel implements Panel {
         if (failure.isPresent()) {
             complete.setText("The export failed: " + failure.get().getMessage());
             complete.getStyleClass().setAll("export-state", "incomplete");
+            caution.setText("");
             saving = false;
         } else if (!result.isStale()) {
             result.value().ifPresent(exported -> show(exported.shown(), exported.hazards().stream().map(Hazard::told).toList()));
+            caution.setText(result.value().flatMap(Exported::caution).orElse(""));
             saveOnceShown();
         }
     }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.geometry.Bounds;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
 import org.fxmisc.richtext.CodeArea;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -18,6 +19,7 @@ import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
 import org.quorate.app.canvas.gesture.Spots;
+import org.quorate.export.ExportOptions;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -91,6 +93,32 @@ class PreviewPanelTest {
         assertThat(script(window)).contains("resource create", "db", "web", "ord-db-web");
         assertThat(window.labels("#export-complete")).singleElement().asString().startsWith("This is only the selection");
         window.fire("#export-part");
+    }
+
+    @Test
+    void itCautionsAsTheCommandDoes(TestWindow window) throws Exception {
+        window.open(Designs.cluster().nodes(2).resource("web").resource("other").design());
+        window.openPanel("export");
+        ComboBox<Format> format = window.lookup("#export-format").queryComboBox();
+        Label caution = window.lookup("#export-caution").queryAs(Label.class);
+        Format crmsh = format.getItems().get(2);
+        Format cib = format.getItems().get(1);
+
+        Frames.after(() -> format.setValue(crmsh));
+        Frames.until(() -> script(window).contains("primitive web"));
+        assertThat(caution.isVisible()).isTrue();
+        assertThat(caution.getText()).isEqualTo(crmsh.exporter().caution(ExportOptions.DEFAULT).orElseThrow());
+
+        Frames.after(() -> format.setValue(cib));
+        Frames.until(() -> script(window).contains("<cib"));
+        assertThat(caution.isVisible()).isFalse();
+
+        window.select(Designs.id("web"));
+        window.fire("#export-part");
+        Frames.until(() -> !script(window).contains("other"));
+        assertThat(caution.getText()).contains("merges by id and removes nothing");
+        window.fire("#export-part");
+        Frames.after(() -> format.setValue(format.getItems().getFirst()));
     }
 
     @Test
