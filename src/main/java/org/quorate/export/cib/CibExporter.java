@@ -30,10 +30,10 @@ public final class CibExporter implements Exporter {
     @Override
     public Optional<String> caution(ExportOptions options) {
         return options.select().isEmpty()
-                ? options.section().map(_ -> "'cibadmin --replace' replaces the section whole, also what operators have switched or set by hand. "
-                        + "For a cluster in use, 'quorate diff CIB DESIGN' shows what that is.")
-                : Optional.of("'cibadmin --modify' merges by id and removes nothing, so an operation with another id or interval comes twice. "
-                        + "To change what a cluster has already, use 'quorate diff CIB DESIGN --format pcs'.");
+                ? options.section().map(_ -> "'cibadmin --replace' replaces the section whole, also what operators have switched "
+                        + "or set by hand. For a cluster in use, 'quorate diff CIB DESIGN' shows what that is.")
+                : Optional.of("'cibadmin --modify' merges by id and removes nothing, so an operation with another id or interval "
+                        + "comes twice. To change what a cluster has already, use 'quorate diff CIB DESIGN --format pcs'.");
     }
 
     @Override
