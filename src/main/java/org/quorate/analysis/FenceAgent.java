@@ -78,6 +78,11 @@ public enum FenceAgent {
         return type.equals("fence_drac5");
     }
 
+    /// Whether a device of this kind works only while its target does its part, or not at all: no stand-in for one that acts from outside.
+    public boolean isLastResort() {
+        return this == WATCHDOG || this == KDUMP || this == SOFTWARE || this == PRETENCE;
+    }
+
     /// Whether a device of this kind has one machine behind it, and cannot list its targets itself.
     public boolean isSingleTarget() {
         return this == CONTROLLER || this == KDUMP;

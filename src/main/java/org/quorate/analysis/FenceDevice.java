@@ -94,6 +94,11 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
         return primitive.parameter("ip").or(() -> primitive.parameter("ipaddr")).or(() -> primitive.parameter("ipaddress"));
     }
 
+    /// The parameter that has this address.
+    public String addressParameter() {
+        return Stream.of("ip", "ipaddr", "ipaddress").filter(name -> primitive.parameter(name).isPresent()).findFirst().orElse("ip");
+    }
+
     /// Whether it may fence a node. Names compare without regard to case. The agent of a single machine, asked for its list, answers "N/A",
     /// which counts in place of the host list.
     ///

@@ -13,6 +13,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import org.quorate.app.control.Typing;
 import org.quorate.app.document.DesignSession;
+import org.quorate.compose.UnitAddresses;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
@@ -110,7 +111,8 @@ final class DifferenceTable {
         }
         if (!changed.isEmpty()) {
             String of = changed.size() == 1 ? changed.getFirst().name() : Count.of(changed.size(), "object");
-            session.commit(Edit.put("Change %s of %s".formatted(ElementEdits.inSentence(columns.get(column).title()), of), changed));
+            session.commit(UnitAddresses.keptTogether(
+                    Edit.put("Change %s of %s".formatted(ElementEdits.inSentence(columns.get(column).title()), of), changed)));
         }
     }
 }

@@ -9,6 +9,7 @@ import org.quorate.app.inspector.editor.Form;
 import org.quorate.app.inspector.editor.FormContext;
 import org.quorate.app.inspector.editor.RecordEditor;
 import org.quorate.app.inspector.form.Forms;
+import org.quorate.compose.UnitAddresses;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
@@ -26,7 +27,7 @@ final class ElementForm<R extends Record> {
         this.session = session;
         ids = elements.stream().map(Element::id).toList();
         editor = RecordEditor.of(form).create(context,
-                change -> commit.accept(ElementEdits.of(form, present(), change, session.design())));
+                change -> commit.accept(UnitAddresses.keptTogether(ElementEdits.of(form, present(), change, session.design()))));
         editor.node().getStyleClass().add("element-form");
         show();
     }

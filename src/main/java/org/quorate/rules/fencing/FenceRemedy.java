@@ -10,11 +10,13 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Fix;
 import org.quorate.model.Elements;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Foreign;
+import org.quorate.model.Host;
 import org.quorate.model.NaturalId;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operations;
@@ -38,21 +40,51 @@ public final class FenceRemedy {
     }
 
     /// Offers to take a name from a device's targets. The last device stays, since nothing starts without one; while a cluster node has
-    /// no other device, a person decides whether this one goes or was meant for that node.
+    /// no other device, or a node has only a last resort, a person decides whether this one goes or was meant for that node.
     public static Problem offerRemoval(Problem problem, Facts facts, FenceDevice device, String name) {
         Edit removal = removeTarget(device, name);
         boolean goes = isOnlyTarget(device, name);
         if (goes && facts.fencing().devices().size() == 1 && !facts.fencing().isByWatchdog()) {
             return problem;
         }
-        boolean needed = goes && !facts.nodes().clusterNodes().stream().allMatch(facts.fencing()::isCovered);
+        boolean needed = goes && (!facts.nodes().clusterNodes().stream().allMatch(facts.fencing()::isCovered)
+                || facts.nodes().all().stream().anyMatch(node -> !node.name().equalsIgnoreCase(name) && lacksItsLike(facts, device, name, node)));
         return needed || problem.fixes().stream().anyMatch(Fix::choice) ? problem.choice(removal) : problem.fix(removal);
     }
 
+    /// Whether a node has only a last resort where others have a device like this one, and nothing says that this one is not its own.
+    ///
+    /// @param name what the device is asked for
+    public static boolean lacksItsLike(Facts facts, FenceDevice device, String name, Node node) {
+        return node.kind() != Node.Kind.GUEST && !device.agent().isLastResort() && (node.isClusterNode() || device.agent() != FenceAgent.FABRIC)
+                && facts.fencing().covering(node.name()).allMatch(each -> each.agent().isLastResort())
+                && facts.fencing().devices().stream().anyMatch(each -> !each.equals(device) && each.agent() == device.agent())
+                && facts.topology().find(node.machine(), Host.class).filter(host -> facts.fencePaths().wiring().misses(device, name, host)).isEmpty();
+    }
+
+    /// Whether a node has further levels, and all of them are last resorts.
+    public static boolean leavesLastResort(Facts facts, String node, FencingLevel without) {
+        List<String> left = facts.fencing().levels(node).stream().filter(level -> !level.equals(without)).flatMap(level -> level.devices().stream()).toList();
+        return !left.isEmpty() && left.stream().allMatch(name -> isLastResort(facts, name));
+    }
+
+    private static boolean isLastResort(Facts facts, String device) {
+        return facts.fencing().device(device).map(found -> found.agent().isLastResort()).orElse(device.equals(Fencing.WATCHDOG));
+    }
+
     /// Offers to take a device out of a level. A level that keeps others then reports success with less done, such as one of two power
-    /// supplies cut: that is for a person to decide.
-    public static Problem offerRemoval(Problem problem, FencingLevel level, String device) {
+    /// supplies cut: that is for a person to decide. So is the end of a level after which only a last resort comes.
+    public static Problem offerRemoval(Problem problem, Facts facts, FencingLevel level, String device) {
         List<String> others = level.devices().stream().filter(name -> !name.equals(device)).toList();
+        List<String> weakened = !others.isEmpty() || isLastResort(facts, device) ? List.of() : facts.nodes().all().stream().map(Node::name)
+                .filter(node -> facts.fencing().levels(node).contains(level) && leavesLastResort(facts, node, level)).toList();
+        if (!weakened.isEmpty()) {
+            Optional<Edit> instead = facts.fencing().covering(weakened.getFirst())
+                    .filter(each -> problem.fixes().isEmpty() && !each.agent().isLastResort()
+                            && weakened.stream().allMatch(node -> each.reach(node) == FenceDevice.Reach.YES && !each.sharesPort(node)))
+                    .findFirst().map(each -> setDevices("Write " + each.name() + " instead of " + device, level, List.of(each.name())));
+            return instead.map(problem::choice).orElse(problem).choice(removeLevel(level));
+        }
         return others.isEmpty() ? problem.fix(removeLevel(level))
                 : problem.choice(setDevices("Remove " + device + " from " + level.name(), level, others));
     }
@@ -62,7 +94,7 @@ public final class FenceRemedy {
     }
 
     /// Removes the device with its last target: a device without a list may answer for every node.
-    private static Edit removeTarget(FenceDevice device, String node) {
+    public static Edit removeTarget(FenceDevice device, String node) {
         if (isOnlyTarget(device, node)) {
             return Edit.remove("Remove %s, which fences %s only".formatted(device.name(), node), List.of(device.primitive().id()));
         }
@@ -75,6 +107,13 @@ public final class FenceRemedy {
         UnaryOperator<String> swap = entry -> nodeOf(entry).equalsIgnoreCase(old) ? node + entry.substring(nodeOf(entry).length()) : entry;
         return targets("Write " + node + " instead of " + old + " in " + device.name(), device, names -> names.map(swap), map -> map
                 .map(swap));
+    }
+
+    /// Maps a node to other ports in a device's `pcmk_host_map`.
+    public static Edit setPorts(FenceDevice device, String node, List<String> ports) {
+        String entry = node + ":" + String.join(",", ports);
+        return targets("Map " + node + " to outlet " + String.join(", ", ports) + " in " + device.name(), device, names -> names,
+                map -> map.map(each -> nodeOf(each).equalsIgnoreCase(node) ? entry : each).distinct());
     }
 
     private static String nodeOf(String entry) {

@@ -16,6 +16,7 @@ import javafx.stage.Window;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.Designs;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
@@ -61,6 +62,23 @@ class SeveralObjectsTest {
                 Optional.of("10.0.0.2"));
         window.run(Command.UNDO);
         assertThat(devices()).extracting(device -> device.parameter("username")).containsOnly(Optional.of("admin"));
+    }
+
+    @Test
+    void theAddressOfAUnitFollowsThatOfItsDeviceInOneStep() {
+        window.commit(Edit.of("Draw", _ -> Designs.cluster().nodes(2).feed("a").pdu("pdu", "a")
+                .change(Pdu.class, "pdu", pdu -> Components.with(pdu, "address", Optional.of("10.0.8.1")))
+                .fence("p1", "fence_apc", "node1").param("p1", "ip", "10.0.8.1")
+                .fence("p2", "fence_apc", "node2").param("p2", "ip", "10.0.8.2").design()));
+        select("p1");
+        window.enter(field("#parameter-ip"), "10.0.8.5");
+        assertThat(window.session().design().topology().all(Pdu.class).map(Pdu::address)).containsExactly(Optional.of("10.0.8.5"));
+        select("p1", "p2");
+        window.enter(List.copyOf(window.lookup(".differences .text-field").queryAllAs(TextField.class)).stream()
+                .filter(each -> each.getText().equals("10.0.8.5")).findFirst().orElseThrow(), "10.0.8.6");
+        assertThat(window.session().design().topology().all(Pdu.class).map(Pdu::address)).containsExactly(Optional.of("10.0.8.6"));
+        window.run(Command.UNDO);
+        assertThat(window.session().design().topology().all(Pdu.class).map(Pdu::address)).containsExactly(Optional.of("10.0.8.5"));
     }
 
     @Test

@@ -62,9 +62,10 @@ final class Fen09TargetsExist implements Rule {
                 .filter(node -> node.kind() != Node.Kind.GUEST && device.reach(node.name()) == FenceDevice.Reach.NO).map(Node::name).toList();
     }
 
-    /// the nodes that are most likely meant, since nothing fences them yet
+    /// the nodes that are most likely meant, since nothing fences them yet, or only a last resort
     private static List<String> withoutDevice(Facts facts, FenceDevice device, String name) {
-        return possible(facts, device, name).filter(node -> facts.fencing().covering(node).findAny().isEmpty()).toList();
+        return possible(facts, device, name).filter(node -> facts.fencing().covering(node).findAny().isEmpty()
+                || facts.nodes().find(node).filter(found -> FenceRemedy.lacksItsLike(facts, device, name, found)).isPresent()).toList();
     }
 
     /// the nodes of which no address or outlet says that the device is another's

@@ -6,11 +6,16 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.FenceWiring;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.analysis.Verdict.Cause;
+import org.quorate.model.Host;
+import org.quorate.model.Pdu;
+import org.quorate.model.PowerSupply;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
+import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
@@ -34,21 +39,50 @@ final class Fen50ReachesItsTarget implements Rule {
     private static Problem problem(Facts facts, FenceDevice device, Node node, Verdict.Reason reason) {
         Problem problem = Problem.of("%s does not switch off %s, which it is to fence.".formatted(device.name(), node.name()),
                 device.primitive().id(), node.element()).because(reason.text() + ".");
-        boolean other = facts.fencing().covering(node.name())
-                .anyMatch(each -> !each.equals(device) && facts.fencePaths().target(each, node).isPossible());
-        Optional<Edit> correction = other ? Optional.empty() : ownAddress(facts, device, node);
-        return correction.map(problem::fix).orElse(other ? FenceRemedy.offerRemoval(problem, facts, device, node.name()) : problem);
+        Host host = facts.topology().find(node.machine(), Host.class).orElseThrow();
+        List<FenceDevice> others = facts.fencing().covering(node.name())
+                .filter(each -> !each.equals(device) && facts.fencePaths().target(each, node).isPossible()).toList();
+        List<FenceDevice> alike =
+                others.stream().filter(each -> each.agent() == device.agent() && each.reach(node.name()) == FenceDevice.Reach.YES).toList();
+        return device.agent() == FenceAgent.CONTROLLER ? ofController(problem, facts, device, node, host, others, alike)
+                : ofOutlets(problem, facts, device, node, host, others, alike);
     }
 
-    /// the device is the only one for the node: its address is what is wrong
-    private static Optional<Edit> ownAddress(Facts facts, FenceDevice device, Node node) {
-        return facts.fencePaths().wiring().controllerAddress(node)
-                .filter(_ -> device.agent() == FenceAgent.CONTROLLER && device.targets().size() == 1)
-                .map(address -> ResourceRemedy.setParameter(device.primitive(), addressParameter(device), address));
+    /// An address that is nobody's may be the right one, and the drawing wrong.
+    private static Problem ofController(Problem problem, Facts facts, FenceDevice device, Node node, Host host, List<FenceDevice> others,
+            List<FenceDevice> alike) {
+        if (!alike.isEmpty()) {
+            return FenceRemedy.offerRemoval(problem, facts, device, node.name());
+        }
+        Optional<Edit> own = facts.fencePaths().wiring().controllerAddress(node).filter(_ -> device.targets().size() == 1)
+                .map(address -> ResourceRemedy.setParameter(device.primitive(), device.addressParameter(), address));
+        if (facts.fencePaths().wiring().behind(device, node.name()).isPresent()) {
+            Problem corrected = own.map(problem::fix).orElse(problem);
+            return others.isEmpty() ? corrected : corrected.choice(FenceRemedy.removeTarget(device, node.name()));
+        }
+        return own.map(edit -> problem.choice(edit).choice(Remedy.change(
+                "Give the management controller of %s the address %s".formatted(host.name(), device.address().orElseThrow()), host.id(),
+                Host.class, each -> each.withController(each.controller().map(controller -> controller.withAddress(device.address()))))))
+                .orElse(problem);
     }
 
-    private static String addressParameter(FenceDevice device) {
-        return List.of("ip", "ipaddr").stream().filter(name -> device.primitive().parameter(name).isPresent()).findFirst()
-                .orElse("ipaddress");
+    /// A device on another PDU does not cut what this one was to cut.
+    private static Problem ofOutlets(Problem problem, Facts facts, FenceDevice device, Node node, Host host, List<FenceDevice> others,
+            List<FenceDevice> alike) {
+        FenceWiring wiring = facts.fencePaths().wiring();
+        if (host.supplies().stream().allMatch(supply -> alike.stream().anyMatch(each -> wiring.cut(each, node, host).contains(supply)))) {
+            return FenceRemedy.offerRemoval(problem, facts, device, node.name());
+        }
+        List<PowerSupply> fed = host.supplies().stream().filter(supply -> supply.source().equals(wiring.pdu(device).map(Pdu::id))).toList();
+        if (fed.isEmpty()) {
+            return others.isEmpty() ? problem : problem.choice(FenceRemedy.removeTarget(device, node.name()));
+        }
+        Problem mapped =
+                problem.choice(FenceRemedy.setPorts(device, node.name(), fed.stream().flatMap(each -> each.outlet().stream()).toList()));
+        List<String> ports = device.ports(node.name());
+        return fed.size() != 1 || ports.size() != 1 ? mapped
+                : mapped.choice(Remedy.change("Plug %s into outlet %s".formatted(host.name(), ports.getFirst()), host.id(), Host.class,
+                        each -> each.withSupplies(each.supplies().stream().map(supply -> fed.contains(supply)
+                                ? new PowerSupply(supply.source(), Optional.of(ports.getFirst())) : supply).toList())));
     }
 }

@@ -7,10 +7,12 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Fencing;
+import org.quorate.analysis.Node;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
+import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
 
@@ -39,7 +41,7 @@ final class Fen21LevelReferences implements Rule {
                 .or(() -> meant(facts, level, name, others, device -> isFor(device, level)).map(device -> problem
                         .because("Perhaps " + device + " is meant, which would switch off another node, too.").meant(instead(level, name, device))))
                 .orElse(problem);
-        return FenceRemedy.offerRemoval(corrected, level, name);
+        return FenceRemedy.offerRemoval(corrected, facts, level, name);
     }
 
     private static Optional<String> meant(Facts facts, FencingLevel level, String name, List<String> others, Predicate<FenceDevice> fit) {
@@ -74,7 +76,18 @@ final class Fen21LevelReferences implements Rule {
     private static Stream<Problem> target(Facts facts, FencingLevel level) {
         return level.target() instanceof FencingLevel.NodeTarget(String name)
                 && facts.nodes().all().stream().noneMatch(node -> node.name().equalsIgnoreCase(name))
-                ? Stream.of(Problem.of("The fencing level " + level.name() + " is for " + name + ", which is no node.", level.id())
-                        .fix(FenceRemedy.removeLevel(level))) : Stream.empty();
+                ? Stream.of(forNobody(facts, level, name)) : Stream.empty();
+    }
+
+    /// The level may be meant for a node that its devices name, and that has only a last resort without it.
+    private static Problem forNobody(Facts facts, FencingLevel level, String name) {
+        Problem problem = Problem.of("The fencing level " + level.name() + " is for " + name + ", which is no node.", level.id());
+        return facts.nodes().all().stream().map(Node::name)
+                .filter(node -> FenceRemedy.leavesLastResort(facts, node, level) && level.devices().stream().allMatch(device -> facts.fencing()
+                        .device(device).filter(each -> !each.agent().isLastResort() && each.reach(node) == FenceDevice.Reach.YES).isPresent()))
+                .findFirst()
+                .map(node -> problem.choice(Remedy.change("Write " + node + " instead of " + name + " in " + level.name(), level.id(), FencingLevel.class,
+                        each -> each.withTarget(new FencingLevel.NodeTarget(node)))).choice(FenceRemedy.removeLevel(level)))
+                .orElseGet(() -> problem.fix(FenceRemedy.removeLevel(level)));
     }
 }

@@ -33,6 +33,6 @@ final class Fen22LevelDeviceCoversTarget implements Rule {
         Problem extended = device.agent().isSingleTarget() || !device.ports().isEmpty() ? problem : problem
                 .fix(FenceRemedy.addTarget(device, node));
         boolean forOne = level.target() instanceof FencingLevel.NodeTarget;
-        return forOne ? FenceRemedy.offerRemoval(extended, level, device.name()) : extended;
+        return forOne ? FenceRemedy.offerRemoval(extended, facts, level, device.name()) : extended;
     }
 }

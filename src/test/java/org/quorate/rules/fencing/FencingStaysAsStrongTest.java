@@ -1,0 +1,102 @@
+package org.quorate.rules.fencing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
+import org.quorate.finding.Finding;
+import org.quorate.finding.Fix;
+import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.Network;
+import org.quorate.model.PowerSupply;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
+
+/// A watchdog, or a device on another PDU, is no reason to take a node's fence device away unasked.
+class FencingStaysAsStrongTest {
+
+    @Test
+    void deviceAndControllerAreMadeToAgreeEitherWay() {
+        assertThat(remedies("FEN-50", third("node3", "10.0.9.7"))).containsExactly("Set ip=10.0.9.3 on f3?",
+                "Give the management controller of host3 the address 10.0.9.7?");
+    }
+
+    @Test
+    void aDeviceAtAnotherHostGetsItsOwnAddress() {
+        assertThat(remedies("FEN-50", third("node3", "10.0.9.1"))).containsExactly("Set ip=10.0.9.3 on f3",
+                "Remove f3, which fences node3 only?");
+    }
+
+    @Test
+    void aDeviceGoesWhoseLikeDoesItsWork() {
+        assertThat(remedies("FEN-50", third("node3", "10.0.9.3").fence("old", "fence_ipmilan", "node3").param("old", "ip", "10.0.9.7")))
+                .containsExactly("Remove old, which fences node3 only");
+    }
+
+    @Test
+    void theOtherPduDoesNotCutThisSupply() {
+        Designs design = watched().feed("a").pdu("pa", "a").pdu("pb", "a")
+                .change(Host.class, "host3", host -> host.withSupplies(List.of(supply("pa"), supply("pb"))))
+                .fence("fa", "fence_apc", "node3").param("fa", "pcmk_host_map", "node3:4").unit("fa", "pa")
+                .fence("fb", "fence_apc", "node3").param("fb", "pcmk_host_map", "node3:3").unit("fb", "pb");
+        assertThat(remedies("FEN-50", design)).containsExactly("Map node3 to outlet 3 in fa?", "Plug host3 into outlet 4?");
+    }
+
+    @Test
+    void aDeviceForNobodyMayBeForTheNodeThatHasOnlyAWatchdog() {
+        assertThat(remedies("FEN-09", third("zeus", "bmc.example.com"))).containsExactly("Write node3 instead of zeus in f3?",
+                "Remove f3, which fences zeus only?");
+    }
+
+    @Test
+    void aDeviceForNobodyGoesWhereAllHaveTheirOwn() {
+        assertThat(remedies("FEN-09", third("node3", "10.0.9.3").fence("old", "fence_ipmilan", "zeus").param("old", "ip", "10.0.9.7")))
+                .containsExactly("Remove old, which fences zeus only");
+    }
+
+    @Test
+    void theLevelBeforeTheWatchdogStays() {
+        assertThat(remedies("FEN-22", levels("node3", "f2"))).first().isEqualTo("Write f3 instead of f2?");
+        assertThat(remedies("FEN-21", levels("node3", "vanished"))).first().isEqualTo("Write f3 instead of vanished?");
+        assertThat(remedies("FEN-21", levels("zeus", "f3"))).first().asString().matches("Write node3 instead of zeus in .*\\?");
+    }
+
+    private static Designs levels(String node, String device) {
+        return third("node3", "10.0.9.3").level(node, 1, device).level("node3", 2, "watchdog");
+    }
+
+    private static PowerSupply supply(String pdu) {
+        return new PowerSupply(Optional.of(ElementId.of(pdu)), Optional.of("3"));
+    }
+
+    private static Designs third(String target, String address) {
+        return watched().fence("f3", "fence_ipmilan", target).param("f3", "ip", address);
+    }
+
+    private static Designs watched() {
+        Designs designs = Designs.cluster().hosts(3).network("mgmt", Network.Purpose.MANAGEMENT).switches("sw", "mgmt").sbd()
+                .property("stonith-watchdog-timeout", "10s").fence("watchdog", "fence_watchdog", "node1", "node2", "node3");
+        for (int i = 1; i <= 3; i++) {
+            designs = designs.controller("host" + i, "10.0.9." + i, "mgmt", "sw");
+        }
+        return designs.fence("f1", "fence_ipmilan", "node1").param("f1", "ip", "10.0.9.1").fence("f2", "fence_ipmilan", "node2")
+                .param("f2", "ip", "10.0.9.2");
+    }
+
+    /// The remedies of a rule's one finding, each of which must settle it; a choice ends in a question mark.
+    private static List<String> remedies(String rule, Designs designs) {
+        Design design = designs.design();
+        assertThat(findings(rule, design)).hasSize(1);
+        List<Fix> fixes = findings(rule, design).getFirst().fixes();
+        fixes.forEach(fix -> assertThat(findings(rule, fix.edit().apply(design))).as(fix.label()).isEmpty());
+        return fixes.stream().map(fix -> fix.label() + (fix.choice() ? "?" : "")).toList();
+    }
+
+    private static List<Finding> findings(String rule, Design design) {
+        return new Checker(Rules.standard()).check(design).findings().stream().filter(finding -> finding.rule().equals(rule)).toList();
+    }
+}
