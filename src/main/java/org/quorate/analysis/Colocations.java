@@ -33,6 +33,19 @@ public final class Colocations {
     /// with what each set of tied resources has to run, by their leaders
     private final Map<String, List<String>> followed = new HashMap<>();
 
+    private final Map<String, List<Bond>> bonds = new HashMap<>();
+
+    /// A mandatory colocation, seen from the resource that depends on it; one that keeps apart binds both.
+    ///
+    /// @param with the outermost resource at the other end
+    public record Bond(ColocationConstraint constraint, Resource with) {
+
+        /// Whether it asks for the same node, and not for another one.
+        public boolean together() {
+            return constraint.weight() > 0;
+        }
+    }
+
     private Colocations(List<ColocationConstraint> all, List<ColocationConstraint> constraints) {
         this.all = all;
         this.constraints = constraints;
@@ -49,7 +62,40 @@ public final class Colocations {
         all.stream().filter(each -> each.weight() >= Score.LIMIT && each.nodeAttribute().isEmpty())
                 .forEach(each -> colocations.followed.computeIfAbsent(colocations.unit(resources, each.resource()), _ -> new ArrayList<>())
                         .add(colocations.unit(resources, each.with())));
+        all.stream().filter(each -> Math.abs(each.weight()) >= Score.LIMIT && each.nodeAttribute().isEmpty() && each.role().stream().allMatch("Started"::equalsIgnoreCase))
+                .filter(each -> each.weight() > 0 || each.withRole().stream().allMatch("Started"::equalsIgnoreCase))
+                .forEach(each -> resources.find(each.resource()).map(resources::outermost).ifPresent(dependent -> resources.find(each.with())
+                        .map(resources::outermost).filter(with -> !with.name().equals(dependent.name()))
+                        .ifPresent(with -> colocations.bind(each, dependent, with))));
         return colocations;
+    }
+
+    private void bind(ColocationConstraint constraint, Resource dependent, Resource with) {
+        bonds.computeIfAbsent(dependent.name(), _ -> new ArrayList<>()).add(new Bond(constraint, with));
+        if (constraint.weight() < 0) {
+            bonds.computeIfAbsent(with.name(), _ -> new ArrayList<>()).add(new Bond(constraint, dependent));
+        }
+    }
+
+    /// What binds an outermost resource, in any role, to the node of another one or keeps it away from there.
+    public List<Bond> bonds(Resource resource) {
+        return List.copyOf(bonds.getOrDefault(resource.name(), List.of()));
+    }
+
+    /// The outermost resources without which one does not run, directly or in a chain. Those that depend on it are not among them.
+    public List<Resource> followed(Resource resource) {
+        List<Resource> reached = new ArrayList<>(List.of(resource));
+        Set<String> names = new HashSet<>(Set.of(resource.name()));
+        for (int i = 0; i < reached.size(); i++) {
+            bonds(reached.get(i)).stream().filter(Bond::together).map(Bond::with).filter(with -> names.add(with.name())).forEach(reached::add);
+        }
+        return List.copyOf(reached.subList(1, reached.size()));
+    }
+
+    /// The nodes on which an outermost resource may start, and all that it follows too.
+    public List<Node> places(Resource resource, Locations locations) {
+        List<Resource> followed = followed(resource);
+        return locations.allowed(resource).stream().filter(node -> followed.stream().allMatch(with -> locations.allows(with, node))).toList();
     }
 
     private String unit(Resources resources, String name) {

@@ -53,6 +53,12 @@ final class Location {
         return new Offer(shown + " will never run on " + node, replaced(label, contrary, ban), List.of(shows));
     }
 
+    /// Takes away what confines it to other nodes or bans it from one.
+    Edit freeing(String node) {
+        return Edit.remove("", Stream.concat(mine().filter(location -> location.discovery().equals(Optional.of(EXCLUSIVE))),
+                onNode(node).filter(location -> score(location) < 0)).map(LocationConstraint::id).distinct().toList());
+    }
+
     /// The rule that keeps a managed VM on cluster nodes: without it the scheduler may start it on a remote node.
     LocationConstraint onClusterNodes() {
         String name = fresh.wanted("location-" + resource);
@@ -89,7 +95,7 @@ final class Location {
                 .sorted(Comparator.comparingInt(Location::score).reversed()).toList();
         LocationConstraint statement = stated.isEmpty() ? fresh(place, discovery) : changed(stated.getFirst(), place, discovery);
         List<ElementId> gone = new ArrayList<>(onNode(place.node()).map(LocationConstraint::id).toList());
-        stated.stream().skip(1).filter(other -> other.discovery().isPresent() && discovery.isEmpty()).map(LocationConstraint::id).forEach(gone::add);
+        stated.stream().skip(1).filter(other -> discovery.isEmpty() ? other.discovery().isPresent() : other.discovery().equals(discovery)).map(LocationConstraint::id).forEach(gone::add);
         gone.remove(statement.id());
         return new Offer(effect, replaced(label, gone, statement), List.of(shows));
     }

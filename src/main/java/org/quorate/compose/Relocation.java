@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.MachineRole;
@@ -29,24 +30,29 @@ import org.quorate.model.Resource;
 import org.quorate.model.Site;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
+import org.quorate.simulate.Placement;
 
 /// What it means to drop an element of the design onto another one.
 ///
 /// What stands somewhere is put there. What the cluster places states a preference (on a cluster node) or is confined (on
 /// a guest or remote node, where a mere preference would let it start on a hypervisor as well); the other is offered too.
+/// [Company] sees to its colocations.
 public final class Relocation {
 
     private final Draft draft;
+    /// the outermost resources that are dropped together
+    private final Set<String> moving;
 
-    private Relocation(Draft draft) {
+    private Relocation(Draft draft, Collection<ElementId> moved) {
         this.draft = draft;
+        moving = moved.stream().flatMap(id -> draft.topology().find(id).flatMap(draft::placedWith).stream()).map(Resource::name).collect(Collectors.toSet());
     }
 
     /// @param facts of the design
     /// @param moved the elements that are moved together
     /// @param onto  the element under the pointer; empty: the empty canvas
     public static Verdict of(Design design, Facts facts, Collection<ElementId> moved, Optional<ElementId> onto) {
-        Relocation relocation = new Relocation(new Draft(design, facts));
+        Relocation relocation = new Relocation(new Draft(design, facts), moved);
         Optional<Element> target = onto.flatMap(design.topology()::find);
         List<Verdict> verdicts = moved.stream().flatMap(id -> design.topology().find(id).stream())
                 .map(element -> relocation.of(element, target)).toList();
@@ -56,7 +62,7 @@ public final class Relocation {
     /// Those among some elements that stand where they are put, and not in another one of them. The cluster places the others, or they
     /// stand in nothing.
     public static List<ElementId> standing(Design design, Facts facts, List<ElementId> ids) {
-        Relocation relocation = new Relocation(new Draft(design, facts));
+        Relocation relocation = new Relocation(new Draft(design, facts), List.of());
         Set<ElementId> all = Set.copyOf(ids);
         return ids.stream().filter(id -> relocation.home(id).filter(home -> Stream
                 .iterate(home, Optional::isPresent, around -> around.flatMap(relocation::home).flatMap(Function.identity()))
@@ -128,27 +134,66 @@ public final class Relocation {
             return Verdict.refused("The cluster places " + moved.name() + "; drop it on a node that it should prefer");
         }
         if (onto.get() instanceof Group group && moved instanceof Primitive primitive) {
-            return intoGroup(primitive, group);
+            return ontoGroup(primitive, resource, group);
+        }
+        if (onto.get() instanceof Primitive other && moving.size() == 1 && draft.nodeOf(moved).isEmpty() && !(moved instanceof VirtualMachine)
+                && draft.nodeOf(other).isEmpty() && draft.placedWith(other).equals(Optional.of(other)) && runsOn(other).isPresent()) {
+            return ontoService(moved, resource, other, runsOn(other).orElseThrow());
         }
         Optional<Node> node = draft.nodeOf(onto.get());
         return node.map(each -> onNode(moved, resource, each)).orElseGet(() -> Verdict.refused(
                 Words.upper(Words.a(draft, moved)) + " runs on a node of the cluster, not in " + Words.a(draft, onto.get())));
     }
 
+    private Optional<Node> runsOn(Resource resource) {
+        Placement placement = Placement.onceFenced(draft.facts(), draft.design().info());
+        return draft.facts().resources().primitives(resource).findFirst().flatMap(first -> placement.node(first.name())).flatMap(draft.facts().nodes()::find);
+    }
+
+    private Company company(Element moved, Resource resource) {
+        return new Company(draft, resource, moved.id(), moving);
+    }
+
+    /// A service fills most of its node, so the node may be meant as well.
+    private Verdict ontoService(Element moved, Resource resource, Primitive other, Node node) {
+        if (draft.facts().colocations().followed(resource).contains(other) || draft.facts().colocations().followed(other).contains(resource)) {
+            return Verdict.refused(moved.name() + " and " + other.name() + " are placed together already");
+        }
+        Company company = company(moved, resource);
+        Verdict there = onNode(moved, resource, node);
+        List<Offer> offers = new ArrayList<>(there.choices());
+        boolean first = company.follows() || offers.isEmpty() || runsOn(resource).equals(Optional.of(node));
+        company.with(other, node).ifPresent(with -> offers.add(first ? 0 : 1, with));
+        return offers.isEmpty() ? there : new Verdict.Offers(offers);
+    }
+
+    private Verdict ontoGroup(Primitive moved, Resource resource, Group group) {
+        Verdict joining = intoGroup(moved, group);
+        Company company = company(moved, resource);
+        Optional<Node> node = runsOn(group).filter(_ -> company.follows() && moving.size() == 1 && resource.equals(moved));
+        return node.isEmpty() || joining.choices().isEmpty() ? joining : new Verdict.Offers(Stream.concat(company.with(group, node.get()).stream(),
+                joining.choices().stream().map(offer -> company.freed(offer, node.get()))).toList());
+    }
+
     private Verdict onNode(Element moved, Resource resource, Node node) {
-        boolean makesGuests = draft.facts().resources().primitives(resource).anyMatch(primitive -> primitive.guestNode().isPresent());
-        if (makesGuests && !node.isClusterNode()) {
+        if (isBarred(resource, node)) {
             return Verdict.refused("Pacemaker never runs a guest node's VM on a " + node.kind().term());
         }
-        Location location = new Location(draft, resource.name(), draft.fresh());
-        Optional<LocationConstraint> ban = location.ruledOut(node);
+        Optional<LocationConstraint> ban = new Location(draft, resource.name(), draft.fresh()).ruledOut(node);
         if (ban.isPresent()) {
             return Verdict.refused(ban.get().name() + " keeps " + moved.name() + " off every " + node.kind().term());
         }
         String shown = resource.name().equals(moved.name()) || moved instanceof VirtualMachine ? moved.name() : resource.name() + " with " + moved.name();
-        Offer prefers = location.preferring(shown, node.name(), moved.id());
-        Offer confined = location.confining(shown, node.name(), moved.id());
-        return node.isClusterNode() ? Verdict.of(prefers, confined) : Verdict.of(confined, prefers);
+        return company(moved, resource).onNode(node, (placed, fresh) -> {
+            Location location = new Location(draft, placed.name(), fresh);
+            Offer prefers = location.preferring(shown, node.name(), moved.id());
+            Offer confined = location.confining(shown, node.name(), moved.id());
+            return isBarred(placed, node) ? List.of() : node.isClusterNode() ? List.of(prefers, confined) : List.of(confined, prefers);
+        });
+    }
+
+    private boolean isBarred(Resource resource, Node node) {
+        return !node.isClusterNode() && draft.facts().resources().primitives(resource).anyMatch(primitive -> primitive.guestNode().isPresent());
     }
 
     private Verdict intoGroup(Primitive member, Group group) {

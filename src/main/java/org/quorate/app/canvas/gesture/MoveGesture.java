@@ -1,7 +1,9 @@
 package org.quorate.app.canvas.gesture;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -42,6 +44,7 @@ public final class MoveGesture implements Gesture {
     private final Rect bounds;
     private final boolean free;
     private final Snap snap;
+    private final Map<Optional<ElementId>, Verdict> verdicts = new HashMap<>();
     private Optional<Goal> goal = Optional.empty();
     private long enteredAt;
     private double dx;
@@ -149,7 +152,7 @@ public final class MoveGesture implements Gesture {
     }
 
     private Verdict verdict(Optional<Placed> over) {
-        return Relocation.of(picture.design(), picture.facts(), ids, over.flatMap(placed -> placed.id().element()));
+        return verdicts.computeIfAbsent(over.flatMap(placed -> placed.id().element()), onto -> Relocation.of(picture.design(), picture.facts(), ids, onto));
     }
 
     private boolean isTaken(Goal goal, Pointer pointer) {

@@ -35,8 +35,10 @@ final class Rem21PreferenceIsNotConfinement implements Rule {
             return Optional.empty();
         }
         Set<String> names = preferred.stream().map(Node::name).collect(Collectors.toSet());
-        List<Node> others = facts.locations().allowed(resource).stream().filter(node -> !names.contains(node.name())).toList();
-        if (others.isEmpty()) {
+        List<Node> places = facts.colocations().places(resource, facts.locations());
+        List<Node> others = places.stream().filter(node -> !names.contains(node.name())).toList();
+        // a preference that a colocation overrules says nothing of where it is meant to run
+        if (others.isEmpty() || others.size() == places.size()) {
             return Optional.empty();
         }
         List<LocationConstraint> wishes = facts.locations().of(resource);

@@ -30,4 +30,18 @@ class Rem21PreferenceIsNotConfinementTest {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).guest("vm1", "g1").resource("A").location("A", "g1", "100")
                 .location("A", "node1", "50")).findsNothing();
     }
+
+    @Test
+    void aMandatoryColocationConfinesTheOneThatFollows() {
+        for (String preferred : new String[] {"g1", "g2"}) {
+            RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").guest("vm2", "g2").resource("A").resource("B").confine("B", "g1")
+                    .location("A", preferred, "100").colocation("A", "B", "INFINITY")).findsNothing();
+        }
+    }
+
+    @Test
+    void onlyTheNodesOfWhatItFollowsAreNamed() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").resource("A").resource("B").location("B", "node1", "-INFINITY")
+                .location("A", "g1", "100").colocation("A", "B", "INFINITY")).finds("A prefers g1 and may start on node2.");
+    }
 }
