@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.scene.canvas.Canvas;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.quorate.drawing.Drawing;
 import org.quorate.drawing.Group;
 import org.quorate.drawing.Link;
 import org.quorate.drawing.LinkSet;
+import org.quorate.drawing.Shape;
 import org.quorate.drawing.Token;
 import org.quorate.drawing.View;
 import org.quorate.layout.BoxId;
@@ -35,13 +37,15 @@ public final class DrawingPainter {
     private SpatialIndex<Group> links = new SpatialIndex<>(List.of(), Group::bounds);
     private List<Link> lines = List.of();
     private @Nullable Frame painted;
+    /// what is on the canvas, in the order of painting
+    private List<Group> shown = List.of();
 
     public DrawingPainter(Canvas canvas, Colours colours) {
         this.canvas = canvas;
         this.painter = new ShapePainter(canvas.getGraphicsContext2D(), colours);
     }
 
-    /// Paints, unless the canvas shows this already.
+    /// Paints what the canvas does not show already.
     public void paint(Drawing drawing, Viewport viewport, View view, LinkSet wanted, Colours colours, double scale, boolean grid) {
         Frame frame = new Frame(drawing, viewport, view, wanted, colours, scale, grid);
         if (frame.equals(painted)) {
@@ -54,8 +58,9 @@ public final class DrawingPainter {
             lines = drawing.lines(view, wanted);
             links = new SpatialIndex<>(drawing.links(view, wanted, lines), Group::bounds);
         }
+        boolean staysInPlace = painted != null && painted.hasGroundOf(frame);
         painted = frame;
-        paint(frame);
+        paint(frame, staysInPlace);
     }
 
     /// The links that it has painted.
@@ -69,7 +74,7 @@ public final class DrawingPainter {
                 .flatMap(viewport -> links.at(viewport.worldX(x), viewport.worldY(y)).stream().filter(Group::isChip).findFirst());
     }
 
-    private void paint(Frame frame) {
+    private void paint(Frame frame, boolean staysInPlace) {
         Viewport viewport = frame.viewport();
         Map<Group.Layer, List<Group>> layers = new EnumMap<>(Group.Layer.class);
         Rect area = viewport.visible().grown(OUTREACH / viewport.zoom());
@@ -81,10 +86,21 @@ public final class DrawingPainter {
             painter.cover(look.getFirst().shapes()).ifPresent(rect -> covers.computeIfAbsent(placed.parent(), _ -> new ArrayList<>()).add(rect));
         }
         links.in(area).forEach(group -> add(group, layers));
-        if (painter.background(Token.CANVAS, covers.getOrDefault(BoxId.ROOT, List.of())) && frame.grid()) {
-            dots.paint(canvas.getGraphicsContext2D(), viewport, frame.colours().of(Token.GRID), frame.scale());
+        List<Group> before = shown;
+        shown = new ArrayList<>();
+        layers.values().forEach(shown::addAll);
+        if (staysInPlace) {
+            Damage.between(before, shown, viewport).ifPresent(damage -> painter.within(damage.area(), () -> paint(frame, covers, damage::among)));
+        } else {
+            paint(frame, covers, UnaryOperator.identity());
         }
-        layers.values().forEach(groups -> groups.forEach(group -> painter.paint(group.shapes(), covers.getOrDefault(group.id(), List.of()))));
+    }
+
+    private void paint(Frame frame, Map<BoxId, List<Rect>> covers, UnaryOperator<List<Shape>> needed) {
+        if (painter.background(Token.CANVAS, covers.getOrDefault(BoxId.ROOT, List.of())) && frame.grid()) {
+            dots.paint(canvas.getGraphicsContext2D(), frame.viewport(), frame.colours().of(Token.GRID), frame.scale());
+        }
+        shown.forEach(group -> painter.paint(needed.apply(group.shapes()), covers.getOrDefault(group.id(), List.of())));
     }
 
     private List<Group> look(Placed placed, Frame frame) {

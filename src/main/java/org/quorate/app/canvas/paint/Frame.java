@@ -15,4 +15,9 @@ record Frame(Drawing drawing, Viewport viewport, View view, LinkSet links, Colou
     boolean showsSame(Frame other) {
         return drawing == other.drawing && view.equals(other.view);
     }
+
+    /// Whether the same shapes make the same pixels.
+    boolean hasGroundOf(Frame other) {
+        return viewport.equals(other.viewport) && colours == other.colours && scale == other.scale && grid == other.grid;
+    }
 }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.text.Font;
 import javafx.scene.text.TextAlignment;
+import javafx.scene.transform.Affine;
 import org.quorate.app.canvas.state.Viewport;
 import org.quorate.drawing.Ink;
 import org.quorate.drawing.Shape;
@@ -43,6 +44,23 @@ public final class ShapePainter {
         scale = deviceScale;
         inked = false;
         gc.setFontSmoothingType(javafx.scene.text.FontSmoothingType.GRAY);
+    }
+
+    /// Leaves all but an area of the screen as it is. Only with whole numbers that are not negative does JavaFX clip without a mask.
+    void within(Rect area, Runnable painting) {
+        Affine transform = gc.getTransform();
+        double larger = transform.getMxx();
+        double x = Math.max(0, Math.floor(area.x() * larger));
+        double y = Math.max(0, Math.floor(area.y() * larger));
+        gc.save();
+        gc.setTransform(new Affine());
+        gc.beginPath();
+        gc.rect(x, y, Math.ceil(area.right() * larger) - x, Math.ceil(area.bottom() * larger) - y);
+        gc.clip();
+        gc.setTransform(transform);
+        painting.run();
+        gc.restore();
+        inked = false;
     }
 
     /// Paints in the given order. A border right after the ground that it surrounds is painted before it, as a rectangle that
