@@ -2,11 +2,11 @@ package org.quorate.app.files;
 
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import javafx.animation.Animation;
-import javafx.animation.KeyFrame;
-import javafx.animation.Timeline;
-import javafx.util.Duration;
+import javafx.application.Platform;
 
 /// Looks every two seconds whether somebody else changed the file, or has it open in another window. Tells once for each change.
 public final class DiskWatch {
@@ -17,7 +17,10 @@ public final class DiskWatch {
     private final Consumer<Boolean> gone;
     private final Consumer<Boolean> shared;
     private final String window = UUID.randomUUID().toString();
-    private final Timeline timer = new Timeline(new KeyFrame(Duration.seconds(2), event -> look()));
+    /// no animation, which would wake JavaFX sixty times a second
+    private final Executor later = CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, Platform::runLater);
+    private boolean watching;
+    private boolean waiting;
     /// the changed file that has been told of
     private Optional<FileState> told = Optional.empty();
     private boolean toldGone;
@@ -33,7 +36,6 @@ public final class DiskWatch {
         this.changed = changed;
         this.gone = gone;
         this.shared = shared;
-        timer.setCycleCount(Animation.INDEFINITE);
         store.listen(() -> {
             told = Optional.empty();
             toldGone = false;
@@ -44,11 +46,21 @@ public final class DiskWatch {
     }
 
     public void start() {
-        timer.play();
+        watching = true;
+        if (!waiting) {
+            waiting = true;
+            later.execute(() -> {
+                waiting = false;
+                if (watching) {
+                    start();
+                    look();
+                }
+            });
+        }
     }
 
     public void stop() {
-        timer.stop();
+        watching = false;
         openFiles.closed(window);
     }
 
