@@ -6,7 +6,7 @@ import javafx.animation.Timeline;
 import javafx.util.Duration;
 import org.quorate.analysis.Facts;
 import org.quorate.app.canvas.state.Picture;
-import org.quorate.app.quorum.QuorumWords;
+import org.quorate.app.quorum.QuorumLine;
 import org.quorate.app.task.Newest;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
@@ -37,7 +37,7 @@ final class WarmUp {
                     Facts facts = Facts.of(design.topology());
                     Picture.of(design, facts);
                     checker.check(design, facts);
-                    return QuorumWords.brief(facts);
+                    return QuorumLine.of(facts);
                 }, _ -> {
                 });
             }

@@ -13,7 +13,7 @@ import org.quorate.app.document.Meaning;
 import org.quorate.app.document.Selection;
 import org.quorate.app.files.DesignStore;
 import org.quorate.app.lesson.Sight;
-import org.quorate.app.quorum.QuorumWords;
+import org.quorate.app.quorum.QuorumLine;
 import org.quorate.app.task.Tasks;
 import org.quorate.model.Design;
 import org.quorate.profile.Places;
@@ -31,7 +31,7 @@ import org.quorate.rules.Checker;
 /// @param quorum votes, and how many nodes may fail
 /// @param matrix who is fenced by what
 record Workspace(DesignSession session, Selection selection, DesignStore store, Actions actions, Tasks tasks, BooleanProperty seen, Function<Design, Checker> checker, Sight sight,
-                 Derived<Meaning, CheckResult> check, Derived<Meaning, QuorumWords> quorum, Derived<Meaning, FencingMatrix> matrix) {
+                 Derived<Meaning, CheckResult> check, Derived<Meaning, QuorumLine> quorum, Derived<Meaning, FencingMatrix> matrix) {
 
     static Workspace of(Program program) {
         DesignSession session = new DesignSession(Design.EMPTY, program.clock());
@@ -42,7 +42,7 @@ record Workspace(DesignSession session, Selection selection, DesignStore store, 
         Profiles profiles = new Profiles(program.rules(), Optional.empty(), Places.ofUser().profile());
         return new Workspace(session, new Selection(session), store, new Actions(program.keys()), tasks, seen, design -> profiles.usable(design, store.path()), sight,
                 derived(session, tasks, seen, meaning -> sight.of(profiles.check(meaning.design(), meaning.facts(), store.path()))),
-                derived(session, tasks, seen, meaning -> QuorumWords.brief(meaning.facts())),
+                derived(session, tasks, seen, meaning -> QuorumLine.of(meaning.facts())),
                 derived(session, tasks, seen, meaning -> meaning.facts().fencingMatrix()));
     }
 

@@ -23,6 +23,9 @@ import org.quorate.model.Design;
 /// @param <T> the value
 public final class Derived<I, T> {
 
+    /// How long a stale value is shown as if it were the present one. Most are replaced sooner, and would only flicker.
+    public static final javafx.util.Duration PATIENCE = javafx.util.Duration.millis(200);
+
     private final DesignSession session;
     private final Function<Design, I> input;
     private final Function<? super I, ? extends T> computation;

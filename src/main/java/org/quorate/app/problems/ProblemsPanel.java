@@ -13,7 +13,6 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import javafx.util.Duration;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.control.Labels;
@@ -50,8 +49,7 @@ public final class ProblemsPanel implements Panel {
     private final UnjudgedFoot foot;
     private final Label empty = Labels.of("", "muted", "empty-state");
     private final VBox content;
-    /// most checks end sooner, and the list would only flicker
-    private final PauseTransition patience = new PauseTransition(Duration.millis(200));
+    private final PauseTransition patience = new PauseTransition(Derived.PATIENCE);
     private final ReadOnlyIntegerWrapper count = new ReadOnlyIntegerWrapper();
 
     /// What the panel asks of the window.

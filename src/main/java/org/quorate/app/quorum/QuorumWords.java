@@ -19,23 +19,9 @@ public final class QuorumWords {
     }
 
     public QuorumWords(Facts facts) {
-        this(facts, QuorumTable.of(facts));
-    }
-
-    private QuorumWords(Facts facts, QuorumTable table) {
         this.votes = facts.votes();
-        this.table = table;
+        this.table = QuorumTable.of(facts);
         this.isKnown = facts.origins().corosync();
-    }
-
-    /// Enough for the status bar: it has no [#losses].
-    public static QuorumWords brief(Facts facts) {
-        return new QuorumWords(facts, QuorumTable.ofCounts(facts));
-    }
-
-    /// Whether corosync's options are known; else they are taken to be the usual ones.
-    public boolean isKnown() {
-        return isKnown;
     }
 
     public boolean isQuorate() {
@@ -53,17 +39,6 @@ public final class QuorumWords {
         }
         return isQuorate() ? "Quorate: " + table.allowance() + (isKnown ? "." : ", if corosync.conf is as usual.")
                 : "Not quorate, even with all nodes: %d of %s.".formatted(votes.nodeVotes() + votes.device(), Count.of(votes.quorum(), "vote"));
-    }
-
-    /// For the status bar: `Quorum needs 2 of 3 votes · 1 node may fail`
-    public String line() {
-        return votes.nodes().isEmpty() ? "No cluster nodes" : !isKnown ? "Quorum is not known without corosync.conf"
-                : "Quorum needs %d of %s · %s".formatted(votes.quorum(), Count.of(votes.expected(), "vote"),
-                table.tolerated().isPresent() ? nodes(table.tolerated().getAsInt()) + " may fail" : "never quorate");
-    }
-
-    private static String nodes(int count) {
-        return count == 0 ? "no node" : Count.of(count, "node");
     }
 
     /// Label and value, line by line.

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javafx.animation.PauseTransition;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -14,7 +15,7 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.app.fencing.FencingWords;
 import org.quorate.app.finding.Severities;
-import org.quorate.app.quorum.QuorumWords;
+import org.quorate.app.quorum.QuorumLine;
 import org.quorate.finding.Severity;
 import org.quorate.rules.CheckResult;
 import org.quorate.text.Count;
@@ -40,6 +41,7 @@ public final class StatusItems {
     private final Label target = new Label();
     private final Label saved = new Label();
     private final List<Line> own = new ArrayList<>(List.of(Line.NONE, Line.NONE, Line.NONE, Line.NONE));
+    private final PauseTransition patience = new PauseTransition(Derived.PATIENCE);
     private List<Line> lent = List.of();
 
     /// One entry.
@@ -53,7 +55,7 @@ public final class StatusItems {
 
     /// @param link what the selected link says
     /// @param open shows the panel with that id
-    public StatusItems(DesignSession session, Selection selection, Derived<?, CheckResult> check, Derived<?, QuorumWords> votes,
+    public StatusItems(DesignSession session, Selection selection, Derived<?, CheckResult> check, Derived<?, QuorumLine> votes,
                        Derived<?, FencingMatrix> matrix, Supplier<Optional<String>> link, Consumer<String> open) {
         this.link = link;
         this.session = session;
@@ -64,9 +66,10 @@ public final class StatusItems {
         saved.setId("status-saved");
         objects.setId("status-objects");
         target.setId("status-target");
+        patience.setOnFinished(_ -> fade());
         check.listen(() -> show(check));
-        votes.listen(() -> votes.value().ifPresent(this::show));
-        matrix.listen(() -> matrix.value().ifPresent(this::show));
+        votes.listen(() -> votes.value().filter(_ -> !votes.isStale()).ifPresent(this::show));
+        matrix.listen(() -> matrix.value().filter(_ -> !matrix.isStale()).ifPresent(this::show));
         selection.listen(this::showObjects);
         session.listen((before, after) -> showDesign());
         session.listenSaved(this::showDesign);
@@ -105,11 +108,17 @@ public final class StatusItems {
 
     /// While a newer result is computed, the old one stays, without colour.
     private void show(Derived<?, CheckResult> check) {
-        check.value().ifPresentOrElse(this::show, () -> show(PROBLEMS, line("Checking", "mdi2t-timer-sand", "unknown-icon", "problems")));
-        if (check.isStale()) {
-            Line line = own.get(PROBLEMS);
-            show(PROBLEMS, new Line(line.text(), line.icon(), "unknown-icon", line.leads()));
+        if (check.isStale() && check.value().isPresent()) {
+            patience.play();
+        } else {
+            patience.stop();
+            check.value().ifPresentOrElse(this::show, () -> show(PROBLEMS, line("Checking", "mdi2t-timer-sand", "unknown-icon", "problems")));
         }
+    }
+
+    private void fade() {
+        Line line = own.get(PROBLEMS);
+        show(PROBLEMS, new Line(line.text(), line.icon(), "unknown-icon", line.leads()));
     }
 
     private void show(CheckResult result) {
@@ -125,8 +134,8 @@ public final class StatusItems {
                 : line(String.join(", ", words), Severities.code(result.findings().getFirst().severity()), Severities.style(result.findings().getFirst().severity()), "problems"));
     }
 
-    private void show(QuorumWords words) {
-        show(QUORUM, line(words.line(), "mdi2s-scale-balance", !words.isKnown() ? "unknown-icon" : words.isQuorate() ? "ok-icon" : "error-icon", "quorum"));
+    private void show(QuorumLine words) {
+        show(QUORUM, line(words.text(), "mdi2s-scale-balance", !words.isKnown() ? "unknown-icon" : words.isQuorate() ? "ok-icon" : "error-icon", "quorum"));
     }
 
     private void show(FencingMatrix matrix) {

@@ -45,17 +45,12 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
     }
 
     public static QuorumTable of(Facts facts) {
-        return of(facts, byLoss(facts, QuorumOutlook.of(facts)));
+        QuorumOutlook outlook = QuorumOutlook.of(facts);
+        return new QuorumTable(byCount(outlook).toList(), byLoss(facts, outlook), lastIsReset(facts));
     }
 
-    /// Without single failures, which are most of the work.
-    public static QuorumTable ofCounts(Facts facts) {
-        return of(facts, List.of());
-    }
-
-    private static QuorumTable of(Facts facts, List<Row> byLoss) {
-        return new QuorumTable(byCount(QuorumOutlook.of(facts)).toList(), byLoss,
-                facts.votes().twoNode() && facts.nodes().clusterNodes().size() == 2 && facts.sbd().resetsTheLastOfTwo());
+    private static boolean lastIsReset(Facts facts) {
+        return facts.votes().twoNode() && facts.nodes().clusterNodes().size() == 2 && facts.sbd().resetsTheLastOfTwo();
     }
 
     private static Stream<Row> byCount(QuorumOutlook outlook) {
@@ -65,18 +60,23 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
 
     /// [#tolerated()] by the votes alone, without the rest of the table.
     public static OptionalInt tolerated(Facts facts) {
-        return tolerated(byCount(QuorumOutlook.of(facts)));
+        return tolerated(byCount(QuorumOutlook.of(facts)), false);
     }
 
-    private static OptionalInt tolerated(Stream<Row> byCount) {
-        int quorate = (int) byCount.takeWhile(Row::quorate).count();
+    /// [#tolerated()] without the rest of the table.
+    public static OptionalInt toleratedWithSbd(Facts facts) {
+        return tolerated(byCount(QuorumOutlook.of(facts)), lastIsReset(facts));
+    }
+
+    private static OptionalInt tolerated(Stream<Row> byCount, boolean lastIsReset) {
+        int quorate = (int) (lastIsReset ? byCount.limit(1) : byCount).takeWhile(Row::quorate).count();
         return quorate == 0 ? OptionalInt.empty() : OptionalInt.of(quorate - 1);
     }
 
     /// How many cluster nodes may fail at once, whichever they are, with the device (if any) still there; empty when even the
     /// whole cluster is not quorate.
     public OptionalInt tolerated() {
-        return tolerated(byCount.stream().limit(lastIsReset ? 1 : byCount.size()));
+        return tolerated(byCount.stream(), lastIsReset);
     }
 
     /// The same in words: `one cluster node may fail`

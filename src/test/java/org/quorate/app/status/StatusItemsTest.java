@@ -12,6 +12,9 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.model.ElementId;
+import org.quorate.model.Site;
+import org.quorate.model.edit.Edit;
 
 /// The items of the status bar.
 @ExtendWith(WindowExtension.class)
@@ -35,6 +38,18 @@ class StatusItemsTest {
         window.clickOn("#status-problems");
         Frames.pass();
         assertThat(window.lookup("#status-problems-text").query().isVisible()).isFalse();
+    }
+
+    @Test
+    void theSignOfTheFindingsDoesNotFlickerAtAnEdit(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.settle();
+        Button problems = window.lookup("#status-problems").queryButton();
+        Node sign = problems.getGraphic();
+        Frames.after(() -> {
+            window.session().commit(Edit.put("Add", new Site(ElementId.of("far"), "far")));
+            assertThat(problems.getGraphic()).isSameAs(sign);
+        });
     }
 
     @Test
