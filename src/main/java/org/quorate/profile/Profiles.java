@@ -26,7 +26,7 @@ public record Profiles(Rules standard, Optional<Path> given, Path own) {
     /// Judges a design. A profile that cannot be used is one more finding.
     public CheckResult check(Design design, Facts facts, Optional<Path> file) {
         try {
-            return checker(design, file).check(design, facts);
+            return checker(design, file).checkInParallel(design, facts);
         } catch (IOException | UnusableFileException wrong) {
             return without(String.valueOf(wrong.getMessage()), design, facts);
         }

@@ -55,18 +55,35 @@ public final class Checker {
 
     /// @param facts of the design's topology, for callers that have them already
     public CheckResult check(Design design, Facts facts) {
+        return together(rules.checks().stream().map(rule -> check(rule, design, facts)).toList());
+    }
+
+    /// The same on all processors, for somebody who waits for it.
+    public CheckResult checkInParallel(Design design, Facts facts) {
+        return together(rules.checks().parallelStream().map(rule -> check(rule, design, facts)).toList());
+    }
+
+    private CheckResult check(Rule rule, Design design, Facts facts) {
+        Optional<String> file = Needs.lacking(rule, facts);
+        Optional<String> missing = file.or(() -> rule.missing(facts));
+        if (missing.isPresent()) {
+            return new CheckResult(List.of(), List.of(), List.of(new CheckResult.Unjudged(rule.id(), missing.get(), file.isPresent())));
+        }
+        List<Finding> findings = new ArrayList<>();
+        List<CheckResult.Muted> muted = new ArrayList<>();
+        found(rule, design, facts).forEach(finding ->
+                accepted(finding, design.settings()).ifPresentOrElse(muted::add, () -> findings.add(reminded(finding, design.settings()))));
+        return new CheckResult(findings, muted, List.of());
+    }
+
+    private CheckResult together(List<CheckResult> ofEachRule) {
         List<Finding> findings = new ArrayList<>();
         List<CheckResult.Muted> muted = new ArrayList<>();
         List<CheckResult.Unjudged> unjudged = new ArrayList<>();
-        for (Rule rule : rules.checks()) {
-            Optional<String> file = Needs.lacking(rule, facts);
-            Optional<String> missing = file.or(() -> rule.missing(facts));
-            if (missing.isPresent()) {
-                unjudged.add(new CheckResult.Unjudged(rule.id(), missing.get(), file.isPresent()));
-                continue;
-            }
-            found(rule, design, facts).forEach(finding ->
-                    accepted(finding, design.settings()).ifPresentOrElse(muted::add, () -> findings.add(reminded(finding, design.settings()))));
+        for (CheckResult result : ofEachRule) {
+            findings.addAll(result.findings());
+            muted.addAll(result.muted());
+            unjudged.addAll(result.unjudged());
         }
         // both sorts are stable, so that within a rule the order stays that of the design
         findings.sort(worstFirst());

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
@@ -17,6 +18,16 @@ class CheckerTest {
 
     private static final Designs WRONG = Designs.cluster().nodes(3).quorum("two_node", "1");
     private final Checker checker = new Checker(Rules.standard());
+
+    @Test
+    void inParallelItFindsTheSameInTheSameOrder() {
+        Design design = Designs.cluster().node("a").node("A").quorum("two_node", "1").quorum("expected_votes", "9")
+                .settings(new Settings(List.of(), Map.of("NOD-01", "off"))).design();
+        CheckResult result = checker.check(design);
+        assertThat(List.of(result.findings(), result.muted(), result.unjudged())).noneMatch(List::isEmpty);
+        assertThat(checker.checkInParallel(design, Facts.of(design.topology()))).usingRecursiveComparison()
+                .ignoringFieldsMatchingRegexes(".*fixes").isEqualTo(result);
+    }
 
     @Test
     void severityIsThatOfThePage() {
