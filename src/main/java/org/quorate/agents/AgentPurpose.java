@@ -40,6 +40,11 @@ public final class AgentPurpose {
     private static final Set<String> STORAGE = Set.of("Filesystem", "LVM", "LVM-activate", "ZFS", "Raid1", "mdraid", "crypt", "drbd",
             "iscsi", "sfex", "sg_persist", "mpathpersist", "vdo-vol");
 
+    private static final Set<String> NEEDED_ON_EACH_NODE = Set.of("controld", "lvmlockd", "clvm", "o2cb", "SAPHanaTopology", "CTDB");
+    private static final Set<String> FOR_EACH_NODE = Set.of("azure-events", "azure-events-az", "ping", "ethmonitor");
+    private static final Set<String> FOR_ONE_NODE =
+            Set.of("ZFS", "Filesystem", "LVM", "LVM-activate", "Raid1", "mdraid", "IPaddr", "IPaddr2", "VirtualDomain", "Xen");
+
     private AgentPurpose() {
     }
 
@@ -86,16 +91,16 @@ public final class AgentPurpose {
 
     /// Whether other resources need it on each node that they run on.
     public static boolean isNeededOnEachNode(Primitive primitive) {
-        return primitive.agent().type().matches("controld|lvmlockd|clvm|o2cb|SAPHanaTopology|CTDB");
+        return NEEDED_ON_EACH_NODE.contains(primitive.agent().type());
     }
 
     /// Whether it is made for a clone without roles.
     public static boolean isForEachNode(Primitive primitive) {
-        return isNeededOnEachNode(primitive) || primitive.agent().type().matches("azure-events(-az)?|ping|ethmonitor");
+        return isNeededOnEachNode(primitive) || FOR_EACH_NODE.contains(primitive.agent().type());
     }
 
     /// Whether it brings storage, an address or a machine, which two nodes as a rule may not have at once.
     public static boolean isForOneNode(Primitive primitive) {
-        return primitive.agent().type().matches("ZFS|Filesystem|LVM(-activate)?|Raid1|mdraid|IPaddr2?|VirtualDomain|Xen");
+        return FOR_ONE_NODE.contains(primitive.agent().type());
     }
 }

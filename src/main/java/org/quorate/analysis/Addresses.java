@@ -4,9 +4,16 @@ import java.math.BigInteger;
 import java.net.InetAddress;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// IP addresses as texts. Names are never looked up.
 public final class Addresses {
+
+    private static final Pattern PREFIX = Pattern.compile("\\d{1,3}");
+    private static final Pattern WITH_PREFIX = Pattern.compile("/\\d+$");
+    private static final Pattern DIGITS = Pattern.compile("[0-9.]+");
+    private static final Pattern QUAD = Pattern.compile("[0-9]+([.][0-9]+){3}");
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*");
 
     private Addresses() {
     }
@@ -22,6 +29,11 @@ public final class Addresses {
         return parsed(plain(text)).isPresent();
     }
 
+    /// Whether it is an address by which a machine reaches only itself.
+    public static boolean isLoopback(String text) {
+        return parsed(plain(text)).filter(InetAddress::isLoopbackAddress).isPresent();
+    }
+
     /// Whether an address is in a network.
     ///
     /// @param subnet `192.0.2.0/24`
@@ -30,7 +42,7 @@ public final class Addresses {
         String[] parts = subnet.strip().split("/", 2);
         Optional<byte[]> network = parsed(parts[0]).map(InetAddress::getAddress);
         Optional<byte[]> own = parsed(plain(address)).map(InetAddress::getAddress);
-        if (parts.length < 2 || !parts[1].matches("\\d{1,3}") || network.isEmpty() || own.isEmpty()) {
+        if (parts.length < 2 || !PREFIX.matcher(parts[1]).matches() || network.isEmpty() || own.isEmpty()) {
             return Optional.empty();
         }
         int rest = network.get().length * 8 - Integer.parseInt(parts[1]);
@@ -40,12 +52,16 @@ public final class Addresses {
 
     /// Whether a text is an address or can be the name of a host: `10.0.0.991` is neither.
     public static boolean isPossible(String text) {
-        String address = text.strip().replaceFirst("/\\d+$", "");
-        return address.matches("[0-9.]+") ? address.matches("[0-9]+([.][0-9]+){3}") && parsed(address).isPresent()
-                : parsed(address).isPresent() || address.matches("[A-Za-z0-9_][A-Za-z0-9_.-]*");
+        String address = WITH_PREFIX.matcher(text.strip()).replaceFirst("");
+        return DIGITS.matcher(address).matches() ? QUAD.matcher(address).matches() && parsed(address).isPresent()
+                : parsed(address).isPresent() || NAME.matcher(address).matches();
     }
 
     private static Optional<InetAddress> parsed(String text) {
+        // most names show at once, and an exception is dear
+        if (!text.contains(":") && (text.isEmpty() || !Character.isDigit(text.charAt(0)))) {
+            return Optional.empty();
+        }
         try {
             return Optional.of(InetAddress.ofLiteral(text));
         } catch (IllegalArgumentException name) {

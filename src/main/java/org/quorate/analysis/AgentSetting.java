@@ -24,8 +24,8 @@ record AgentSetting(List<NvSet> parameters, Resource outermost) {
     }
 
     Optional<String> value(String name) {
-        boolean varies = parameters.stream().anyMatch(set -> set.rule().isPresent() && set.pair(name).isPresent());
-        return NvSet.text(parameters, name).filter(text -> !varies && !text.isEmpty() && !text.equals("lrm://"));
+        return NvSet.text(parameters, name).filter(text -> !text.isEmpty() && !text.equals("lrm://")
+                && parameters.stream().noneMatch(set -> set.rule().isPresent() && set.pair(name).isPresent()));
     }
 
     boolean lacks(String name) {

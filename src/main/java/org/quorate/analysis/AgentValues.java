@@ -41,8 +41,9 @@ public final class AgentValues {
     }
 
     private static Optional<Unfit> unfit(Primitive primitive, Parameter parameter, String value) {
+        String type = primitive.agent().type();
         // agents in Python read words in any case
-        boolean isScript = !primitive.isFenceDevice() && !primitive.agent().type().matches("(azure|gcp)-.*");
+        boolean isScript = !primitive.isFenceDevice() && !type.startsWith("azure-") && !type.startsWith("gcp-");
         Optional<String> expected = switch (parameter.type()) {
             case BOOLEAN ->
                     Optional.of("true or false").filter(_ -> !value.matches(FALSE) && !value.matches(isScript ? AgentSetting.TRUE : FLAG));

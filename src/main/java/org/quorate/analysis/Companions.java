@@ -88,7 +88,7 @@ public final class Companions {
     private Optional<Lack> inCloud() {
         boolean isTold = facts.topology().all(Primitive.class).filter(each -> !each.isFenceDevice())
                 .anyMatch(each -> AgentPurpose.isAddress(each.agent()) && Platform.of(each).isPresent()
-                        || each.agent().type().matches("anything|haproxy.*")
+                        || each.agent().type().equals("anything") || each.agent().type().startsWith("haproxy")
                         || each.agent().provider().filter(name -> !Set.of("heartbeat", "pacemaker", "suse", "linbit").contains(name))
                                 .isPresent());
         return all("IPaddr2").stream().findFirst().flatMap(address -> facts.platform().flatMap(platform -> switch (platform) {

@@ -1,7 +1,6 @@
 package org.quorate.analysis;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
@@ -32,23 +31,33 @@ public final class FaultTree {
         parts.forEach(part -> index.put(part, index.size()));
         all = new int[parts.size()][];
         any = new int[parts.size()][][];
-        List<List<Integer>> usedBy = new ArrayList<>();
-        parts.forEach(_ -> usedBy.add(new ArrayList<>()));
+        users = new int[parts.size()][0];
+        BitSet born = new BitSet();
         for (int i = 0; i < all.length; i++) {
             Needs own = needs.get(parts.get(i));
             all[i] = numbers(own.all());
             // an alternative of which nothing is known always works
-            any[i] = own.any().stream().filter(group -> index.keySet().containsAll(group)).map(this::numbers).toArray(int[][]::new);
-            int user = i;
-            Arrays.stream(all[i]).forEach(input -> usedBy.get(input).add(user));
-            Arrays.stream(any[i]).flatMapToInt(Arrays::stream).forEach(input -> usedBy.get(input).add(user));
-        }
-        users = usedBy.stream().map(list -> list.stream().mapToInt(Integer::intValue).distinct().toArray()).toArray(int[][]::new);
-        BitSet born = new BitSet();
-        for (int i = 0; i < any.length; i++) {
-            born.set(i, Arrays.stream(any[i]).anyMatch(group -> group.length == 0));
+            any[i] = own.any().isEmpty() ? new int[0][] : own.any().stream().filter(group -> index.keySet().containsAll(group)).map(this::numbers).toArray(int[][]::new);
+            use(all[i], i);
+            for (int[] group : any[i]) {
+                use(group, i);
+                if (group.length == 0) {
+                    born.set(i);
+                }
+            }
         }
         never = spread(born);
+    }
+
+    /// @param user no lower than those before
+    private void use(int[] inputs, int user) {
+        for (int input : inputs) {
+            int count = users[input].length;
+            if (count == 0 || users[input][count - 1] != user) {
+                users[input] = Arrays.copyOf(users[input], count + 1);
+                users[input][count] = user;
+            }
+        }
     }
 
     /// What a part needs.
@@ -61,7 +70,15 @@ public final class FaultTree {
     }
 
     private int[] numbers(Collection<Part> wanted) {
-        return wanted.stream().map(index::get).filter(java.util.Objects::nonNull).mapToInt(Integer::intValue).toArray();
+        int[] numbers = new int[wanted.size()];
+        int count = 0;
+        for (Part part : wanted) {
+            Integer number = index.get(part);
+            if (number != null) {
+                numbers[count++] = number;
+            }
+        }
+        return Arrays.copyOf(numbers, count);
     }
 
     /// All parts; their numbers are their places here.

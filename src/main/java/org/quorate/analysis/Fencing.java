@@ -118,9 +118,8 @@ public final class Fencing {
     ///
     /// Source: daemons/fenced/fenced_remote.c (`request_peer_fencing`, `stonith_choose_peer`), fenced_commands.c (`stonith_watchdog_targets`)
     public boolean isByWatchdog(Node node) {
-        List<FencingLevel> levels = levels(node.name());
         return node.kind() != Node.Kind.GUEST && isByWatchdog() && isWatched(node.name())
-                && (levels.isEmpty() || levels.stream().anyMatch(level -> level.devices().contains(WATCHDOG)));
+                && (levels(node.name()).isEmpty() || levels(node.name()).stream().anyMatch(level -> level.devices().contains(WATCHDOG)));
     }
 
     private boolean isWatched(String node) {
@@ -206,8 +205,8 @@ public final class Fencing {
 
     private List<FencingLevel> levelsFor(String node) {
         List<FencingLevel> matching = topology.all(FencingLevel.class)
-                .filter(level -> Numbers.integer(level.index()).filter(index -> index >= 1 && index <= 9).isPresent())
-                .filter(level -> matches(level.target(), node)).toList();
+                .filter(level -> matches(level.target(), node))
+                .filter(level -> Numbers.integer(level.index()).filter(index -> index >= 1 && index <= 9).isPresent()).toList();
         Optional<FencingLevel.Target> target = matching.stream().map(FencingLevel::target)
                 .filter(FencingLevel.NodeTarget.class::isInstance).findFirst()
                 .or(() -> matching.stream().map(FencingLevel::target).findFirst());

@@ -77,11 +77,17 @@ public final class NodeScores {
         scores[place] = scores[place] == CLOSED ? score : Score.add(scores[place], score);
     }
 
-    void ruleOut(Predicate<String> names) {
-        places.forEach((node, place) -> {
-            if (scores[place] != CLOSED && names.test(node)) {
+    /// Where the scores of some nodes stand, in this one and all copies.
+    int[] places(Predicate<String> names) {
+        return places.entrySet().stream().filter(node -> names.test(node.getKey())).mapToInt(Map.Entry::getValue).toArray();
+    }
+
+    /// @param closed of [#places]
+    void ruleOut(int[] closed) {
+        for (int place : closed) {
+            if (scores[place] != CLOSED) {
                 scores[place] = -Score.LIMIT;
             }
-        });
+        }
     }
 }

@@ -1,6 +1,5 @@
 package org.quorate.analysis;
 
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.model.Primitive;
@@ -46,7 +45,12 @@ public enum Platform {
 
     /// The cloud that a resource or a fence device speaks to.
     public static Optional<Platform> of(Primitive primitive) {
-        return Arrays.stream(values()).filter(platform -> platform.agents.contains(primitive.agent().type())).findFirst();
+        for (Platform platform : values()) {
+            if (platform.agents.contains(primitive.agent().type())) {
+                return Optional.of(platform);
+            }
+        }
+        return Optional.empty();
     }
 
     static Optional<Platform> of(Topology topology) {

@@ -25,6 +25,7 @@ public final class Preferences {
     /// of what no constraint speaks of, and of what never runs on remote and guest nodes besides
     private final NodeScores everywhere;
     private final NodeScores onClusterNodes;
+    private final int[] remote;
     /// many resources have the same rules, such as that which keeps virtual machines on cluster nodes
     private final Map<List<CibRule>, Map<String, Integer>> byRules = new ConcurrentHashMap<>();
 
@@ -34,8 +35,9 @@ public final class Preferences {
         constraints = LocationIndex.of(facts.topology(), facts.resources());
         boolean symmetric = facts.topology().cluster().property("symmetric-cluster").map(value -> !CibBoolean.isFalse(value)).orElse(true);
         everywhere = NodeScores.of(facts.nodes(), symmetric);
+        remote = everywhere.places(this::isRemote);
         onClusterNodes = everywhere.copy();
-        onClusterNodes.ruleOut(this::isRemote);
+        onClusterNodes.ruleOut(remote);
     }
 
     static Preferences of(Facts facts) {
@@ -64,10 +66,10 @@ public final class Preferences {
             }
         }
         if (anyExclusive) {
-            scores.ruleOut(node -> !exclusive.contains(node));
+            scores.ruleOut(scores.places(node -> !exclusive.contains(node)));
         }
         if (clusterNodesOnly) {
-            scores.ruleOut(this::isRemote);
+            scores.ruleOut(remote);
         }
         return scores;
     }

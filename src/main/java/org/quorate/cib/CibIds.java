@@ -91,13 +91,14 @@ public final class CibIds {
     }
 
     private static String sanitised(String id) {
-        StringBuilder all = new StringBuilder(id.length());
-        for (int i = 0; i < id.length(); i++) {
-            if (isKept(id.charAt(i))) {
-                all.append(id.charAt(i));
+        char[] all = id.toCharArray();
+        int length = 0;
+        for (char c : all) {
+            if (isKept(c)) {
+                all[length++] = c;
             }
         }
-        String kept = all.toString();
+        String kept = length == all.length ? id : new String(all, 0, length);
         return kept.isEmpty() || !Character.isLetter(kept.charAt(0)) && kept.charAt(0) != '_' ? "_" + kept : kept;
     }
 }

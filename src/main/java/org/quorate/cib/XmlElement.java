@@ -31,6 +31,8 @@ public record XmlElement(String name, Map<String, String> attributes, List<XmlEl
 
     private void addTo(List<XmlElement> all) {
         all.add(this);
-        children.forEach(child -> child.addTo(all));
+        for (int i = 0; i < children.size(); i++) {
+            children.get(i).addTo(all);
+        }
     }
 }

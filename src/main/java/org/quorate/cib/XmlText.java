@@ -77,12 +77,10 @@ public final class XmlText {
 
     /// Whether XML can hold the text. It cannot hold control characters other than tab and line breaks, nor halves of pairs.
     public static boolean canHold(String text) {
-        for (int i = 0; i < text.length();) {
-            int c = text.codePointAt(i);
-            if (!canHold(c)) {
-                return false;
+        for (char c : text.toCharArray()) {
+            if (c < ' ' || c >= Character.MIN_SURROGATE) {
+                return text.codePoints().allMatch(XmlText::canHold);
             }
-            i += Character.charCount(c);
         }
         return true;
     }

@@ -41,7 +41,8 @@ public record NvSet(Optional<String> id, Optional<String> reference, Optional<St
 
     /// Asked more often than anything else, so without a stream.
     private @Nullable Nv find(String name) {
-        for (Nv pair : pairs) {
+        for (int i = 0, count = pairs.size(); i < count; i++) {
+            Nv pair = pairs.get(i);
             if (pair.name().equals(name)) {
                 return pair;
             }
@@ -66,7 +67,12 @@ public record NvSet(Optional<String> id, Optional<String> reference, Optional<St
 
     /// Whether any set, with or without a rule, has the name.
     public static boolean names(List<NvSet> sets, String name) {
-        return sets.stream().anyMatch(set -> set.pair(name).isPresent());
+        for (NvSet set : sets) {
+            if (set.find(name) != null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// The sets with one name set to a text (in the sets that say what it is, else in the first unconditional one, made when there is none), or removed when

@@ -309,7 +309,7 @@ public final class OutlinePanel implements Panel {
         @Override
         protected void updateItem(Outline.@Nullable Line line, boolean empty) {
             super.updateItem(line, empty);
-            setText(null);
+            setText(!empty && line instanceof Outline.Heading(String title) ? title : null);
             setPrefWidth(0);
             if (empty || line == null || line instanceof Outline.Heading
                     || line instanceof Outline.Item(ElementId id) && !session.design().topology().elements().contains(id)) {
@@ -319,7 +319,7 @@ public final class OutlinePanel implements Panel {
             }
             if (!empty && line != null) {
                 switch (line) {
-                    case Outline.Heading(String title) -> setText(title);
+                    case Outline.Heading _ -> { }
                     case Outline.Whole(String title, int values) -> show(title, Count.of(values, "value"), Optional.empty(), Optional.empty());
                     case Outline.Tally(Kind kind, List<ElementId> ids) -> {
                         long errors = ids.stream().filter(id -> worst.get(id) == Severity.ERROR).count();

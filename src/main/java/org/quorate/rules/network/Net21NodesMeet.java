@@ -33,8 +33,7 @@ final class Net21NodesMeet implements Rule {
     }
 
     private static boolean isLoopback(String address) {
-        return address.equals("localhost")
-                || Stream.of("127.0.0.0/8", "::1/128").anyMatch(net -> Addresses.isIn(address, net).orElse(false));
+        return address.equals("localhost") || Addresses.isLoopback(address);
     }
 
     /// The size of the networks is not known, so that this is a guess.

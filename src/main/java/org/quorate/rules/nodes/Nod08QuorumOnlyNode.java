@@ -47,7 +47,7 @@ final class Nod08QuorumOnlyNode implements Rule {
 
     /// Whether a service may run on a node where nobody wants it in particular.
     private static boolean drifts(Facts facts, Resource service, Node node) {
-        return facts.locations().allows(service, node) && facts.locations().score(service, node).filter(score -> score > 0).isEmpty();
+        return facts.locations().score(service, node).filter(score -> score == 0).isPresent();
     }
 
     /// Where the cluster heeds capacity, a small node gets what it can hold.

@@ -250,7 +250,7 @@ final class Ops11KnownWords implements Rule {
     }
 
     private static Stream<Problem> misspelt(Primitive primitive) {
-        return ofOperations("An operation of %s has".formatted(primitive.name()), primitive.operations().stream().flatMap(each -> Stream
+        return ofOperations("An operation of " + primitive.name() + " has", primitive.operations().stream().flatMap(each -> Stream
                 .concat(each.options().keySet().stream(), Stream.concat(names(each.meta()), names(each.attributes())))),
                 List.of(primitive.id()));
     }

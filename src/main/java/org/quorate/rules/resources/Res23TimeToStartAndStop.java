@@ -66,9 +66,9 @@ final class Res23TimeToStartAndStop implements Rule {
 
     static Optional<Long> advice(Primitive primitive, String action) {
         // systemd ends a unit by itself after 90 s; no time can be told for a script of LSB
-        return AdvisedOperations.actions(primitive.agent()).stream().filter(_ -> !primitive.agent().standard().equals("lsb"))
-                .filter(each -> each.name().equals(action)).flatMap(each -> each.timeout().stream())
-                .flatMap(text -> Durations.millis(text).stream()).findFirst();
+        return primitive.agent().standard().equals("lsb") ? Optional.empty() : AdvisedOperations.actions(primitive.agent()).stream()
+                .filter(each -> each.name().equals(action)).map(each -> each.timeout().flatMap(Durations::millis))
+                .filter(Optional::isPresent).findFirst().orElse(Optional.empty());
     }
 
     /// Whether anything fences the node of what cannot be stopped.

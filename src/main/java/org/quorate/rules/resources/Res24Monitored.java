@@ -45,7 +45,7 @@ final class Res24Monitored implements Rule {
     }
 
     private static Stream<List<Primitive>> byAgent(Facts facts, Predicate<Primitive> filter) {
-        return facts.topology().all(Primitive.class).filter(primitive -> !isWatched(primitive)).filter(filter)
+        return facts.topology().all(Primitive.class).filter(filter).filter(primitive -> !isWatched(primitive))
                 .collect(Collectors.groupingBy(Primitive::agent, LinkedHashMap::new, Collectors.toList())).values().stream();
     }
 
@@ -60,8 +60,8 @@ final class Res24Monitored implements Rule {
     }
 
     private static boolean isPromotable(Facts facts, Primitive primitive) {
-        return Actions.mayPromote(primitive.agent())
-                && facts.resources().cloneOf(primitive.name()).filter(Clone::isPromotable).isPresent();
+        return facts.resources().cloneOf(primitive.name()).filter(Clone::isPromotable).isPresent()
+                && Actions.mayPromote(primitive.agent());
     }
 
     private static Problem unmonitored(List<Primitive> alike) {

@@ -49,7 +49,7 @@ final class Res32PromotedBeforeUse implements Rule {
                 mounts.stream().map(mount -> mount.parameter("device")).distinct().count() > drbd.getOrDefault(true, List.of()).size()
                         && mounts.stream().allMatch(mount -> resource(mount).isEmpty() && problem(facts, mount).isEmpty());
         boolean hasVolumes = drbd.getOrDefault(true, List.of()).isEmpty() && mounts.isEmpty()
-                && facts.topology().all(Primitive.class).anyMatch(each -> each.agent().type().matches("LVM(?:-activate)?"));
+                && facts.topology().all(Primitive.class).map(each -> each.agent().type()).anyMatch(Set.of("LVM", "LVM-activate")::contains);
         return drbd.getOrDefault(false, List.of()).stream().filter(_ -> isShort || hasVolumes)
                 .map(loose -> Problem.of("Nothing ties %s to what uses its device: it may be promoted too late, or on another node."
                         .formatted(loose.name()), loose.id()).as(Severity.WARNING));

@@ -75,8 +75,8 @@ final class Res42StaysWhenNodesReturn implements Rule {
                 && parts.stream().noneMatch(each -> each.isFenceDevice() || each.isRemoteConnection() || each.machine().isPresent()
                         || each.meta("allow-migrate").filter(CibBoolean::isTrue).isPresent());
         List<Node> allowed = moves ? facts.locations().allowed(resource) : List.of();
-        boolean isLeft = facts.locations().of(resource).stream().anyMatch(Constraint::isLeftByCommand);
-        if (isLeft || allowed.size() < 2 || facts.locations().preferred(resource).isEmpty()) {
+        if (allowed.size() < 2 || facts.locations().preferred(resource).isEmpty()
+                || facts.locations().of(resource).stream().anyMatch(Constraint::isLeftByCommand)) {
             return Optional.empty();
         }
         Node home = allowed.stream().reduce((one, other) -> score(facts, resource, other) > score(facts, resource, one) ? other : one)

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentPurpose;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Prerequisite;
 import org.quorate.analysis.Resources;
 import org.quorate.analysis.ToldAttributes;
@@ -46,11 +47,11 @@ final class Res55ServedTogether implements Rule {
     /// What serves nothing, while a service has none of its kind.
     private static Stream<Problem> unused(Facts facts, List<Stack> stacks, Predicate<Primitive> kind, Predicate<Primitive> offered,
             Predicate<Primitive> mayUse) {
-        List<Primitive> services = stacks.stream().filter(stack -> !stack.has(kind)).flatMap(stack -> stack.parts().stream())
-                .filter(each -> isService(facts, each) && mayUse.test(each)).toList();
-        return stacks.stream().filter(Stack::isBare)
+        Lazy<List<Primitive>> services = new Lazy<>(() -> stacks.stream().filter(stack -> !stack.has(kind))
+                .flatMap(stack -> stack.parts().stream()).filter(each -> isService(facts, each) && mayUse.test(each)).toList());
+        return stacks.stream().filter(stack -> stack.has(offered) && stack.isBare())
                 .flatMap(stack -> stack.parts().stream().filter(each -> offered.test(each) && isFree(facts, each)).limit(1))
-                .flatMap(offer -> services.stream()
+                .flatMap(offer -> services.get().stream()
                         .filter(each -> !Collections.disjoint(facts.locations().allowed(each), facts.locations().allowed(offer))).limit(1)
                         .map(service -> problem(facts, offer, service)));
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.Lazy;
 import org.quorate.simulate.quorum.Partitioning.Partition;
 
 /// Where the votes stand: what each node that is up has come to know, and the quorum device. The order of events is the
@@ -26,7 +26,7 @@ public final class VoteState {
     private final Set<String> deviceVotes;
     /// what nodes have on disk, by index
     private final Map<Integer, Integer> mostExpected;
-    private volatile @Nullable List<PartitionVotes> counted;
+    private final Lazy<List<PartitionVotes>> counted = new Lazy<>(this::count);
 
     private VoteState(VoteRules rules, Ring.Maker rings, Map<Integer, NodeQuorum> nodes, List<Partition> partitions, Qnetd.Decision decision,
                       Map<Integer, Integer> mostExpected) {
@@ -156,13 +156,12 @@ public final class VoteState {
 
     /// How each partition stands, in the order of the event that made them.
     public List<PartitionVotes> partitions() {
-        List<PartitionVotes> known = counted;
-        if (known == null) {
-            known = partitions.stream().map(partition -> new PartitionVotes(partition.nodes().stream().map(rules::index).sorted()
-                    .map(index -> counted(nodes.get(index))).toList())).toList();
-            counted = known;
-        }
-        return known;
+        return counted.get();
+    }
+
+    private List<PartitionVotes> count() {
+        return partitions.stream().map(partition -> new PartitionVotes(partition.nodes().stream().map(rules::index).sorted()
+                .map(index -> counted(nodes.get(index))).toList())).toList();
     }
 
     private NodeVotes counted(NodeQuorum node) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.Lazy;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.Numbers;
 
@@ -15,7 +16,7 @@ final class CibTree {
 
     private final XmlElement root;
     /// made when the first reference is met
-    private volatile @Nullable Map<String, XmlElement> byNameAndId;
+    private final Lazy<Map<String, XmlElement>> byNameAndId = new Lazy<>(this::byNameAndId);
 
     CibTree(XmlElement root) {
         this.root = root;
@@ -49,18 +50,13 @@ final class CibTree {
     /// The element itself, or what its `id-ref` names; null when that does not exist.
     @Nullable XmlElement resolved(XmlElement element) {
         String reference = text(element, "id-ref");
-        return reference == null ? element : byNameAndId().get(element.name() + " " + reference);
+        return reference == null ? element : byNameAndId.get().get(element.name() + " " + reference);
     }
 
     private Map<String, XmlElement> byNameAndId() {
-        Map<String, XmlElement> known = byNameAndId;
-        if (known != null) {
-            return known;
-        }
         Map<String, XmlElement> all = new HashMap<>();
         children(root, "configuration").flatMap(XmlElement::all)
                 .forEach(element -> element.attribute("id").ifPresent(id -> all.putIfAbsent(element.name() + " " + id, element)));
-        byNameAndId = all;
         return all;
     }
 

@@ -69,7 +69,7 @@ public final class CloneNumbers {
     }
 
     private static boolean isNumbered(String instance) {
-        return instance.matches(".+:\\d+");
+        return instance.contains(":") && instance.matches(".+:\\d+");
     }
 
     private static String resource(String instance) {
