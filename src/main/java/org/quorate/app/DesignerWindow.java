@@ -117,17 +117,17 @@ public final class DesignerWindow {
                 : Doubts.of(work.checker().apply(meaning.design()), program.rules(), meaning.design(), meaning.facts()));
         reports = new ReportCommand(work.store(), program.rules(), work.tasks(), dialogs, notices);
         compare = new CompareMode(work.session(), work.store(), work.tasks(), work.actions(), new CompareMode.Window(frame, canvas, dialogs, program.themes().themeProperty(), work.checker(), exports::save, reports::since));
+        edits = new EditCommands(work.session(), work.selection(), dialogs, notices, canvas::shows, canvas::drawnInside,
+                canvas::paste, canvas::linkRemoval);
         lesson = new LessonMode(work.session(), work.selection(), work.store(), work.tasks(), work.actions(), new LessonMode.Window(frame, canvas, whatIf, dialogs, this::welcome,
                 folder -> compare.compareWith(new Version("A solution", () -> Opened.fresh(folder.solution(), List.of()))), findings -> {
                     if (work.sight().show(findings)) {
                         work.check().refresh();
                         whatIf.refreshDoubts();
                     }
-                }, panels.inspector()::showLocks), program.attempts());
+                }, panels.inspector()::showLocks, edits::mayDropCut), program.attempts());
         DiskNotices disk = new DiskNotices(work, notices, compare, files::reload, program.recovery(), autosave);
         diskWatch = new DiskWatch(work.store(), program.openFiles(), disk::tellChanged, disk::tellGone, disk::tellBeside);
-        edits = new EditCommands(work.session(), work.selection(), dialogs, notices, canvas::shows, canvas::drawnInside,
-                canvas::paste, canvas::linkRemoval);
         StackPane layers = new StackPane(frame, notices.notes());
         bind(new Finder(work.session(), work.actions(), this::go, this::add, layers));
         build(layers);
@@ -344,7 +344,7 @@ public final class DesignerWindow {
         stage.setScene(scene);
         stage.setOnCloseRequest(event -> {
             Typing.end(scene);
-            if ((lesson.isOn() || edits.mayDropCut()) && files.mayLeave()) {
+            if (files.mayLeave()) {
                 leave();
             } else {
                 event.consume();
@@ -480,6 +480,11 @@ public final class DesignerWindow {
             @Override
             public boolean keeps() {
                 return lesson.keep();
+            }
+
+            @Override
+            public boolean mayDropCut() {
+                return edits.mayDropCut();
             }
 
             @Override

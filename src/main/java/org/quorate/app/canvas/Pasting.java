@@ -17,8 +17,11 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
+import org.quorate.model.Network;
+import org.quorate.model.Note;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
+import org.quorate.model.Site;
 import org.quorate.model.edit.Edit;
 
 /// Puts copies where the user points, or into what is selected, as one step.
@@ -46,6 +49,13 @@ final class Pasting {
         Design after = pasted.edit().apply(model.picture().design());
         Facts facts = Facts.of(after.topology());
         List<ElementId> standing = Relocation.standing(after, facts, pasted.shows());
+        List<Element> shown = pasted.shows().stream().flatMap(id -> after.topology().find(id).stream()).toList();
+        if (at.isPresent() && !shown.isEmpty() && shown.stream().allMatch(each -> each instanceof Site || each instanceof Note)) {
+            return new Pasted(onTheGround(pasted, at.get()), Optional.empty());
+        }
+        if (!shown.isEmpty() && shown.stream().allMatch(Network.class::isInstance)) {
+            return new Pasted(pasted.edit(), Optional.of("A network has no place of its own: it is drawn where something is plugged into it"));
+        }
         if (standing.isEmpty()) {
             return new Pasted(pasted.edit(), over.map(_ -> Relocation.of(after, facts, pasted.shows(), Optional.empty()))
                     .filter(Verdict.Refusal.class::isInstance).map(Verdict::sentence));
@@ -73,6 +83,13 @@ final class Pasting {
                     model.viewport().worldY(at.get().getY())));
         }
         return new Pasted(edit, refusal);
+    }
+
+    /// Sites and notes stand in nothing. The first comes to the pointer, and the others find room.
+    private Edit onTheGround(Offer pasted, Point2D at) {
+        return pasted.edit().then(Edit.of("", design -> design.withDiagram(design.diagram().without(new HashSet<>(pasted.shows())))))
+                .then(Movable.dropped(model.picture(), pasted.shows().getFirst(), Optional.empty(), model.viewport().worldX(at.getX()),
+                        model.viewport().worldY(at.getY())));
     }
 
     /// What may take it, the innermost first; empty stands for the ground, which only the pointer can mean.

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import javafx.scene.input.Clipboard;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.control.Copied;
@@ -24,21 +23,6 @@ import org.quorate.text.Names;
 /// Elements on the system's clipboard, as the text of a design: they can be pasted into another window, and into a file.
 final class DesignClipboard {
 
-    private record Cut(List<ElementId> ids, Design before, Design after) {
-
-        /// As a copy, where one of its names has been given to something else.
-        Design putBack(Design now) {
-            return Reinstatement.of(before, after, now)
-                    .or(() -> Copying.paste(now, Copying.clip(before, ids)).map(copy -> copy.edit().apply(now))).orElse(now);
-        }
-
-        /// What has been back since and is missing again was deleted.
-        boolean waits(Stream<Design> wayBack) {
-            return wayBack.takeWhile(design -> design != after)
-                    .noneMatch(design -> ids.stream().anyMatch(design.topology().elements()::contains));
-        }
-    }
-
     private String written = "";
     private Optional<Cut> cut = Optional.empty();
 
@@ -51,8 +35,17 @@ final class DesignClipboard {
     }
 
     /// What was put here last has been taken out of its design.
-    void wasCut(List<ElementId> ids, Design before, Design after) {
-        cut = Optional.of(new Cut(ids, before, after));
+    void wasCut(Cut last) {
+        cut = Optional.of(last);
+    }
+
+    Optional<Cut> cut() {
+        return cut;
+    }
+
+    /// Whether a paste would bring it.
+    boolean holds(Cut one) {
+        return cut.filter(last -> last == one && written.equals(Clipboard.getSystemClipboard().getString())).isPresent();
     }
 
     /// In another design, what was cut is pasted like a copy.
@@ -73,17 +66,9 @@ final class DesignClipboard {
     }
 
     private Optional<Offer> move(Design design) {
-        return cut.filter(_ -> written.equals(Clipboard.getSystemClipboard().getString()))
+        return cut.filter(this::holds)
                 .flatMap(last -> Reinstatement.of(last.before(), last.after(), design)
                         .map(back -> new Offer("Paste what was cut", Edit.of("Paste what was cut", _ -> back), last.ids())));
-    }
-
-    /// Puts back what was cut and has not been pasted since.
-    ///
-    /// @param wayBack the present design and those before it
-    Optional<Edit> unpasted(Stream<Design> wayBack) {
-        return cut.filter(last -> last.waits(wayBack)).map(last -> Edit
-                .of("Put back %s (cut and not pasted)".formatted(whatWasCut()), last::putBack));
     }
 
     /// The design that still had what was cut; an empty one when nothing is.
@@ -116,11 +101,6 @@ final class DesignClipboard {
                 .orElse("There is nothing of a design on the clipboard.");
     }
 
-    /// What was cut, in words.
-    String whatWasCut() {
-        return cut.map(last -> Deletion.of(last.before(), last.ids()).what()).orElse("");
-    }
-
     /// What did not come along with that which has been pasted into a design.
     Optional<String> notCopied(Design before, Design design) {
         return Optional.ofNullable(Clipboard.getSystemClipboard().getString())
@@ -134,7 +114,7 @@ final class DesignClipboard {
 
     /// Whether what was cut is still missing, and can come back only as a copy, since one of its names has been given to something else.
     boolean hasLostItsName(Design design) {
-        return cut.filter(last -> written.equals(Clipboard.getSystemClipboard().getString())
+        return cut.filter(last -> holds(last)
                 && last.ids().stream().noneMatch(design.topology().elements()::contains)
                 && Reinstatement.of(last.before(), last.after(), design).isEmpty()).isPresent();
     }

@@ -46,6 +46,7 @@ public final class EditCommands {
 
     private Supplier<Comments> comments = () -> Comments.NONE;
     private Comments commentsAtCut = Comments.NONE;
+    private final Unpasted unpasted;
     private final DesignSession session;
     private final Selection selection;
     private final Dialogs dialogs;
@@ -70,6 +71,7 @@ public final class EditCommands {
         this.inSight = inSight;
         this.drawnInside = drawnInside;
         this.link = link;
+        unpasted = new Unpasted(session, clipboard, dialogs, notices);
     }
 
     private void travel(Runnable step) {
@@ -96,6 +98,9 @@ public final class EditCommands {
             notices.close(NOT_COPIED);
             if (now.isEmpty() || !now.equals(file)) {
                 clipboard.leftDesign();
+                unpasted.leftDesign();
+            } else {
+                unpasted.reloaded();
             }
         }
         file = now;
@@ -113,27 +118,19 @@ public final class EditCommands {
 
     /// Puts back what was cut and has not been pasted since; the edit can be applied on any thread.
     public Optional<Edit> unpasted() {
-        return clipboard.unpasted(session.wayBack());
+        return unpasted.edit();
     }
 
-    /// Asks about what was cut and has not been pasted, before the window goes.
+    /// Asks about what was cut and has not been pasted, before its design is left.
     ///
-    /// @return whether it may go on closing
+    /// @return whether it may be left
     public boolean mayDropCut() {
-        Optional<Edit> back = unpasted();
-        if (back.isEmpty()) {
-            return true;
-        }
-        String answer = dialogs.choose("Put back " + clipboard.whatWasCut() + "?", "What was cut has not been pasted into this design again.",
-                List.of("Put back", "Leave out", "Cancel"));
-        if (answer.equals("Put back")) {
-            session.commit(back.get());
-        }
-        return !answer.equals("Cancel");
+        return unpasted.mayLeave();
     }
 
     private void copy() {
         clipboard.put(session.design(), selection.ids(), drawnInside);
+        unpasted.tell();
     }
 
     private void cut() {
@@ -142,7 +139,9 @@ public final class EditCommands {
         copy();
         commentsAtCut = comments.get();
         session.commit(Edit.remove("Cut " + Deletion.of(before, ids).what(), List.copyOf(Contents.with(before, ids))));
-        clipboard.wasCut(ids, before, session.design());
+        Cut cut = new Cut(ids, before, session.design());
+        clipboard.wasCut(cut);
+        unpasted.add(cut);
         int scenarios = clipboard.scenarios();
         if (scenarios > 0) {
             notices.say(Count.of(scenarios, "scenario goes", "scenarios go") + " with it, until it is pasted into this design.");
@@ -154,6 +153,7 @@ public final class EditCommands {
         String lost = "Its name was taken meanwhile, so it comes as a copy, without what referred to it%s. Undo leads back."
                 .formatted(clipboard.scenarios() == 0 ? "" : " and without its " + Count.of(clipboard.scenarios(), "scenario"));
         if (lostItsName) {
+            clipboard.cut().ifPresent(unpasted::remove);
             clipboard.leftDesign();
         }
         Optional<Offer> offer = clipboard.into(session.design());

@@ -41,6 +41,9 @@ public final class FileCommands {
         /// Keeps what is not saved without asking, where the window does that; else false.
         boolean keeps();
 
+        /// Asks about what was cut and not pasted; false: the design stays.
+        boolean mayDropCut();
+
         /// A file is being read.
         void opening(String name);
 
@@ -123,10 +126,13 @@ public final class FileCommands {
         return store.path().map(this::write).orElseGet(this::saveAs);
     }
 
-    /// Asks what to do with unsaved changes.
+    /// Asks what to do with what is cut, and with unsaved changes.
     ///
     /// @return whether the present design may go
     public boolean mayLeave() {
+        if (!watcher.mayDropCut()) {
+            return false;
+        }
         if (!session.isUnsaved() || watcher.keeps()) {
             return true;
         }

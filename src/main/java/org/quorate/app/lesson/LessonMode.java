@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
@@ -61,7 +62,8 @@ public final class LessonMode {
     /// @param see     says how much of the findings is shown
     /// @param lock    lets the inspector say of some elements why they are to stay as they are
     public record Window(WindowFrame frame, CanvasView canvas, WhatIfMode whatIf, Dialogs dialogs, Runnable welcome,
-            Consumer<LessonFolder> compare, Consumer<Sight.Findings> see, BiConsumer<Set<ElementId>, String> lock) {}
+            Consumer<LessonFolder> compare, Consumer<Sight.Findings> see, BiConsumer<Set<ElementId>, String> lock,
+            BooleanSupplier mayDropCut) {}
 
     /// A lesson that is open.
     private static final class Opening {
@@ -328,7 +330,10 @@ public final class LessonMode {
     }
 
     private void openNext() {
-        lesson.flatMap(open -> Lessons.after(open.course.material().folder())).filter(_ -> keep()).ifPresentOrElse(this::open, this::leave);
+        if (!window.mayDropCut().getAsBoolean()) {
+            return;
+        }
+        lesson.flatMap(open -> Lessons.after(open.course.material().folder())).filter(_ -> keep()).ifPresentOrElse(this::open, this::close);
     }
 
     private void restart() {
@@ -349,6 +354,12 @@ public final class LessonMode {
 
     /// Ends the lesson; it goes on from here another time.
     public void leave() {
+        if (window.mayDropCut().getAsBoolean()) {
+            close();
+        }
+    }
+
+    private void close() {
         if (keep() || window.dialogs().confirm("Leave without keeping what you did?",
                 "Nothing can be written to " + attempts.folder() + ".", "Leave")) {
             end();

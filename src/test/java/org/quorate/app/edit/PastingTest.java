@@ -18,6 +18,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.app.canvas.CanvasView;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
@@ -26,6 +27,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
 import org.quorate.model.Network;
+import org.quorate.model.Note;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
@@ -154,6 +156,7 @@ class PastingTest {
             assertThat(window.labels(".note .label")).contains("1 scenario goes with it, until it is pasted into this design.");
         });
         window.run(Command.SAVE);
+        window.dialogs().willAnswer("Leave out");
         window.open(file);
         Frames.until(() -> window.session().isUntouched());
         window.run(Command.PASTE);
@@ -249,5 +252,30 @@ class PastingTest {
         window.run(Command.PASTE);
         assertThat(window.design().topology().named(Host.class, "node3")).isPresent();
         assertThat(window.labels("#not-copied .label")).singleElement().asString().contains("New names: node3 for node1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"east", "memo"})
+    void aSiteOrNoteComesToThePointer(String name, TestWindow window) throws Exception {
+        window.open(TestWindow.read(Path.of("samples/stretched-two-site.yaml")));
+        window.commit(Edit.put("Add", new Note(ElementId.of("memo"), "memo", "Mind the gap")));
+        window.settle();
+        ElementId id = id(window, name);
+        CanvasView canvas = window.lookup("#canvas").query();
+        window.select(id);
+        window.run(Command.CUT);
+        window.settle();
+        Point2D at = new Point2D(canvas.getWidth() * 0.6, canvas.getHeight() - 60);
+        window.moveTo(canvas.localToScreen(at));
+        Point2D world = new Point2D(canvas.model().viewport().worldX(at.getX()), canvas.model().viewport().worldY(at.getY()));
+        window.run(Command.PASTE);
+        assertThat(window.design().diagram().spot(id).flatMap(spot -> spot.at())).get()
+                .matches(point -> world.distance(point.x(), point.y()) < 60);
+    }
+
+    @Test
+    void aNetworkSaysThatItHasNoPlace(TestWindow window) throws Exception {
+        cutAndPaste(window, "south", "ring1");
+        assertThat(window.labels("#not-moved .label")).singleElement().asString().contains("A network has no place of its own");
     }
 }

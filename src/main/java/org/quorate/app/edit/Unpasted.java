@@ -1,0 +1,146 @@
+package org.quorate.app.edit;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javafx.animation.Animation;
+import javafx.animation.KeyFrame;
+import javafx.animation.Timeline;
+import javafx.application.Platform;
+import javafx.util.Duration;
+import org.quorate.app.dialog.Dialogs;
+import org.quorate.app.document.DesignSession;
+import org.quorate.app.shell.Notices;
+import org.quorate.model.Design;
+import org.quorate.model.edit.Edit;
+import org.quorate.text.Names;
+
+/// What was cut and has not been pasted goes only when the user says so. A note offers it once it has left the clipboard, a question
+/// before its design is left, and the recovery file has it meanwhile.
+final class Unpasted {
+
+    private static final String NOTE = "unpasted";
+    private static final String PUT_BACK = "Put back";
+    private static final String LEAVE_OUT = "Leave out";
+
+    private final DesignSession session;
+    private final DesignClipboard clipboard;
+    private final Dialogs dialogs;
+    private final Notices notices;
+    /// the oldest first; undo can make one wait again that does not
+    private final List<Cut> cuts = new ArrayList<>();
+    /// Nobody tells when a text field or another program takes the clipboard.
+    private final Timeline watch = new Timeline(new KeyFrame(Duration.seconds(1), _ -> Platform.runLater(this::tell)));
+    /// those that waited after the last step, which a reload takes out of the history
+    private List<Cut> waited = List.of();
+    private List<Cut> told = List.of();
+
+    Unpasted(DesignSession session, DesignClipboard clipboard, Dialogs dialogs, Notices notices) {
+        this.session = session;
+        this.clipboard = clipboard;
+        this.dialogs = dialogs;
+        this.notices = notices;
+        watch.setCycleCount(Animation.INDEFINITE);
+        session.listen((_, _) -> {
+            if (!session.isUntouched()) {
+                tell();
+            }
+        });
+    }
+
+    void add(Cut cut) {
+        cuts.retainAll(waiting());
+        cuts.add(cut);
+        tell();
+    }
+
+    /// It has come back as a copy.
+    void remove(Cut cut) {
+        cuts.remove(cut);
+        tell();
+    }
+
+    /// The file has been read again, so undo does not lead to what is cut any more.
+    void reloaded() {
+        cuts.retainAll(waited);
+        tell();
+        List<Cut> held = waiting().stream().filter(clipboard::holds).toList();
+        if (!held.isEmpty()) {
+            notices.say(NOTE, "Still cut, and not in the file: %s.".formatted(what(held)), Map.of(PUT_BACK, () -> putBack(waiting())));
+        }
+    }
+
+    void leftDesign() {
+        cuts.clear();
+        notices.close(NOTE);
+        tell();
+    }
+
+    /// Puts back all that waits; the edit can be applied on any thread.
+    Optional<Edit> edit() {
+        return Optional.of(waiting()).filter(all -> !all.isEmpty()).map(Unpasted::edit);
+    }
+
+    /// @return whether the design may be left
+    boolean mayLeave() {
+        List<Cut> all = waiting();
+        if (all.isEmpty()) {
+            return true;
+        }
+        String answer = dialogs.choose("Put back " + what(all) + "?", "What was cut has not been pasted into this design again."
+                + (all.stream().allMatch(clipboard::holds) ? " Either way you can paste a copy into another design." : ""),
+                List.of(PUT_BACK, LEAVE_OUT, "Cancel"));
+        if (answer.equals(PUT_BACK)) {
+            putBack(all);
+        }
+        return answer.equals(PUT_BACK) || answer.equals(LEAVE_OUT);
+    }
+
+    /// Shows a note for as long as something waits that the clipboard does not hold.
+    void tell() {
+        waited = waiting();
+        List<Cut> dropped = waited.stream().filter(cut -> !clipboard.holds(cut)).toList();
+        if (dropped.size() < waited.size()) {
+            watch.play();
+        } else {
+            watch.stop();
+        }
+        if (dropped.equals(told)) {
+            return;
+        }
+        told = dropped;
+        notices.close(NOTE);
+        if (!dropped.isEmpty()) {
+            Map<String, Runnable> answers = new LinkedHashMap<>();
+            answers.put(PUT_BACK, () -> putBack(dropped));
+            answers.put(LEAVE_OUT, () -> dropped.forEach(this::remove));
+            notices.offer(NOTE, "Cut, not pasted, and no longer on the clipboard: %s.".formatted(what(dropped)), answers);
+        }
+    }
+
+    private void putBack(List<Cut> some) {
+        session.commit(edit(some));
+        // what has come back as a copy seems to wait still
+        waiting().stream().filter(some::contains).forEach(this::remove);
+    }
+
+    private List<Cut> waiting() {
+        return cuts.stream().filter(cut -> cut.waits(session.wayBack())).toList();
+    }
+
+    private static Edit edit(List<Cut> some) {
+        return Edit.of("Put back %s (cut and not pasted)".formatted(what(some)), now -> {
+            Design design = now;
+            for (Cut cut : some.reversed()) {
+                design = cut.putBack(design);
+            }
+            return design;
+        });
+    }
+
+    private static String what(List<Cut> some) {
+        return Names.listed(some.stream().map(Cut::what).toList(), 3);
+    }
+}

@@ -1,0 +1,97 @@
+package org.quorate.app.edit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.quorate.app.Frames;
+import org.quorate.app.TestWindow;
+import org.quorate.app.WindowExtension;
+import org.quorate.app.action.Command;
+import org.quorate.app.control.Copied;
+import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+
+@ExtendWith(WindowExtension.class)
+class UnpastedTest {
+
+    private static final ElementId REMOTE = ElementId.of("remote1");
+    private static final String NOTE = "#unpasted .label";
+
+    private static Design cutRemote(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        Design whole = window.design();
+        window.select(REMOTE);
+        window.run(Command.CUT);
+        assertThat(window.labels(NOTE)).isEmpty();
+        return whole;
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CUT", "COPY"})
+    void whatIsPushedOffTheClipboardCanBePutBack(Command second, TestWindow window) throws Exception {
+        Design whole = cutRemote(window);
+        window.select(ElementId.of("node3"));
+        window.run(second);
+        assertThat(window.labels(NOTE)).containsExactly("Cut, not pasted, and no longer on the clipboard: remote1.");
+        window.fire("Put back");
+        assertThat(window.labels(NOTE)).isEmpty();
+        assertThat(window.design().topology().find(REMOTE)).isEqualTo(whole.topology().find(REMOTE));
+    }
+
+    @Test
+    void alsoWhenATextTakesTheClipboard(TestWindow window) throws Exception {
+        cutRemote(window);
+        Frames.after(() -> Copied.text("words"));
+        Frames.until(() -> !window.labels(NOTE).isEmpty());
+        window.run(Command.UNDO);
+        assertThat(window.labels(NOTE)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NEW", "OPEN", "CLOSE", "MAKE_LESSON"})
+    void leavingTheDesignAsks(Command leave, TestWindow window) throws Exception {
+        cutRemote(window);
+        window.run(Command.SAVE);
+        Design cut = window.design();
+        window.dialogs().willChoose(window.home().resolve("other.yaml"));
+        window.run(leave);
+        assertThat(window.dialogs().asked()).singleElement().asString().startsWith("Put back remote1?");
+        assertThat(window.design()).isSameAs(cut);
+    }
+
+    @Test
+    void theQuestionPutsBackAllThatWaits(TestWindow window) throws Exception {
+        Design whole = cutRemote(window);
+        window.select(ElementId.of("node3"));
+        window.run(Command.CUT);
+        window.run(Command.SAVE);
+        window.dialogs().willAnswer("Put back", "Cancel");
+        window.run(Command.NEW);
+        assertThat(window.dialogs().asked().getFirst()).startsWith("Put back remote1 and node3?");
+        assertThat(window.design().topology()).isEqualTo(whole.topology());
+    }
+
+    @Test
+    void whatIsLeftOutIsNotAskedAboutAgain(TestWindow window) throws Exception {
+        cutRemote(window);
+        window.select(ElementId.of("node3"));
+        window.run(Command.COPY);
+        window.fire("Leave out");
+        window.run(Command.SAVE);
+        window.run(Command.NEW);
+        assertThat(window.dialogs().asked()).isEmpty();
+    }
+
+    @Test
+    void aReloadOffersWhatIsStillCut(TestWindow window) throws Exception {
+        cutRemote(window);
+        window.run(Command.SAVE);
+        window.run(Command.RELOAD);
+        Frames.until(() -> window.labels(NOTE).contains("Still cut, and not in the file: remote1."));
+        window.fire("Put back");
+        assertThat(window.design().topology().find(REMOTE)).isPresent();
+    }
+}
