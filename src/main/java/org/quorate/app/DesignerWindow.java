@@ -126,7 +126,7 @@ public final class DesignerWindow {
                         whatIf.refreshDoubts();
                     }
                 }, panels.inspector()::showLocks, edits::mayDropCut), program.attempts());
-        DiskNotices disk = new DiskNotices(work, notices, compare, files::reload, program.recovery(), autosave);
+        DiskNotices disk = new DiskNotices(work, notices, compare, files, program.recovery(), autosave);
         diskWatch = new DiskWatch(work.store(), program.openFiles(), disk::tellChanged, disk::tellGone, disk::tellBeside);
         StackPane layers = new StackPane(frame, notices.notes());
         bind(new Finder(work.session(), work.actions(), this::go, this::add, layers));

@@ -4,10 +4,14 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.app.action.Command;
 import org.quorate.app.compare.CompareMode;
 import org.quorate.app.compare.Version;
+import org.quorate.app.files.BothChanges;
+import org.quorate.app.files.FileCommands;
 import org.quorate.app.files.Opened;
 import org.quorate.app.recovery.Autosave;
 import org.quorate.app.recovery.Leftover;
@@ -29,52 +33,53 @@ final class DiskNotices {
     private final Workspace work;
     private final Notices notices;
     private final CompareMode compare;
-    private final Runnable reload;
+    private final FileCommands files;
     private final RecoveryFolder recovery;
     private final Autosave autosave;
 
-    /// @param reload   puts what is in the file in the place of the design
     /// @param recovery has what other windows have not saved yet
     /// @param autosave of this window
-    DiskNotices(Workspace work, Notices notices, CompareMode compare, Runnable reload, RecoveryFolder recovery, Autosave autosave) {
+    DiskNotices(Workspace work, Notices notices, CompareMode compare, FileCommands files, RecoveryFolder recovery, Autosave autosave) {
         this.work = work;
         this.notices = notices;
         this.compare = compare;
-        this.reload = reload;
+        this.files = files;
         this.recovery = recovery;
         this.autosave = autosave;
         work.store().listen(() -> notices.close(CHANGED));
     }
 
     /// @param replaces whether the file no longer holds the design that was saved
-    private record Change(String words, boolean replaces) {
+    /// @param merges   whether the edits here and those in the file go together
+    private record Change(String words, boolean replaces, boolean merges) {
     }
 
     /// The file holds something else than when it was read. The window may have the only copy then, so the design counts as unsaved.
     void tellChanged() {
-        Design saved = work.session().saved();
+        Optional<Design> saved = work.session().saved();
         Design mine = work.session().design();
-        boolean known = work.store().isBaseKnown();
+        Supplier<Optional<BothChanges>> both = work.store().bothChanges();
         work.store().path().ifPresent(file -> work.tasks().run("Reading " + work.store().name(),
                 _ -> {
                     Design other = Opened.read(file).design();
-                    return new Change(known ? difference(saved, mine, other) : " since these edits began; Compare shows in what",
-                            !other.equals(saved));
+                    return new Change(
+                            saved.map(was -> difference(was, mine, other)).orElse(" since these edits began; Compare shows in what"),
+                            !saved.equals(Optional.of(other)), both.get().isPresent());
                 }, change -> {
                     if (change.replaces() && work.store().isChangedOnDisk()) {
                         work.session().markLost(true);
                     }
-                    ask(change.words());
+                    ask(change.words(), change.merges());
                 },
                 _ -> {
                     work.session().markLost(work.store().isChangedOnDisk());
-                    ask(", and cannot be read as a design any more");
+                    ask(", and cannot be read as a design any more", false);
                 }));
     }
 
     /// ` in 2 objects and description`: what the others have done, which no edit here makes untrue.
     ///
-    /// @param saved what the file held; after a restore that is not known, and it is what the file holds now
+    /// @param saved what the file held
     static String difference(Design saved, Design mine, Design other) {
         int objects = Differences.between(saved, other).size();
         List<String> parts = Stream.concat(Stream.of(Count.of(objects, "object")).filter(_ -> objects > 0),
@@ -90,18 +95,24 @@ final class DiskNotices {
     }
 
     /// @param difference what has changed
-    private void ask(String difference) {
+    private void ask(String difference, boolean merges) {
         if (!work.store().isChangedOnDisk()) {
             return;
         }
         Map<String, Runnable> answers = new LinkedHashMap<>();
         answers.put("Compare", () -> {
-            ask(difference);
+            ask(difference, merges);
             compare.compareWithFile();
         });
+        if (merges) {
+            answers.put("Merge", () -> {
+                files.mergeWithFile();
+                ask(difference, false);
+            });
+        }
         answers.put("Reload", () -> {
-            ask(difference);
-            reload.run();
+            ask(difference, merges);
+            files.reload();
         });
         answers.put("Keep mine", work.store()::accept);
         notices.ask(CHANGED, work.store().name() + " has changed on disk" + difference + ".", answers);

@@ -29,6 +29,7 @@ public final class DesignSession {
     private Meaning meaning;
     private long revision;
     private boolean telling;
+    private boolean savedKnown;
     private Optional<XmlElement> status = Optional.empty();
 
     public DesignSession(Design opened, InstantSource clock) {
@@ -92,19 +93,17 @@ public final class DesignSession {
     ///
     /// @param saved whether it is in a file; otherwise whatever it holds counts as unsaved
     public void replace(Design opened, boolean saved) {
-        replace(opened, saved ? opened : Design.EMPTY);
-    }
-
-    /// @param saved what its file holds
-    public void replace(Design opened, Design saved) {
-        replace(opened, saved, Optional.empty());
+        replace(opened, Optional.of(opened).filter(_ -> saved), Optional.empty());
     }
 
     /// The same with how its cluster stands.
-    public void replace(Design opened, Design saved, Optional<XmlElement> now) {
+    ///
+    /// @param saved what was saved last; empty: nothing was, or it is not known
+    public void replace(Design opened, Optional<Design> saved, Optional<XmlElement> now) {
         change(() -> {
             status = now;
-            history = new History(opened, saved);
+            history = new History(opened, saved.orElse(Design.EMPTY));
+            savedKnown = saved.isPresent();
             return true;
         });
         tellSaved();
@@ -124,7 +123,13 @@ public final class DesignSession {
 
     /// Says that the present design is the one in the file.
     public void markSaved() {
-        history.markSaved();
+        markSaved(design());
+    }
+
+    /// Says which design is the one in the file.
+    public void markSaved(Design inFile) {
+        history.markSaved(inFile);
+        savedKnown = true;
         tellSaved();
     }
 
@@ -139,9 +144,9 @@ public final class DesignSession {
         return history.unsavedLabels();
     }
 
-    /// The design that was last saved or opened.
-    public Design saved() {
-        return history.saved();
+    /// The design that was last saved or opened; empty: there is none, or it is not known.
+    public Optional<Design> saved() {
+        return Optional.of(history.saved()).filter(_ -> savedKnown);
     }
 
     public boolean isUnsaved() {

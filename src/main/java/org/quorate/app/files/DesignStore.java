@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import javafx.util.Subscription;
 import org.quorate.app.document.DesignSession;
 import org.quorate.designfile.DesignFile;
@@ -13,6 +15,7 @@ import org.quorate.designfile.DesignText;
 import org.quorate.designfile.FollowingDevices;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.Design;
+import org.quorate.model.edit.Edit;
 
 /// Where the design of a session is kept: its file, the comments of that file, and what the file looked like when it was
 /// last read or written. Belongs to the JavaFX thread.
@@ -26,7 +29,6 @@ public final class DesignStore {
     private FollowingDevices devices = FollowingDevices.NONE;
     private Optional<FileState> state = Optional.empty();
     private Optional<Found> found = Optional.empty();
-    private boolean baseKnown = true;
 
     public DesignStore(DesignSession session) {
         this.session = session;
@@ -71,21 +73,22 @@ public final class DesignStore {
 
     /// Puts what was read in the place of the present design.
     public void open(Opened opened) {
-        open(opened, opened.design());
+        open(opened, opened.design(), opened.path().map(_ -> opened.design()));
     }
 
     /// The same with edits that are not in the file; undo does not reach behind them.
-    public void open(Opened opened, Design edited) {
+    ///
+    /// @param saved what they began with; empty: that is not known
+    public void open(Opened opened, Design edited, Optional<Design> saved) {
         // the same file, read again
         found = found.filter(_ -> path.isPresent() && path.equals(opened.path()));
         path = opened.path();
         comments = opened.comments();
         state = opened.state();
-        baseKnown = edited == opened.design() || !isChangedOnDisk();
         devices = opened.devices();
         session.completeEdits(devices::with);
         found = opened.found().or(() -> found);
-        session.replace(edited, path.isPresent() ? opened.design() : Design.EMPTY, found.flatMap(Found::status));
+        session.replace(edited, saved, found.flatMap(Found::status));
         listeners.forEach(Runnable::run);
     }
 
@@ -102,7 +105,6 @@ public final class DesignStore {
         DesignFile.write(file, session.design(), comments);
         path = Optional.of(file);
         state = FileState.of(file);
-        baseKnown = true;
         session.markSaved();
         listeners.forEach(Runnable::run);
     }
@@ -138,9 +140,24 @@ public final class DesignStore {
         return changed;
     }
 
-    /// Whether the saved design is the one that the edits began with; not so when they were restored over a file that had changed.
-    public boolean isBaseKnown() {
-        return baseKnown;
+    /// Brings together the edits here and those in the file. It takes time, and any thread may ask what is returned.
+    public Supplier<Optional<BothChanges>> bothChanges() {
+        Opened mine = present();
+        Optional<Design> saved = session.saved();
+        return () -> saved.flatMap(base -> BothChanges.of(base, mine));
+    }
+
+    /// Takes both as one step, and the file as it is now for known.
+    void take(BothChanges both) {
+        // the devices that follow from the hosts have done so
+        session.completeEdits(UnaryOperator.identity());
+        session.commit(Edit.of("Merge the changes on disk", _ -> both.merged().design()));
+        comments = both.merged().comments();
+        devices = both.merged().followingDevices();
+        session.completeEdits(devices::with);
+        state = both.theirs().state();
+        session.markSaved(both.theirs().design());
+        listeners.forEach(Runnable::run);
     }
 
     /// Whether the file has been deleted or moved.

@@ -148,10 +148,16 @@ public final class FileCommands {
     /// Reads the file again.
     public void reload() {
         store.path().ifPresent(file -> {
-            if (session.design().equals(session.saved()) || dialogs.confirm("Reload " + store.name() + "?", "Your changes that are not saved are lost.", "Reload")) {
+            if (session.saved().equals(Optional.of(session.design())) || dialogs.confirm("Reload " + store.name() + "?", "Your changes that are not saved are lost.", "Reload")) {
                 read(List.of(file), () -> { });
             }
         });
+    }
+
+    /// Adds to the design what somebody else has changed in its file.
+    public void mergeWithFile() {
+        store.bothChanges().get().ifPresentOrElse(store::take, () -> dialogs.tell(store.name() + " cannot be merged any more.",
+                "Your edits and the file no longer go together, or you have none. Compare shows what differs."));
     }
 
     private void read(List<Path> files, Runnable then) {
@@ -275,8 +281,14 @@ public final class FileCommands {
             return replace(file);
         }
         String name = store.name();
-        String verb = dialogs.choose(name + " has changed on disk since it was opened.", "Keep mine: your design takes its place, and until the next save what is there now stays beside it as "
-                + name + ".bak.\nReload: you see what is there now, and lose your changes.", List.of("Compare", "Save as…", "Keep mine", "Reload", "Cancel"));
+        boolean merges = store.bothChanges().get().isPresent();
+        String verb = dialogs.choose(name + " has changed on disk since it was opened.", (merges ? "Merge: the window gets the changes of both; look at them, then save.\n" : "")
+                + "Keep mine: your design takes its place, and until the next save what is there now stays beside it as "
+                + name + ".bak.\nReload: you see what is there now, and lose your changes.",
+                Stream.of("Compare", "Merge", "Save as…", "Keep mine", "Reload", "Cancel").filter(each -> merges || !each.equals("Merge")).toList());
+        if (verb.equals("Merge")) {
+            mergeWithFile();
+        }
         if (verb.equals("Compare")) {
             watcher.compare();
         }

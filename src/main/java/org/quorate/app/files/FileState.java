@@ -1,6 +1,7 @@
 package org.quorate.app.files;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -19,12 +20,21 @@ public record FileState(FileTime time, long size, long checksum) {
         try {
             FileTime time = Files.getLastModifiedTime(file);
             byte[] content = Files.readAllBytes(file);
-            CRC32 checksum = new CRC32();
-            checksum.update(content);
-            return Optional.of(new FileState(time, content.length, checksum.getValue()));
+            return Optional.of(of(time, content));
         } catch (IOException gone) {
             return Optional.empty();
         }
+    }
+
+    private static FileState of(FileTime time, byte[] content) {
+        CRC32 checksum = new CRC32();
+        checksum.update(content);
+        return new FileState(time, content.length, checksum.getValue());
+    }
+
+    /// Whether the file held this text.
+    public boolean held(String text) {
+        return hasContentOf(of(time, text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /// @return empty when none was written there

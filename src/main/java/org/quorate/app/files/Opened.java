@@ -44,11 +44,6 @@ public record Opened(Design design, Optional<Path> path, Optional<FileState> sta
         return new Opened(parsed.design(), Optional.of(file), state, parsed.comments(), parsed.followingDevices(), List.of());
     }
 
-    /// As if the file had been seen last in another state: what has happened to it since is somebody else's change.
-    public Opened knownAs(FileState earlier) {
-        return new Opened(design, path, Optional.of(earlier), comments, devices, found, remarks);
-    }
-
     /// How its cluster stood, if it was imported from a CIB that says so.
     public Optional<Observed> status() {
         return Status.of(found.flatMap(Found::status));

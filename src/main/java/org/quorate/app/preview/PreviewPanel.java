@@ -84,7 +84,7 @@ public final class PreviewPanel implements Panel {
     private volatile Format wantedFormat;
     private volatile Optional<String> wantedTarget = Optional.empty();
     private volatile Optional<Style> wantedStyle = Optional.empty();
-    private volatile Design saved = Design.EMPTY;
+    private volatile Optional<Design> saved = Optional.empty();
     private volatile List<String> errors = List.of();
     /// the only objects that are wanted; empty: all
     private volatile List<ElementId> wantedPart = List.of();
@@ -266,7 +266,7 @@ public final class PreviewPanel implements Panel {
         ExportOptions findings = ExportOptions.DEFAULT.withFindings(errors);
         ExportOptions chosen = wantedTarget.map(findings::withTarget).orElse(findings);
         ExportOptions options = wantedPart.isEmpty() ? chosen : chosen.withSelect(Needs.of(design.topology(), wantedPart));
-        Design before = saved;
+        Design before = saved.orElse(design);
         ExportResult whole = written(before, design, options);
         Design hidden = OpenSecrets.hidden(design);
         return new Exported(whole, hidden == design ? whole : written(OpenSecrets.hidden(before), hidden, options),
@@ -302,7 +302,7 @@ public final class PreviewPanel implements Panel {
     private void show(ExportResult present, List<String> unsafe) {
         script.ifPresent(view -> view.show(present, wantedFormat.highlight()));
         List<String> leftOut = present.leftOut().stream().map(LeftOut::message).toList();
-        boolean fine = leftOut.isEmpty() && unsafe.isEmpty();
+        boolean fine = leftOut.isEmpty() && unsafe.isEmpty() && (saved.isPresent() || !isOfChanges());
         complete.getStyleClass().setAll("export-state", fine ? "complete" : "incomplete");
         complete.setGraphic(new FontIcon(fine ? "mdi2c-check-circle" : "mdi2a-alert"));
         complete.setText((unsafe.isEmpty() ? "" : "Unsafe on the way: " + some(unsafe) + "\n") + (isOfChanges() ? changes(present, leftOut) : held(leftOut)));
@@ -316,7 +316,10 @@ public final class PreviewPanel implements Panel {
                 : leftOut.isEmpty() ? "Nothing is left out that this format can say." : lacking;
     }
 
-    private static String changes(ExportResult present, List<String> byHand) {
+    private String changes(ExportResult present, List<String> byHand) {
+        if (saved.isEmpty()) {
+            return "No saved version is known at which a script of changes could begin. File > Compare makes one from any version.";
+        }
         return present.text().isEmpty() ? "Nothing differs from what was last saved."
                 : byHand.isEmpty() ? "The script makes every change since the last save." : "Work for hands, not for the script: " + some(byHand);
     }

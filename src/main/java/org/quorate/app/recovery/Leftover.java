@@ -26,4 +26,11 @@ public record Leftover(String id, Optional<Path> original, Optional<FileState> b
     public String name() {
         return original.map(file -> file.getFileName().toString()).orElse("a design without a file");
     }
+
+    /// The same where one of later edits has just been spoken of.
+    String nameAfter(Leftover later) {
+        return !name().equals(later.name()) ? name()
+                : original.map(file -> original.equals(later.original) ? "other, earlier changes to " + name() : file.toString())
+                        .orElse("another design without a file");
+    }
 }

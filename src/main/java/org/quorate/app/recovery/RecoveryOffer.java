@@ -52,8 +52,7 @@ public final class RecoveryOffer {
     public void make() {
         List<Leftover> differing = new ArrayList<>();
         for (Leftover leftover : folder.leftovers()) {
-            Opened saved = saved(leftover);
-            if (saved.design().equals(leftover.design())) {
+            if (leftover.design().equals(Design.EMPTY) || onDisk(leftover).map(Opened::design).equals(Optional.of(leftover.design()))) {
                 folder.forget(leftover);
             } else {
                 differing.add(leftover);
@@ -67,7 +66,7 @@ public final class RecoveryOffer {
     private void ask(Leftover leftover, List<Leftover> following) {
         String warning = leftover.original().filter(Files::notExists).isPresent() ? "\n\n" + leftover.name() + " has been deleted or moved since."
                 : isChanged(leftover) ? "\n\n" + leftover.name() + " has changed on disk since. Saving will ask which version counts." : "";
-        String next = following.isEmpty() ? "" : "\n\nAfter this you are asked about " + Names.listed(following.stream().map(Leftover::name).toList(), 3) + ".";
+        String next = following.isEmpty() ? "" : "\n\nAfter this you are asked about " + Names.listed(following.stream().map(other -> other.nameAfter(leftover)).distinct().toList(), 3) + ".";
         switch (dialogs.choose("Quorate did not close properly.", text(leftover) + warning + next, List.of("Restore", "Discard", "Not now"))) {
             case "Restore" -> {
                 if (isFreeFor(leftover)) {
@@ -107,24 +106,26 @@ public final class RecoveryOffer {
 
     /// Not as a step: one undo too many would take the only copy of all of it away.
     public void restore(Leftover leftover) {
-        Opened read = saved(leftover);
+        Optional<Opened> onDisk = onDisk(leftover).filter(_ -> !isChanged(leftover));
         // the edits go with the text that they were made on, not with what others have written since
-        Opened saved = asItWas(leftover).filter(_ -> isChanged(leftover))
-                .map(was -> new Opened(read.design(), read.path(), read.state(), was.comments(), was.followingDevices(), List.of())).orElse(read);
-        store.open(leftover.base().map(saved::knownAs).orElse(saved), leftover.design());
+        Optional<DesignText.Parsed> was = asItWas(leftover);
+        Opened opened = onDisk.orElseGet(() -> new Opened(leftover.design(), leftover.original(), leftover.base(),
+                was.map(DesignText.Parsed::comments).orElse(Comments.NONE),
+                was.map(DesignText.Parsed::followingDevices).orElse(FollowingDevices.NONE), List.of()));
+        // that text is the one that was opened, and a save may have followed
+        Optional<Design> saved = onDisk.map(Opened::design)
+                .or(() -> was.filter(_ -> leftover.base().filter(base -> base.held(leftover.text())).isPresent()).map(DesignText.Parsed::design));
+        store.open(opened, leftover.design(), saved);
+        session.markLost(onDisk.isEmpty());
         autosave.adopt(leftover);
     }
 
-    private static Opened saved(Leftover leftover) {
-        if (leftover.original().isEmpty()) {
-            return Opened.fresh(Design.EMPTY, List.of());
-        }
+    /// @return empty when it has no file, or that is gone or no design
+    private static Optional<Opened> onDisk(Leftover leftover) {
         try {
-            return Opened.read(leftover.original().get());
+            return leftover.original().isEmpty() ? Optional.empty() : Optional.of(Opened.read(leftover.original().get()));
         } catch (IOException | UnusableFileException gone) {
-            Optional<DesignText.Parsed> was = asItWas(leftover);
-            return new Opened(Design.EMPTY, leftover.original(), Optional.empty(), was.map(DesignText.Parsed::comments).orElse(Comments.NONE),
-                    was.map(DesignText.Parsed::followingDevices).orElse(FollowingDevices.NONE), List.of());
+            return Optional.empty();
         }
     }
 

@@ -120,7 +120,12 @@ public final class History {
 
     /// Remembers the present design as the one that is in the file.
     public void markSaved() {
-        saved = present;
+        markSaved(present);
+    }
+
+    /// The same for any design.
+    public void markSaved(Design inFile) {
+        saved = inFile;
         lost = false;
     }
 

@@ -210,4 +210,35 @@ class SavingTest {
     private static void close(Stage stage) {
         Frames.after(() -> stage.fireEvent(new WindowEvent(stage, WindowEvent.WINDOW_CLOSE_REQUEST)));
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theChangesOfBothAreMergedInOneStep(boolean bySaving, TestWindow window) throws Exception {
+        Path file = window.open(TestWindow.threeNodes());
+        window.commit(Edit.put("Add", Host.named(SPARE, "spare")));
+        Design mine = window.design();
+        Files.writeString(file, "# colleague\n" + Files.readString(file).replace("cores: 16", "cores: 32"));
+        if (bySaving) {
+            window.dialogs().willAnswer("Merge");
+            window.run(Command.SAVE);
+        } else {
+            Frames.until(() -> !window.labels("#changed-on-disk .label").isEmpty());
+            window.fire("Merge");
+        }
+        assertThat(window.labels("#changed-on-disk .label")).isEmpty();
+        assertThat(window.session().isUnsaved()).isTrue();
+        window.run(Command.SAVE);
+        assertThat(file).content().contains("spare", "cores: 32", "# colleague");
+        window.run(Command.UNDO);
+        assertThat(window.design()).isSameAs(mine);
+    }
+
+    @Test
+    void whatBothHaveChangedIsNotMerged(TestWindow window) throws Exception {
+        Path file = window.open(TestWindow.threeNodes());
+        DesignFile.write(file, Edit.rename(ElementId.of("rack-a"), "west").apply(window.design()), Comments.NONE);
+        window.commit(Edit.rename(ElementId.of("rack-a"), "east"));
+        window.run(Command.SAVE);
+        assertThat(window.dialogs().asked()).singleElement().asString().contains("Keep mine").doesNotContain("Merge");
+    }
 }

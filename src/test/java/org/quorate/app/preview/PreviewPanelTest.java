@@ -218,4 +218,15 @@ class PreviewPanelTest {
     private static String script(TestWindow window) {
         return window.lookup("#script").queryAs(CodeArea.class).getText();
     }
+
+    @Test
+    void noScriptOfChangesBeginsAtWhatWasNeverSaved(TestWindow window) throws Exception {
+        Frames.after(() -> window.session().replace(Designs.cluster().nodes(2).resource("db").design(), false));
+        window.openPanel("export");
+        ComboBox<Style> style = window.lookup("#export-style").queryComboBox();
+        Frames.after(() -> style.setValue(Style.CHANGES));
+        Frames.until(() -> script(window).isEmpty()
+                && window.labels("#export-complete").getFirst().startsWith("No saved version is known"));
+        Frames.after(() -> style.setValue(Style.GUARDED));
+    }
 }

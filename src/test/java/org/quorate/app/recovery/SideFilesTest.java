@@ -13,10 +13,15 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.designfile.DesignFile;
+import org.quorate.designfile.yaml.Comments;
+import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -116,6 +121,8 @@ class SideFilesTest {
     @Test
     void afterARestoreNoPartOfWhatChangedOnDiskPassesForAll(TestWindow window) throws Exception {
         Path file = window.open(TestWindow.threeNodes());
+        window.commit(Edit.put("Add saved", Host.named(ElementId.of("saved"), "saved")));
+        window.run(Command.SAVE);
         window.commit(Edit.put("Add spare", Host.named(SPARE, "spare")));
         Frames.until(() -> isKept(window, "Add spare"));
         dieWithTheWindow(window);
@@ -258,5 +265,38 @@ class SideFilesTest {
         Frames.until(() -> isKept(window, "Add more") && isKept(window, "Add spare"));
         window.run(Command.SAVE);
         assertThat(file).content().contains("spare").doesNotContain("colleague");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, in its revision.", "true, since these edits began; Compare shows in what."})
+    void aFileThatComesBackIsComparedWithNoEmptyDesign(boolean savedSince, String said, TestWindow window) throws Exception {
+        Path file = window.open(TestWindow.threeNodes());
+        if (savedSince) {
+            window.commit(Edit.put("Add saved", Host.named(ElementId.of("saved"), "saved")));
+            window.run(Command.SAVE);
+        }
+        Design saved = window.design();
+        window.commit(Edit.put("Add spare", Host.named(SPARE, "spare")));
+        Frames.until(() -> isKept(window, "Add spare"));
+        dieWithTheWindow(window);
+        Files.delete(file);
+        window.dialogs().willAnswer("Restore");
+        window.offerRecovery();
+        DesignFile.write(file, saved.withInfo(Components.with(saved.info(), "revision", "other")), Comments.NONE);
+        Frames.until(() -> window.labels("#changed-on-disk .label").contains("three-node.yaml has changed on disk " + said));
+    }
+
+    @Test
+    void aSecondRecoveryOfOneFileIsToldFromTheFirst(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.commit(Edit.put("Add spare", Host.named(SPARE, "spare")));
+        Frames.until(() -> isKept(window, "Add spare"));
+        dieWithTheWindow(window);
+        Path folder = window.home().resolve("recovery");
+        for (String ending : List.of(".yaml", ".properties")) {
+            Files.copy(folder.resolve("crashed" + ending), folder.resolve("before" + ending));
+        }
+        window.offerRecovery();
+        assertThat(window.dialogs().asked().getFirst()).endsWith("asked about other, earlier changes to three-node.yaml.");
     }
 }
