@@ -66,6 +66,14 @@ final class Closure {
         return all;
     }
 
+    /// For a copy: a service without its clone or bundle would be another kind of service.
+    Set<ElementId> withWrappers(Collection<ElementId> ids) {
+        Set<ElementId> all = of(ids);
+        boolean more = all.addAll(design.topology().elements().stream().filter(element -> element instanceof Clone || element instanceof Bundle)
+                .filter(wrapper -> inside(wrapper).anyMatch(all::contains)).map(Element::id).toList());
+        return more ? of(all) : all;
+    }
+
     private void add(ElementId id, Set<ElementId> all) {
         if (all.add(id)) {
             design.topology().find(id).ifPresent(element -> inside(element).forEach(inner -> add(inner, all)));
@@ -118,11 +126,11 @@ final class Closure {
         return !targets.isEmpty() && targets.stream().allMatch(node -> ids.contains(node.element()));
     }
 
-    /// Whether it is the device of a PDU among them and fences a node among them, whomever else it fences.
+    /// Whether it is the device of a PDU among them and fences a node among them, whomever else it fences, or none yet.
     private boolean switchesOneOf(Primitive primitive, Set<ElementId> ids) {
         return facts.fencing().device(primitive.name()).filter(device -> device.agent() == FenceAgent.OUTLET
                 && facts.fencePaths().wiring().pdu(device).map(Pdu::id).filter(ids::contains).isPresent()
-                && device.targets().stream().anyMatch(name -> isAmong(name, ids))).isPresent();
+                && (device.targets().isEmpty() || device.targets().stream().anyMatch(name -> isAmong(name, ids)))).isPresent();
     }
 
     private boolean isAmong(String node, Set<ElementId> ids) {

@@ -79,7 +79,7 @@ public final class Copying {
     /// What a copy of elements consists of: a design of these elements alone, and the feeds that they draw from.
     public static Design clip(Design design, Collection<ElementId> ids) {
         Closure closure = new Closure(design);
-        Set<ElementId> all = closure.of(ids);
+        Set<ElementId> all = closure.withWrappers(ids);
         all.addAll(drawnFrom(design, all.stream().flatMap(id -> design.topology().find(id).stream())));
         List<Element> elements = design.topology().elements().stream().filter(element -> all.contains(element.id()))
                 .map(element -> closure.within(element, all)).toList();

@@ -8,12 +8,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.Severity;
+import org.quorate.model.Clone;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Design;
@@ -35,6 +37,7 @@ import org.quorate.model.Rack;
 import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
+import org.quorate.model.edit.HostLists;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.template.Templates;
@@ -277,5 +280,22 @@ class CopyingTest {
         assertThat(copy.parameter("device")).isEmpty();
         assertThat(copy.parameter("directory")).isEmpty();
         assertThat(copy.parameter("fstype")).contains("xfs");
+    }
+
+    @Test
+    void aCloneComesWithItsContent() {
+        Design design = Templates.named("stretched-two-site").orElseThrow().create(Map.of());
+        Design clip = Copying.clip(design, List.of(get(design, Primitive.class, "ping").id()));
+        Design pasted = Copying.paste(Design.EMPTY, clip).orElseThrow().edit().apply(Design.EMPTY);
+        assertThat(get(pasted, Clone.class, "ping-clone").child()).isEqualTo("ping");
+    }
+
+    @Test
+    void theDevicesOfPdusComeAlongThoughTheyFenceNobodyYet() {
+        Design source = threeRacks();
+        List<Primitive> idle = source.topology().fenceDevices().filter(device -> device.name().startsWith("fence-pdu"))
+                .map(device -> HostLists.without(device, Set.of("node1", "node2", "node3"))).toList();
+        Design design = Edit.put("", idle).then(Edit.remove("", List.of(id("node2")))).apply(source);
+        assertThat(Copying.clip(design, List.of(id("rack-b"))).topology().fenceDevices().filter(idle::contains)).hasSize(2);
     }
 }
