@@ -165,7 +165,7 @@ public final class Commands {
                 && !unmatched.getUnmatched().getFirst().startsWith("-")) {
             String word = unmatched.getUnmatched().getFirst();
             streams.err().println(Terminal.line("quorate: there is neither a subcommand nor a file '%s'.%s (quorate --help lists the subcommands)"
-                    .formatted(word, Similar.hint(word, names()))));
+                    .formatted(word, Similar.hint(word, names()) + Unsaved.hint(Places.ofUser(), word))));
             return ExitCode.UNUSABLE;
         }
         streams.err().println("quorate: " + Terminal.line(Misuse.of(wrong)) + " (see " + command + " --help)");
