@@ -3,6 +3,7 @@ package org.quorate.app;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.property.BooleanProperty;
@@ -18,6 +19,7 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
+import org.quorate.app.action.MenuName;
 import org.quorate.app.action.Menus;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.canvas.paint.Colours;
@@ -75,6 +77,7 @@ public final class DesignerWindow {
     private static final double LEAST_HEIGHT = 700;
     /// the title bar, which is as high as the desktop wants it
     private static final double FRAME = 40;
+    private static final Set<MenuName> EDITING = Set.of(MenuName.EDIT, MenuName.INSERT, MenuName.ARRANGE, MenuName.CLUSTER);
 
     private final Stage stage;
     private final Program program;
@@ -233,13 +236,13 @@ public final class DesignerWindow {
         });
     }
 
-    /// What is typed counts for every command. Undo during a drag takes back the drag and no more.
+    /// What is typed counts for every command. A command that edits, given during a drag, takes back the drag and no more.
     private boolean prepare(Command command) {
         Typing.end(stage.getScene());
         if ((command == Command.SAVE || command == Command.SAVE_AS) && Typing.isRefused(stage.getScene())) {
             notices.say("What stands in the red field is not in the design, so it is not saved.");
         }
-        return command != Command.UNDO || !canvas.cancelGesture();
+        return !EDITING.contains(command.menu()) || !canvas.cancelGesture();
     }
 
     /// The last window stays, with the page at the start.

@@ -17,6 +17,8 @@ import javafx.stage.Window;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.app.action.Command;
 import org.quorate.app.canvas.CanvasView;
@@ -184,13 +186,15 @@ class EverydayEditingTest {
         assertThat(window.selection().elements()).singleElement().isInstanceOf(Host.class);
     }
 
-    @Test
-    void undoDuringADragEndsOnlyTheDrag() throws Exception {
+    @ParameterizedTest
+    @EnumSource(names = {"UNDO", "DELETE", "DUPLICATE"})
+    void anEditDuringADragEndsOnlyTheDrag(Command edit) throws Exception {
         run(Command.INSERT_RACK);
         Design before = window.design();
         Bounds rack = canvas.localToScreen(canvas.boundsOf(id(Rack.class, "rack-1")).orElseThrow());
         window.moveTo(rack.getCenterX(), rack.getCenterY()).press(MouseButton.PRIMARY).moveBy(30, 30);
-        window.run(Command.UNDO);
+        window.tap(KeyCode.RIGHT);
+        window.run(edit);
         window.release(MouseButton.PRIMARY);
         assertThat(window.design()).isSameAs(before);
     }

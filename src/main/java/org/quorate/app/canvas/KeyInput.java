@@ -30,6 +30,10 @@ final class KeyInput {
     }
 
     private void pressed(KeyEvent event) {
+        if (pointer.isBusy() && (event.getCode().isArrowKey() || event.getCode() == KeyCode.ENTER)) {
+            event.consume();
+            return;
+        }
         boolean used = model.probe().isEmpty() && model.links().selected().isPresent() && link(event) || switch (event.getCode()) {
             case ESCAPE -> escape();
             case TAB -> !event.isShortcutDown() && walk(event.isShiftDown() ? Walk.previous(model) : Walk.next(model));

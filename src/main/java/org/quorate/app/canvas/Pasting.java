@@ -54,7 +54,8 @@ final class Pasting {
             return new Pasted(onTheGround(pasted, at.get()), Optional.empty());
         }
         if (!shown.isEmpty() && shown.stream().allMatch(Network.class::isInstance)) {
-            return new Pasted(pasted.edit(), Optional.of("A network has no place of its own: it is drawn where something is plugged into it"));
+            return new Pasted(pasted.edit(),
+                    Optional.of("A network has no place of its own: it is drawn where something is plugged into it"));
         }
         if (standing.isEmpty()) {
             return new Pasted(pasted.edit(), over.map(_ -> Relocation.of(after, facts, pasted.shows(), Optional.empty()))

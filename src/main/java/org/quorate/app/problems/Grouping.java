@@ -3,13 +3,13 @@ package org.quorate.app.problems;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.finding.Finding;
 import org.quorate.rules.Cause;
 import org.quorate.rules.RulePage;
+import org.quorate.text.Count;
 
 /// By what the findings of a design are put together.
 enum Grouping {
@@ -17,7 +17,7 @@ enum Grouping {
     CAUSE("By cause", false) {
         @Override
         List<Part> parts(Judged judged) {
-            return judged.causes().stream().map(cause -> new Part(story(cause, judged), cause.findings().toList())).toList();
+            return judged.causes().stream().map(cause -> new Part(story(cause), cause.findings().toList())).toList();
         }
     },
     OBJECT("By object", true) {
@@ -67,19 +67,10 @@ enum Grouping {
         return parts;
     }
 
-    /// `fence-shop4 names shop04, which is no node; its remedy also mends that no enabled fence device covers cluster node shop4`.
-    /// That is all that trying the remedy shows: neither need follow from the other.
-    private static String story(Cause cause, Judged judged) {
-        String mistake = Judged.sentence(cause.finding());
-        return cause.consequences().stream().findFirst()
-                .map(finding -> mistake + "; its remedy also mends that " + continued(finding, judged)).orElse(mistake);
-    }
-
-    /// A sentence as the second half of another one. Names keep their first letter.
-    private static String continued(Finding finding, Judged judged) {
-        String sentence = Judged.sentence(finding);
-        String first = sentence.split(" ", 2)[0];
-        boolean name = !judged.names().find(first).isEmpty() || first.length() > 1 && Character.isUpperCase(first.charAt(1));
-        return name ? sentence : sentence.substring(0, 1).toLowerCase(Locale.ROOT) + sentence.substring(1);
+    /// `fence-shop4 names shop04, which is no node. Its remedy also mends 2 other findings`. Those stand below it: a message may be
+    /// several sentences, and fits into no other one.
+    private static String story(Cause cause) {
+        int more = cause.consequences().size();
+        return Judged.sentence(cause.finding()) + (more == 0 ? "" : ". Its remedy also mends " + Count.of(more, "other finding"));
     }
 }

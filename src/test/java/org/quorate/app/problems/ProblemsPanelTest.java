@@ -344,6 +344,6 @@ class ProblemsPanelTest {
         assertThat(rows(window)).filteredOn(Row.Group.class::isInstance).extracting(Row::spoken)
                 .anyMatch(text -> text.startsWith("FEN-09 "));
         Frames.after(() -> grouping.setValue(Grouping.CAUSE));
-        assertThat(rows(window)).extracting(Row::spoken).anyMatch(text -> text.startsWith(TYPING_ERROR));
+        assertThat(rows(window)).extracting(Row::spoken).anyMatch(text -> text.startsWith(TYPING_ERROR + ". Its remedy also mends "));
     }
 }
