@@ -18,6 +18,7 @@ import javafx.application.Application;
 import javafx.application.Platform;
 import javafx.stage.Stage;
 import javafx.util.Duration;
+import org.jspecify.annotations.Nullable;
 import org.quorate.app.action.Keys;
 import org.quorate.app.dialog.WindowDialogs;
 import org.quorate.app.files.OpenFiles;
@@ -54,12 +55,14 @@ public final class Screenshot {
         private final ExecutorService background = Threads.background();
         private final Path home = temporary();
         private int taken;
+        private @Nullable Throwable failure;
 
         @Override
         public void start(Stage stage) throws IOException {
             Platform.setImplicitExit(false);
             Thread.currentThread().setUncaughtExceptionHandler((_, failed) -> {
                 System.getLogger(Screenshot.class.getName()).log(System.Logger.Level.ERROR, "no picture could be taken", failed);
+                failure = failed;
                 Platform.exit();
             });
             List<String> args = getParameters().getRaw();
@@ -77,6 +80,9 @@ public final class Screenshot {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                     Files.delete(file);
                 }
+            }
+            if (failure != null) {
+                throw new IllegalStateException("not all pictures were taken");
             }
         }
 
