@@ -44,7 +44,7 @@ final class WarmUp {
         }));
         rounds.setCycleCount(ROUNDS);
         work.check().listen(() -> {
-            if (!begun && isOfSomeSize(work.session().design())) {
+            if (!begun && work.seen().get() && !work.check().isStale() && isOfSomeSize(work.session().design())) {
                 begun = true;
                 rounds.play();
             }

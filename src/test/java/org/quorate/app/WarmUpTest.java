@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,33 +19,39 @@ import org.testfx.util.WaitForAsyncUtils;
 @ExtendWith(ApplicationExtension.class)
 class WarmUpTest {
 
-    private final Design large = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of());
-
     @Test
     void theFirstDesignOfSomeSizeIsCheckedAFewTimesMore(@TempDir Path home) throws TimeoutException {
         try (ThreadPoolExecutor background = (ThreadPoolExecutor) Threads.background()) {
             Workspace work = WaitForAsyncUtils.waitForAsyncFx(30_000,
                     () -> Workspace.of(TestWindow.program(home, background, background, new ScriptedDialogs())));
             WarmUp warmUp = WaitForAsyncUtils.waitForAsyncFx(30_000, () -> WarmUp.of(work));
-            Frames.after(() -> work.seen().set(true));
+            Frames.after(() -> work.session().replace(large(), true));
+            assertThat(warmUp.isRunning()).as("before it is on the screen").isFalse();
             assertThat(beginsWith(TestWindow.threeNodes(), work, warmUp)).isFalse();
 
-            assertThat(beginsWith(large, work, warmUp)).isTrue();
-            long begun = background.getTaskCount();
+            long before = background.getTaskCount();
+            assertThat(beginsWith(large(), work, warmUp)).isTrue();
             Frames.until(() -> !warmUp.isRunning());
-            assertThat(background.getTaskCount()).isGreaterThan(begun);
-            assertThat(work.session().design()).isSameAs(large);
+            long warming = background.getTaskCount() - before;
 
-            assertThat(beginsWith(Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of()), work, warmUp)).isFalse();
+            assertThat(beginsWith(large(), work, warmUp)).isFalse();
+            assertThat(background.getTaskCount() - before - warming).isLessThan(warming);
         }
     }
 
+    private static Design large() {
+        return Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of());
+    }
+
+    /// Whether it runs at the moment at which the design has been checked.
     private static boolean beginsWith(Design design, Workspace work, WarmUp warmUp) throws TimeoutException {
-        boolean isRunning = WaitForAsyncUtils.waitForAsyncFx(30_000, () -> {
+        AtomicBoolean isRunning = new AtomicBoolean();
+        Frames.after(() -> {
             work.session().replace(design, true);
-            return warmUp.isRunning();
+            work.seen().set(true);
+            work.check().listen(() -> isRunning.set(warmUp.isRunning()));
         });
         Frames.until(() -> !work.check().isStale());
-        return isRunning;
+        return isRunning.get();
     }
 }
