@@ -193,7 +193,7 @@ class CibEditingTest {
         select("fresh");
         assertThat(window.lookup("#field-operationSet .row-caption").queryAllAs(Label.class))
                 .extracting(caption -> caption.getText() + " " + caption.getLabelFor().getId())
-                .containsExactlyInAnyOrder("Operation field-name", "Interval field-interval");
+                .containsExactlyInAnyOrder("Operation field-name", "Interval field-interval", "Timeout field-options");
     }
 
     private void select(String id) {

@@ -55,7 +55,8 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
             Region region = captioned ? captioned(field.label(), control) : control;
             HBox.setHgrow(region, Priority.ALWAYS);
             region.setMinWidth(0);
-            region.setPrefWidth(60);
+            // a name is longer than the numbers beside it
+            region.setPrefWidth(captioned && field.component().equals("name") ? 100 : 60);
             Hints.on(control, field.help().isEmpty() ? field.label() : field.label() + ": " + field.help());
             row.getChildren().add(region);
         });

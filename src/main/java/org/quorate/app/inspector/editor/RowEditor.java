@@ -39,16 +39,19 @@ public final class RowEditor<R extends Record> implements WideEditor<R> {
         return (context, changes) -> new RowEditor<>(form, context, changes);
     }
 
-    /// Shows all fields of the first row that says it has an option.
+    /// Shows the fields among which an option stands, of the first row that says it has it.
     ///
     /// @return these fields
     public static Optional<Node> unfoldWith(Node form, String option) {
         return form.lookupAll(".row-words").stream().map(label -> (RowEditor<?>) label.getUserData())
                 .filter(row -> row.isSplit && row.words.getText().contains(", " + option + " "))
-                .min(Comparator.comparingDouble(row -> row.node.localToScene(0, 0).getY())).map(RowEditor::unfolded);
+                .min(Comparator.comparingDouble(row -> row.node.localToScene(0, 0).getY())).map(row -> row.showing(option));
     }
 
-    private Node unfolded() {
+    private Node showing(String option) {
+        if (chief.node().lookup("#option-" + option) != null) {
+            return chief.node();
+        }
         if (!node.getChildren().contains(details().node())) {
             unfold();
         }

@@ -67,12 +67,14 @@ final class SetForms {
     }
 
     static Form<Operation> operation() {
+        Known timeout = known("timeout", "Timeout");
         return Form.of(Operation.class,
                 Field.inRow("name", "Operation", Editors.suggesting(Codec.required("A name"), "operation", "monitor", "start", "stop", "promote", "demote",
                         "migrate_to", "migrate_from", "notify", "reload-agent", "validate-all")).help("what the agent is called with"),
                 Field.inRow("interval", "Interval", Editors.line(ParameterEditor.INTERVAL, "10s")).help("how often it is repeated; 0s: not at all"),
-                Field.of("options", "", OptionsEditor.of(
-                        known("timeout", "Timeout"), Known.of(operationOption("on-fail"), "On failure", "restart; fence for stop"),
+                Field.inRow("options", "Timeout", OptionsEditor.alone(timeout)).help("after which it counts as failed"),
+                Field.of("options", "", OptionsEditor.besides(timeout,
+                        Known.of(operationOption("on-fail"), "On failure", "restart; fence for stop"),
                         Known.of(operationOption("role"), "In role", "any"), known("start-delay", "Delay"), known("enabled", "Enabled"),
                         Known.of(operationOption("interval-origin"), "Counted from", "the start"), known("record-pending", "Record pending"),
                         known("description", "Description"))),

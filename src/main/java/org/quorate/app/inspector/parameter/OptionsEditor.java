@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 import org.quorate.agents.Parameter;
 import org.quorate.app.inspector.editor.Changes;
 import org.quorate.app.inspector.editor.Codec;
@@ -22,6 +23,7 @@ import org.quorate.model.Value;
 public final class OptionsEditor implements Editor<Map<String, String>> {
 
     private final List<Known> known;
+    private final List<String> elsewhere;
     private final Changes<Map<String, String>> changes;
     private final List<Editor<Optional<String>>> fields = new ArrayList<>();
     private final Editor<Map<String, String>> others;
@@ -53,11 +55,12 @@ public final class OptionsEditor implements Editor<Map<String, String>> {
         }
     }
 
-    private OptionsEditor(List<Known> known, FormContext context, Changes<Map<String, String>> changes) {
+    private OptionsEditor(List<Known> known, List<String> elsewhere, FormContext context, Changes<Map<String, String>> changes) {
+        this.elsewhere = elsewhere;
         this.known = known;
         this.changes = changes;
         for (Known option : known) {
-            Editor<Optional<String>> field = option.editor().create(context, change -> set(option.key(), change));
+            Editor<Optional<String>> field = option.editor().create(context, change -> set(changes, option.key(), change));
             field.node().setId("option-" + option.key());
             fields.add(field);
             node.add(option.label(), option.help(), field);
@@ -67,7 +70,43 @@ public final class OptionsEditor implements Editor<Map<String, String>> {
     }
 
     public static EditorType<Map<String, String>> of(Known... known) {
-        return (context, changes) -> new OptionsEditor(List.of(known), context, changes);
+        return (context, changes) -> new OptionsEditor(List.of(known), List.of(), context, changes);
+    }
+
+    /// Without an option that has its field [#alone].
+    public static EditorType<Map<String, String>> besides(Known alone, Known... known) {
+        return (context, changes) -> new OptionsEditor(List.of(known), List.of(alone.key()), context, changes);
+    }
+
+    /// The field of one option; the others stay as they are.
+    public static EditorType<Map<String, String>> alone(Known option) {
+        return (context, changes) -> {
+            Editor<Optional<String>> field = option.editor().create(context, change -> set(changes, option.key(), change));
+            field.node().setId("option-" + option.key());
+            field.node().setMinWidth(0);
+            Region around = new VBox(field.node());
+            return new Editor<>() {
+                @Override
+                public Region node() {
+                    return around;
+                }
+
+                @Override
+                public void show(Map<String, String> options) {
+                    showAll(List.of(options));
+                }
+
+                @Override
+                public void showAll(List<Map<String, String>> values) {
+                    field.showAll(values.stream().map(options -> Optional.ofNullable(options.get(option.key()))).toList());
+                }
+
+                @Override
+                public void showNothing(String hint) {
+                    field.showNothing(hint);
+                }
+            };
+        };
     }
 
     @Override
@@ -100,7 +139,7 @@ public final class OptionsEditor implements Editor<Map<String, String>> {
         others.showNothing(hint);
     }
 
-    private void set(String key, UnaryOperator<Optional<String>> change) {
+    private static void set(Changes<Map<String, String>> changes, String key, UnaryOperator<Optional<String>> change) {
         changes.make(options -> {
             Map<String, String> next = new LinkedHashMap<>(options);
             change.apply(Optional.ofNullable(options.get(key))).ifPresentOrElse(text -> next.put(key, text), () -> next.remove(key));
@@ -128,6 +167,6 @@ public final class OptionsEditor implements Editor<Map<String, String>> {
     }
 
     private boolean isKnown(String key) {
-        return known.stream().anyMatch(option -> option.key().equals(key));
+        return elsewhere.contains(key) || known.stream().anyMatch(option -> option.key().equals(key));
     }
 }

@@ -21,6 +21,7 @@ import org.quorate.agents.AgentCatalogue;
 import org.quorate.app.Frames;
 import org.quorate.app.Stages;
 import org.quorate.app.inspector.editor.Editor;
+import org.quorate.app.inspector.editor.Field;
 import org.quorate.app.inspector.editor.Form;
 import org.quorate.app.inspector.editor.FormContext;
 import org.quorate.app.inspector.editor.RecordEditor;
@@ -93,6 +94,11 @@ class KnownOptionsTest {
         ComboBox<Optional<?>> onFail = robot.lookup("#option-on-fail").queryAs(ComboBox.class);
         Frames.after(() -> onFail.getSelectionModel().selectFirst());
         assertThat(changed(Operation.class).options()).containsOnly(Map.entry("own", "x"), Map.entry("timeout", "30s"));
+    }
+
+    @Test
+    void theTimeoutStandsInTheRowOfAnOperation() {
+        assertThat(new Forms().of(Operation.class).fields().filter(Field::inRow).map(Field::label)).containsExactly("Operation", "Interval", "Timeout");
     }
 
     private <R extends Record> void edit(Form<R> form, R record) {
