@@ -17,6 +17,7 @@ public final class ScriptedDialogs implements Dialogs {
     private final Deque<String> answers = new ArrayDeque<>();
     private Optional<Path> file = Optional.empty();
     private Optional<Path> opened = Optional.empty();
+    private String proposed = "";
     private Consumer<Region> filling = _ -> { };
 
     /// What was asked, the oldest first.
@@ -76,6 +77,12 @@ public final class ScriptedDialogs implements Dialogs {
 
     @Override
     public Optional<Path> saveFile(String title, String name, List<FileKind> kinds, Optional<Path> folder) {
+        proposed = name;
         return file;
+    }
+
+    /// The name that the last file to save was to have.
+    public String proposed() {
+        return proposed;
     }
 }

@@ -218,9 +218,15 @@ public final class PreviewPanel implements Panel {
         if (wholeOnly && (!text.whole().leftOut().isEmpty() || !wantedPart.isEmpty())) {
             content.lookup("#export-save").requestFocus();
         } else if (Unsafe.isAllowed(text.hazards(), dialogs)) {
-            String name = isOfChanges() ? "change" : wantedPart.isEmpty() ? "cluster" : "selection";
+            String name = isOfChanges() ? "change" : wantedPart.isEmpty() ? fileName(session.design()) : "selection";
             save.accept(new Save(name + wantedFormat.fileEnding(), text.whole().text(), wantedFormat.isScript(), errors));
         }
+    }
+
+    /// The cluster's name, as far as a shell takes it without quotes.
+    private static String fileName(Design design) {
+        String name = design.topology().cluster().name().replaceAll("[^\\p{L}\\p{N}._-]+", "-").replaceAll("^[.-]+|[.-]+$", "");
+        return name.isEmpty() ? "cluster" : name;
     }
 
     private boolean isReadyToSave() {

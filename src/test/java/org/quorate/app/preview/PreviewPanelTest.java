@@ -24,6 +24,7 @@ import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
@@ -57,6 +58,16 @@ class PreviewPanelTest {
         window.fire("#export-save");
         Frames.until(() -> Files.exists(file));
         assertThat(file).isExecutable().content().contains(errors.getFirst());
+    }
+
+    @Test
+    void theFileIsCalledAfterTheCluster(TestWindow window) throws Exception {
+        window.open(Changes.cluster(TestWindow.threeNodes(), cluster -> cluster.withName("web shop/2")));
+        Path file = window.home().resolve("other.sh");
+        window.dialogs().willChoose(file);
+        window.run(Command.EXPORT);
+        Frames.until(() -> Files.exists(file));
+        assertThat(window.dialogs().proposed()).isEqualTo("web-shop-2.sh");
     }
 
     @Test
