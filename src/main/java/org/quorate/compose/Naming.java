@@ -14,7 +14,9 @@ import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
+import org.quorate.model.QuorumDevice;
 import org.quorate.model.RemoteNodeEntry;
+import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.Renaming;
 
@@ -90,8 +92,16 @@ public final class Naming {
         Edit edit = together.stream().map(id -> Edit.rename(id, name)).reduce(Edit.of("Rename " + old + " to " + name, each -> each), Edit::then);
         Optional<Primitive> guest = design.topology().all(Primitive.class).filter(primitive -> asOne && primitive.guestNode().equals(Optional.of(old))
                 && primitive.machine().filter(together::contains).isPresent()).findFirst();
-        Edit renamed = guest.map(primitive -> edit.then(Renaming.guestNode(primitive.id(), name))).orElse(edit);
+        Edit renamed = guest.map(primitive -> edit.then(Renaming.guestNode(primitive.id(), name)).then(following(primitive, old, name))).orElse(edit)
+                .then(hostOf(together.getFirst(), old, name));
         return guest.isPresent() || isNode(design, together) ? fencing(design, old).map(each -> following(each, old, name)).reduce(renamed, Edit::then) : renamed;
+    }
+
+    /// A quorum device that is called after its host stays so, where a host can have the name.
+    private static Edit hostOf(ElementId id, String old, String name) {
+        return Edit.of("", design -> design.topology().find(id, QuorumDevice.class)
+                .filter(device -> device.host().equals(Optional.of(old)) && name.matches("[\\w.:-]+"))
+                .map(device -> Edit.put("", device.withNet(Changes.option(device.net(), "host", Optional.of(name)))).apply(design)).orElse(design));
     }
 
     /// the fence devices and levels that are for one node alone

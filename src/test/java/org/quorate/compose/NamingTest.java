@@ -5,9 +5,11 @@ import static org.quorate.compose.Room.best;
 import static org.quorate.compose.Room.get;
 import static org.quorate.compose.Room.id;
 
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.LocationConstraint.OnNode;
@@ -30,7 +32,7 @@ class NamingTest {
     void a_vm_takes_its_guest_node_along() {
         Design renamed = best(room, Naming.of(room, id("vm-guest1-machine"), "shop1"));
         assertThat(renamed.topology().named(VirtualMachine.class, "shop1")).isPresent();
-        assertThat(get(renamed, Primitive.class, "vm-guest1").guestNode()).contains("shop1");
+        assertThat(get(renamed, Primitive.class, "vm-shop1").guestNode()).contains("shop1");
         assertThat(renamed.topology().all(LocationConstraint.class)).anySatisfy(location ->
                 assertThat(location.place()).isInstanceOfSatisfying(OnNode.class, on -> assertThat(on.node()).isEqualTo("shop1")));
     }
@@ -65,5 +67,14 @@ class NamingTest {
         Design renamed = best(room, Naming.alone(room, id("node1"), "old iron"));
         assertThat(renamed.topology().named(ClusterNode.class, "node1")).isPresent();
         assertThat(renamed.topology().named(Primitive.class, "fence-node1")).isPresent();
+    }
+
+    @Test
+    void a_quorum_device_that_is_called_after_its_host_stays_so() {
+        Design design = best(room, Room.drop(room, PaletteItem.QUORUM_DEVICE, Optional.empty()));
+        ElementId device = design.topology().quorumDevice().orElseThrow().id();
+        assertThat(best(design, Naming.alone(design, device, "judge")).topology().quorumDevice().orElseThrow().host()).contains("judge");
+        Design described = best(design, Naming.alone(design, device, "the judge"));
+        assertThat(best(described, Naming.alone(described, device, "judge")).topology().quorumDevice().orElseThrow().host()).contains("qnetd1");
     }
 }
