@@ -10,10 +10,12 @@ import org.quorate.model.AgentName;
 /// @param service      runs in each guest node; without any, once on the cluster nodes
 /// @param floating     an address that runs where the first service does
 /// @param controllers  the address of the first management controller; empty: the hosts are not fenced by them
+/// @param user         with which the controllers are asked
 /// @param watchdogs    whether hosts are fenced by their watchdogs where that is safe
-/// @param quorumDevice whether there is one, outside of the racks
+/// @param quorumDevice its host, outside of the racks; empty: there is none
 public record Plan(String name, int racks, int feeds, Machines nodes, Optional<String> secondLink, Machines remotes, Machines guests,
-        Optional<Service> service, Optional<String> floating, Optional<String> controllers, boolean watchdogs, boolean quorumDevice) {
+        Optional<Service> service, Optional<String> floating, Optional<String> controllers, String user, boolean watchdogs,
+        Optional<String> quorumDevice) {
 
     /// Nodes of one kind.
     ///

@@ -14,6 +14,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
+import org.quorate.model.QuorumDevice;
 import org.quorate.model.Value;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
@@ -57,10 +58,17 @@ public final class PlannedCluster {
         // they go on in the rack after that of the last cluster node
         List<ElementId> further = IntStream.range(0, racks.size()).mapToObj(i -> racks.get((hosts.size() + i) % racks.size())).toList();
         drop(PaletteItem.REMOTE_NODE, plan.remotes().count(), further);
-        if (plan.quorumDevice()) {
-            drop(PaletteItem.QUORUM_DEVICE, 1, List.of());
-        }
+        plan.quorumDevice().ifPresent(this::quorumDevice);
         return drop(PaletteItem.VIRTUAL_MACHINE, plan.guests().count(), hosts);
+    }
+
+    private void quorumDevice(String host) {
+        if (!host.matches("[\\w.:-]+")) {
+            throw new IllegalArgumentException("The quorum device needs the name or the address of its host.");
+        }
+        ElementId id = drop(PaletteItem.QUORUM_DEVICE, 1, List.of()).getFirst();
+        design = Changes.element(design, id, QuorumDevice.class,
+                device -> device.withNet(Changes.option(device.net(), "host", Optional.of(host))));
     }
 
     private void services(List<ElementId> guests) {
@@ -100,11 +108,18 @@ public final class PlannedCluster {
 
     private void fencing() {
         plan.controllers().ifPresent(first -> {
+            if (plan.user().isBlank()) {
+                throw new IllegalArgumentException("The management controllers need a user.");
+            }
             FenceAll all = new FenceAll(design, facts());
-            apply(all.offer(new FenceAll.Access(first, all.proposal().user(), all.proposal().secret())).edit());
+            apply(all.offer(new FenceAll.Access(first, plan.user(), all.proposal().secret())).edit());
         });
         if (plan.watchdogs()) {
             Precautions.watchdogs(facts()).ifPresent(this::apply);
+            // a node that boots fast would be back before its fencing has ended
+            design = Changes.cluster(design, cluster -> cluster
+                    .withSbd(cluster.sbd()
+                            .map(sbd -> sbd.withOptions(Changes.option(sbd.options(), "SBD_DELAY_START", Optional.of("yes"))))));
         }
     }
 

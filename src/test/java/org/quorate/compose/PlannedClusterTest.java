@@ -25,11 +25,13 @@ class PlannedClusterTest {
     private static Design planned(int racks, int nodes, int remotes, int guests, Plan.Service service, String floating) {
         return PlannedCluster.of(new Plan("shop", racks, 2, new Plan.Machines(nodes, "10.0.0.11"), Optional.of("10.0.1.11"),
                 new Plan.Machines(remotes, "10.0.0.61"), new Plan.Machines(guests, "10.0.0.101"), Optional.of(service),
-                Optional.of(floating), Optional.of("10.0.9.11"), true, Plan.needsQuorumDevice(racks, nodes)));
+                Optional.of(floating), Optional.of("10.0.9.11"), "admin", true,
+                Optional.of("10.0.5.1").filter(_ -> Plan.needsQuorumDevice(racks, nodes))));
     }
 
     private static void assertSound(Design design) {
-        assertThat(new Checker(Rules.standard()).check(design).findings()).filteredOn(finding -> finding.severity() != Severity.INFO)
+        assertThat(new Checker(Rules.standard()).check(design).findings())
+                .filteredOn(finding -> finding.severity() != Severity.INFO || finding.rule().equals("FEN-60"))
                 .isEmpty();
     }
 
@@ -37,6 +39,8 @@ class PlannedClusterTest {
     void hasWhatWasAskedFor() {
         Design design = planned(2, 3, 1, 2, Plan.Service.NGINX, "10.0.0.12");
         assertThat(design.topology().cluster().name()).isEqualTo("shop");
+        assertThat(design.topology().quorumDevice().orElseThrow().host()).contains("10.0.5.1");
+        assertThat(Room.get(design, Primitive.class, "fence-node1").parameter("username")).contains("admin");
         assertThat(design.topology().all(PowerFeed.class)).hasSize(2);
         assertThat(design.topology().all(Pdu.class)).hasSize(4);
         assertThat(design.topology().all(Host.class)).hasSize(4).allMatch(host -> host.supplies().size() == 2);

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.HPos;
+import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
@@ -46,6 +47,8 @@ final class PlanForm extends GridPane {
     private final TextField firstGuest = text("first-guest", "First address of the guest nodes", "10.0.0.101");
     private final TextField floating = text("floating", "Floating address", "10.0.0.200");
     private final TextField firstController = text("first-controller", "First address of the management controllers", "10.0.9.11");
+    private final TextField user = text("user", "User of the management controllers", "fencing");
+    private final TextField arbiterHost = text("quorum-host", "Host of the quorum device", "qnetd1");
     private final ComboBox<Optional<Plan.Service>> service = new ComboBox<>();
     private final CheckBox linked = box("linked", "A second corosync link", true);
     private final CheckBox floats = box("floats", "A floating address", false);
@@ -82,10 +85,12 @@ final class PlanForm extends GridPane {
         option(floats, floating);
         option(linked, from(secondLink));
         option(controllers, from(firstController));
+        detail("Their user", user, controllers);
         Map.of(floats, floating, linked, secondLink, controllers, firstController)
                 .forEach((box, field) -> field.disableProperty().bind(box.selectedProperty().not()));
         option(watchdogs, unsafe);
         option(arbiter, needed);
+        detail("Its host, by name or address", arbiterHost, arbiter);
         feeds.disableProperty().bind(racks.valueProperty().isEqualTo(0));
         firstRemote.disableProperty().bind(remotes.valueProperty().isEqualTo(0));
         firstGuest.disableProperty().bind(guests.valueProperty().isEqualTo(0));
@@ -121,7 +126,7 @@ final class PlanForm extends GridPane {
     Plan plan() {
         return new Plan(name.getText(), racks.getValue(), feeds.getValue(), machines(nodes, firstNode), wanted(linked, secondLink),
                 machines(remotes, firstRemote), machines(guests, firstGuest), service.getValue(), wanted(floats, floating),
-                wanted(controllers, firstController), watchdogs.isSelected(), arbiter.isSelected());
+                wanted(controllers, firstController), user.getText(), watchdogs.isSelected(), wanted(arbiter, arbiterHost));
     }
 
     private static Plan.Machines machines(Spinner<Integer> count, TextField first) {
@@ -146,6 +151,18 @@ final class PlanForm extends GridPane {
         add(box, 0, row, 2, 1);
         add(beside, 2, row);
         box.setMinHeight(ROW);
+    }
+
+    /// What is asked only where a box is ticked.
+    private void detail(String question, TextField field, CheckBox box) {
+        Label label = new Label(question);
+        label.setLabelFor(field);
+        label.setPadding(new Insets(0, 0, 0, 24));
+        Stream.of(label, field).forEach(each -> each.disableProperty().bind(box.selectedProperty().not()));
+        int row = getRowCount();
+        add(label, 0, row, 2, 1);
+        add(field, 2, row);
+        setHalignment(field, HPos.RIGHT);
     }
 
     private static HBox from(TextField field) {

@@ -53,7 +53,7 @@ class FencingPanelTest {
     void aQuestionMarkIsExplainedWhereTheResultDoesNotSpeakOfIt(TestWindow window) throws Exception {
         Plan.Machines none = new Plan.Machines(0, "");
         window.open(PlannedCluster.of(new Plan("c", 1, 2, new Plan.Machines(3, "10.0.0.11"), Optional.empty(), none, none, Optional.empty(),
-                Optional.empty(), Optional.of("10.0.9.11"), true, false)));
+                Optional.empty(), Optional.of("10.0.9.11"), "admin", true, Optional.empty())));
         window.openPanel("fencing");
         window.settle();
         assertThat(window.labels(".matrix-legend")).singleElement().asString().startsWith("Fences if it can be reached.");
