@@ -19,9 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.quorate.Designs;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.app.action.Command;
 import org.quorate.app.canvas.CanvasView;
+import org.quorate.app.canvas.state.Viewport;
 import org.quorate.layout.Rect;
 import org.quorate.model.AgentName;
 import org.quorate.model.ColocationConstraint;
@@ -30,9 +32,11 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Group;
 import org.quorate.model.Host;
+import org.quorate.model.Network;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Edit;
 
 /// Where commands meet what is under way: typing, a drag, a mode, a design that is half drawn.
 @ExtendWith(WindowExtension.class)
@@ -128,6 +132,26 @@ class EverydayEditingTest {
         window.settle();
         assertThat(window.finds("FEN-02")).isFalse();
         assertThat(window.lookup("#canvas-unfenced").query().isVisible()).isFalse();
+    }
+
+    @Test
+    void theSignOfMissingFencingMakesWayForTheDrawing() throws Exception {
+        run(Command.INSERT_CLUSTER_NODE, Command.INSERT_SERVICE);
+        Viewport view = canvas.model().viewport();
+        Rect all = canvas.model().picture().arrangement().bounds();
+        Frames.after(() -> canvas.model().look(new Viewport(1, all.x() - 20, all.bottom() - view.height(), view.width(), view.height())));
+        Frames.pass();
+        assertThat(window.lookup("#canvas-unfenced").query().getBoundsInParent().getMaxY())
+                .isLessThan(canvas.model().viewport().screen(all).y());
+    }
+
+    @Test
+    void theAddressThatANewControllerGetsIsSaid() throws Exception {
+        window.commit(Edit.of("Draw", _ -> Designs.cluster().hosts(1).network("mgmt", Network.Purpose.MANAGEMENT).switches("sw", "mgmt")
+                .controller("host1", "10.0.9.1", "mgmt", "sw").design()));
+        run(Command.INSERT_CLUSTER_NODE);
+        assertThat(window.lookup((Label label) -> String.valueOf(label.getText()).contains("assumed: node2 at 10.0.9.2")).queryAll())
+                .hasSize(1);
     }
 
     @Test

@@ -51,14 +51,23 @@ final class Signs extends Pane {
         updateMarks(drawing);
         unfenced.setVisible(model.picture().waitsForFencing());
         unfenced.autosize();
-        // names stand at the head of a drawing
-        unfenced.relocate(8, getHeight() - unfenced.getHeight() - 4 - model.covered());
+        if (unfenced.isVisible()) {
+            placeUnfenced();
+        }
         Optional<Feedback.Target> target = model.feedback().target();
         sentence.setVisible(target.isPresent());
         target.ifPresent(this::say);
         if (target.isEmpty()) {
             chip.ifPresentOrElse(this::say, () -> model.links().pointed().ifPresent(this::say));
         }
+    }
+
+    /// In a corner where it covers nothing; else at the foot, since names stand at the head of a drawing.
+    private void placeUnfenced() {
+        Rect all = model.viewport().screen(model.picture().arrangement().bounds());
+        Rect foot = new Rect(8, getHeight() - unfenced.getHeight() - 4 - model.covered(), unfenced.getWidth(), unfenced.getHeight());
+        Rect head = new Rect(8, 4, foot.width(), foot.height());
+        unfenced.relocate(8, foot.overlaps(all) && !head.overlaps(all) ? head.y() : foot.y());
     }
 
     private void say(Group chip) {
