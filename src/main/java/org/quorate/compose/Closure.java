@@ -83,7 +83,8 @@ final class Closure {
     /// Whether it belongs to others of the design rather than standing for itself.
     boolean isAttached(Element element) {
         return element instanceof Constraint || element instanceof Tag || element instanceof FencingLevel || element instanceof SiteLink
-                || element instanceof Primitive primitive && primitive.isFenceDevice() && fencesOnly(primitive, design.topology().elements().ids());
+                || element instanceof Primitive primitive && primitive.isFenceDevice()
+                        && (fencesOnly(primitive, design.topology().elements().ids()) || switchesOneOf(primitive, design.topology().elements().ids()));
     }
 
     /// What is directly inside of an element or is the same thing in the cluster.

@@ -297,5 +297,6 @@ class CopyingTest {
                 .map(device -> HostLists.without(device, Set.of("node1", "node2", "node3"))).toList();
         Design design = Edit.put("", idle).then(Edit.remove("", List.of(id("node2")))).apply(source);
         assertThat(Copying.clip(design, List.of(id("rack-b"))).topology().fenceDevices().filter(idle::contains)).hasSize(2);
+        assertThat(Copying.duplicate(design, List.of(id("rack-b"))).orElseThrow().shows()).hasSize(1);
     }
 }
