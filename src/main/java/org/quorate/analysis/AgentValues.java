@@ -35,8 +35,9 @@ public final class AgentValues {
             AgentSetting setting = AgentSetting.of(resources, primitive);
             return setting.parameters().stream().flatMap(set -> set.pairs().stream()).map(Nv::name).distinct()
                     .filter(name -> !WIDER.contains(name))
-                    .flatMap(name -> agent.parameters().stream().filter(each -> each.name().equals(name) && !each.isSecret()).limit(1))
-                    .flatMap(parameter -> setting.value(parameter.name()).flatMap(value -> unfit(primitive, parameter, value)).stream());
+                    .flatMap(name -> agent.parameters().stream().filter(each -> each.name().equals(name)).limit(1))
+                    .flatMap(parameter -> setting.value(parameter.name()).flatMap(value -> unfit(primitive, parameter, value))
+                            .filter(_ -> !parameter.isSecret()).stream());
         });
     }
 

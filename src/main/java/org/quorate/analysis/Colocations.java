@@ -95,7 +95,7 @@ public final class Colocations {
     /// The nodes on which an outermost resource may start, and all that it follows too.
     public List<Node> places(Resource resource, Locations locations) {
         List<Resource> followed = followed(resource);
-        return locations.allowed(resource).stream().filter(node -> followed.stream().allMatch(with -> locations.allows(with, node))).toList();
+        return followed.isEmpty() ? locations.allowed(resource) : locations.allowed(resource).stream().filter(node -> followed.stream().allMatch(with -> locations.allows(with, node))).toList();
     }
 
     private String unit(Resources resources, String name) {

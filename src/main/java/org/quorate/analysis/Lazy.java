@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// A value that is computed when it is first asked for, once, by whichever thread asks.
 public final class Lazy<T> implements Supplier<T> {
 
-    private @Nullable Supplier<T> computation;
+    private volatile @Nullable Supplier<T> computation;
     private @Nullable T value;
 
     public Lazy(Supplier<T> computation) {
@@ -14,13 +14,20 @@ public final class Lazy<T> implements Supplier<T> {
     }
 
     @Override
-    public synchronized T get() {
+    public T get() {
         if (computation != null) {
-            value = computation.get();
-            computation = null;
+            compute();
         }
         @SuppressWarnings("NullAway")
         T present = value;
         return present;
+    }
+
+    private synchronized void compute() {
+        Supplier<T> due = computation;
+        if (due != null) {
+            value = due.get();
+            computation = null;
+        }
     }
 }

@@ -79,7 +79,14 @@ public final class NodeScores {
 
     /// Where the scores of some nodes stand, in this one and all copies.
     int[] places(Predicate<String> names) {
-        return places.entrySet().stream().filter(node -> names.test(node.getKey())).mapToInt(Map.Entry::getValue).toArray();
+        int[] found = new int[placeOf.length];
+        int count = 0;
+        for (int at = 0; at < placeOf.length; at++) {
+            if (names.test(nodes.get(at).name())) {
+                found[count++] = placeOf[at];
+            }
+        }
+        return Arrays.copyOf(found, count);
     }
 
     /// @param closed of [#places]

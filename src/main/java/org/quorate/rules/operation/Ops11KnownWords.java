@@ -105,7 +105,7 @@ final class Ops11KnownWords implements Rule {
         return Stream.concat(attributes(resource), resource instanceof Primitive primitive
                 ? Stream.concat(
                         meant.computeIfAbsent(primitive.agent(), Ops11KnownWords::meant).map(right -> agent(primitive, right)).stream(),
-                        Stream.concat(operations(primitive), optionsOfOperations(primitive)))
+                        Stream.concat(operations(primitive), hasUsualOptions(primitive) ? Stream.of() : optionsOfOperations(primitive)))
                 : Stream.of());
     }
 
@@ -232,6 +232,11 @@ final class Ops11KnownWords implements Rule {
                                 "%s has the operation %s, which is not known; probably %s is meant.".formatted(primitive.name(), name,
                                         right),
                                 primitive.id())));
+    }
+
+    private static boolean hasUsualOptions(Primitive primitive) {
+        return primitive.operations().stream().allMatch(
+                each -> each.meta().isEmpty() && each.attributes().isEmpty() && OF_OPERATIONS.containsAll(each.options().keySet()));
     }
 
     private static Stream<Problem> optionsOfOperations(Primitive primitive) {

@@ -32,7 +32,7 @@ final class Res55ServedTogether implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        List<Stack> stacks = Stack.all(facts);
+        Lazy<List<Stack>> stacks = new Lazy<>(() -> Stack.all(facts));
         Set<Primitive> named = Prerequisite.all(facts.topology()).map(Prerequisite::bringer).collect(Collectors.toSet());
         Set<String> spoken = facts.topology().all(Primitive.class).filter(each -> FloatingAddress.of(each).isEmpty())
                 .flatMap(Res44WhereItsAddressIs::ownAddresses).collect(Collectors.toSet());
@@ -45,13 +45,16 @@ final class Res55ServedTogether implements Rule {
     }
 
     /// What serves nothing, while a service has none of its kind.
-    private static Stream<Problem> unused(Facts facts, List<Stack> stacks, Predicate<Primitive> kind, Predicate<Primitive> offered,
+    private static Stream<Problem> unused(Facts facts, Lazy<List<Stack>> stacks, Predicate<Primitive> kind, Predicate<Primitive> offered,
             Predicate<Primitive> mayUse) {
-        Lazy<List<Primitive>> services = new Lazy<>(() -> stacks.stream().filter(stack -> !stack.has(kind))
-                .flatMap(stack -> stack.parts().stream()).filter(each -> isService(facts, each) && mayUse.test(each)).toList());
-        return stacks.stream().filter(stack -> stack.has(offered) && stack.isBare())
+        if (facts.topology().all(Primitive.class).noneMatch(offered)) {
+            return Stream.empty();
+        }
+        List<Primitive> services = stacks.get().stream().filter(stack -> !stack.has(kind)).flatMap(stack -> stack.parts().stream())
+                .filter(each -> isService(facts, each) && mayUse.test(each)).toList();
+        return stacks.get().stream().filter(Stack::isBare)
                 .flatMap(stack -> stack.parts().stream().filter(each -> offered.test(each) && isFree(facts, each)).limit(1))
-                .flatMap(offer -> services.get().stream()
+                .flatMap(offer -> services.stream()
                         .filter(each -> !Collections.disjoint(facts.locations().allowed(each), facts.locations().allowed(offer))).limit(1)
                         .map(service -> problem(facts, offer, service)));
     }

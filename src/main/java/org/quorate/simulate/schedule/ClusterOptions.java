@@ -50,9 +50,21 @@ record ClusterOptions(Map<String, String> values, NoQuorumPolicy noQuorumPolicy,
     }
 
     private static boolean unfencing(CibTree cib) {
-        return java.util.stream.Stream.of("resources", "rsc_defaults").flatMap(section -> cib.in(section).stream()).flatMap(XmlElement::all)
-                .anyMatch(pair -> pair.name().equals("nvpair") && pair.attribute("value").filter("unfencing"::equals).isPresent()
-                        && pair.attribute("name").filter(name -> name.equals("provides") || name.equals("requires")).isPresent());
+        return java.util.stream.Stream.of("resources", "rsc_defaults").flatMap(section -> cib.section(section).stream())
+                .anyMatch(ClusterOptions::unfences);
+    }
+
+    private static boolean unfences(XmlElement element) {
+        if (element.name().equals("nvpair") && "unfencing".equals(CibTree.text(element, "value"))
+                && element.attribute("name").filter(name -> name.equals("provides") || name.equals("requires")).isPresent()) {
+            return true;
+        }
+        for (XmlElement child : element.children()) {
+            if (unfences(child)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static NoQuorumPolicy policy(Map<String, String> values, boolean fencing, CibTree cib) {

@@ -23,8 +23,16 @@ final class Table {
 
     /// @param scores by node
     static Table of(int[] scores) {
-        int[] open = IntStream.range(0, scores.length).filter(node -> scores[node] != -Scores.INFINITY).toArray();
-        return new Table(open, IntStream.of(open).map(node -> scores[node]).toArray(), true);
+        int[] open = new int[scores.length];
+        int[] kept = new int[scores.length];
+        int count = 0;
+        for (int node = 0; node < scores.length; node++) {
+            if (scores[node] != -Scores.INFINITY) {
+                open[count] = node;
+                kept[count++] = scores[node];
+            }
+        }
+        return new Table(Arrays.copyOf(open, count), Arrays.copyOf(kept, count), true);
     }
 
     /// One in which nodes that are ruled out can be let in again.
