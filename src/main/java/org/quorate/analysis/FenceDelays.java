@@ -108,9 +108,12 @@ public final class FenceDelays {
         return fencing.levels(node.name()).isEmpty() ? delays.min().orElse(0) : delays.sum();
     }
 
-    /// The devices that may be the first to fence a node: with levels, those of the first one.
+    /// The devices that may be the first to fence a node: with levels, those of the first one; without, the watchdog only if it is alone.
     private Stream<FenceDevice> tried(Node node) {
-        return fencing.levels(node.name()).isEmpty() ? fencing.covering(node.name())
-                : fencing.steps(node.name()).getFirst().devices().stream().flatMap(name -> fencing.device(name).stream());
+        if (!fencing.levels(node.name()).isEmpty()) {
+            return fencing.steps(node.name()).getFirst().devices().stream().flatMap(name -> fencing.device(name).stream());
+        }
+        List<FenceDevice> all = fencing.covering(node.name()).toList();
+        return all.stream().filter(device -> all.size() == 1 || device.agent() != FenceAgent.WATCHDOG);
     }
 }

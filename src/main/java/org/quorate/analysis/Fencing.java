@@ -28,6 +28,9 @@ public final class Fencing {
 
     private static final String TARGET_ROLE = "target-role";
 
+    private static final Comparator<FenceDevice> WITHOUT_LEVELS = Comparator
+            .comparing((FenceDevice device) -> device.agent() == FenceAgent.WATCHDOG).thenComparing(FenceDevice::agent).thenComparing(FenceDevice::name);
+
     /// The name under which fencing levels speak of the nodes' watchdogs; no device of that name need be configured.
     public static final String WATCHDOG = "watchdog";
 
@@ -185,11 +188,14 @@ public final class Fencing {
     }
 
     /// How a node is fenced, step by step: its levels in order, each with its devices; without levels each device that
-    /// covers it is a step of its own.
+    /// covers it is a step of its own. The watchdog is the last then, since only the target itself offers it. Among the others the fencer
+    /// takes the order of a hash table, never that of the configuration: here they stand by kind and name.
+    ///
+    /// Source: daemons/fenced/fenced_remote.c (`stonith_choose_peer`), fenced_commands.c (`stonith_fence_get_devices_cb`)
     public List<Step> steps(String node) {
         List<FencingLevel> levels = levels(node);
         if (levels.isEmpty()) {
-            return covering(node).map(device -> new Step(Optional.empty(), List.of(device.name()))).toList();
+            return covering(node).sorted(WITHOUT_LEVELS).map(device -> new Step(Optional.empty(), List.of(device.name()))).toList();
         }
         return levels.stream().map(level -> new Step(Optional.of(level), level.devices())).toList();
     }

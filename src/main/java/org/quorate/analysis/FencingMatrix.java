@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
+import org.quorate.text.Names;
 
 /// The fencing matrix: for each node, every way to fence it in the order in which it is tried, each device with a verdict.
 ///
@@ -65,6 +66,13 @@ public record FencingMatrix(List<Row> rows) {
         return rows.stream().filter(ByDevice.class::isInstance).map(ByDevice.class::cast);
     }
 
+    /// Says of which nodes the order of the ways is not Pacemaker's; empty: of none.
+    public Optional<String> openOrder() {
+        return Optional.of(byDevice().filter(row -> !row.unordered().isEmpty()).map(row -> row.node().name()).toList())
+                .filter(nodes -> !nodes.isEmpty())
+                .map(nodes -> "No levels order the devices of %s: Pacemaker may take any first, but a watchdog last.".formatted(Names.listed(nodes, 3)));
+    }
+
     /// The rows of guest nodes.
     public Stream<WithHost> withHost() {
         return rows.stream().filter(WithHost.class::isInstance).map(WithHost.class::cast);
@@ -101,6 +109,13 @@ public record FencingMatrix(List<Row> rows) {
         /// The ways that are not out of the question.
         public List<Way> possible() {
             return ways.stream().filter(way -> way.verdict().isPossible()).toList();
+        }
+
+        /// The devices of which Pacemaker may take any first, since no levels order them; empty: there are no two such.
+        public List<String> unordered() {
+            List<String> devices = possible().stream().filter(way -> enabled && way.level().isEmpty() && !way.uses(Fencing.WATCHDOG))
+                    .map(way -> way.cells().getFirst().device()).toList();
+            return devices.size() > 1 ? devices : List.of();
         }
 
         /// Whether there are possible ways and each of them hangs on this.

@@ -38,6 +38,7 @@ final class FencingReport {
         Map<String, List<String>> guests = matrix.withHost().collect(Collectors.groupingBy(row -> row.verdict().text(), LinkedHashMap::new,
                 Collectors.mapping(row -> row.node().name(), Collectors.toList())));
         guests.forEach((verdict, names) -> out.println(Terminal.line("  %s, by recovery of the VM: %s".formatted(SweepReport.some(names), verdict))));
+        matrix.openOrder().ifPresent(text -> out.println(Terminal.line("  " + text)));
     }
 
     private static void lines(FencingMatrix.ByDevice row, List<List<String>> lines) {

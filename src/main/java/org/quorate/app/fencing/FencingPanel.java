@@ -101,6 +101,7 @@ public final class FencingPanel implements Panel {
         // a result that is not known says why itself
         foot.getChildren().setAll(rows.stream().filter(row -> row.verdict().kind() != Verdict.Kind.UNKNOWN).flatMap(row -> row.ways().stream()).flatMap(way -> way.verdict().reasons().stream())
                 .map(Verdict.Reason::cause).distinct().flatMap(cause -> Explanation.of(cause).stream()).map(FencingPanel::legend).toList());
+        matrix.openOrder().map(FencingPanel::legend).ifPresent(foot.getChildren()::add);
         empty.setVisible(rows.isEmpty() && guests.isEmpty());
         table.setVisible(!empty.isVisible());
     }

@@ -2,7 +2,6 @@ package org.quorate.simulate.prevention;
 
 import java.util.List;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
@@ -50,7 +49,7 @@ final class Levels {
     /// Behind what fences the node now: where it has no level yet, each device that covers it becomes one, and a single device without any needs none.
     static Design behind(Design design, Node node, List<String> devices) {
         Facts facts = Facts.of(design.topology());
-        List<String> present = has(facts, node) ? List.of() : facts.fencing().covering(node.name()).map(FenceDevice::name).filter(name -> !devices.contains(name)).toList();
+        List<String> present = has(facts, node) ? List.of() : facts.fencing().steps(node.name()).stream().flatMap(step -> step.devices().stream()).filter(name -> !devices.contains(name)).toList();
         Design levelled = design;
         for (String name : present) {
             levelled = appended(levelled, node, List.of(name));

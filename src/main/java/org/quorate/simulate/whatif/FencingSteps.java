@@ -11,6 +11,7 @@ import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.analysis.FenceAvailability.Outlook;
 import org.quorate.analysis.FenceDelays;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
@@ -112,12 +113,18 @@ final class FencingSteps {
             List<String> devices = devices(outlook);
             When end = delay.after(begin).plus(devices.stream().mapToLong(times::typically).max().orElse(0), devices.stream().mapToLong(times::limit).sum());
             steps.add(step(duty, Ending.DONE, begin, end, number(outlook.level()) + (isByWatchdog(outlook) ? "watchdog" : String.join(" + ", devices)), fenced(duty),
-                    devices.stream().map(times::origin).distinct().collect(Collectors.joining("; ")) + delay.origin() + queue));
+                    devices.stream().map(times::origin).distinct().collect(Collectors.joining("; ")) + delay.origin() + openOrder(node) + queue));
         } else {
             steps.add(step(duty, Ending.OPEN, begin, begin, "blocked: waits for a person to confirm", "%s cannot be fenced: %s. It stays lost until a person confirms that it is down."
                     .formatted(node, outlook.failed().stream().map(Attempt::text).collect(Collectors.joining("; "))), ""));
         }
         return steps;
+    }
+
+    private String openOrder(String node) {
+        return facts.fencingMatrix().byDevice().filter(row -> row.node().name().equals(node)).findFirst().map(FencingMatrix.ByDevice::unordered)
+                .filter(devices -> !devices.isEmpty())
+                .map(devices -> "; without levels any of %s may be the first".formatted(Names.listed(devices, Prose.MOST))).orElse("");
     }
 
     private TimelineStep waiting(Duty duty, Node behind, When start) {
