@@ -2,9 +2,11 @@ package org.quorate.compose;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Colocations.Bond;
 import org.quorate.analysis.Facts;
@@ -25,6 +27,7 @@ final class Company {
     private final Draft draft;
     private final Resource resource;
     private final ElementId shows;
+    private final Set<String> moving;
     private final List<Bond> bonds;
 
     /// @param resource one that stands in no other
@@ -33,6 +36,7 @@ final class Company {
         this.draft = draft;
         this.resource = resource;
         this.shows = shows;
+        this.moving = moving;
         bonds = draft.facts().colocations().bonds(resource).stream()
                 .filter(bond -> !(bond.together() && moving.contains(bond.with().name()))).toList();
     }
@@ -53,20 +57,42 @@ final class Company {
         List<Offer> alone = stating.apply(resource, draft.fresh());
         List<Bond> against = against(node);
         if (against.isEmpty()) {
-            return new Verdict.Offers(alone);
+            return withFollowers(alone, node);
         }
         String obstacle = "%s cannot %s %s on %s".formatted(resource.name(), against.getFirst().together() ? "be with" : "keep away from",
                 against.getFirst().with().name(), node.name());
         String why = against.getFirst().together() ? ", which cannot run there" : ", which it has had to avoid";
         List<Offer> offers = new ArrayList<>();
         for (Offer offer : alone) {
-            offers.add(new Offer(offer.effect() + " and let go of " + names(against) + (offers.isEmpty() ? why : ""),
-                    offer.edit().then(released(against)), offer.shows()));
+            offers.add(offer.and("let go of " + names(against) + (offers.isEmpty() ? why : ""), released(against)));
         }
         offers.add(1, along(node, stating));
         offers.removeIf(offer -> !mayRun(offer.edit(), node));
         return offers.isEmpty() ? Verdict.refused(obstacle + ": change " + against.getFirst().constraint().name() + " first")
-                : new Verdict.Offers(offers);
+                : withFollowers(offers, node);
+    }
+
+    /// Those that must run with it come along: they lose a rule that keeps them on cluster nodes, and who cannot come is named.
+    private Verdict withFollowers(List<Offer> offers, Node node) {
+        Facts facts = draft.facts();
+        List<Resource> held = facts.resources().topLevel().filter(other -> !moving.contains(other.name())
+                && facts.colocations().followed(other).contains(resource) && !facts.locations().allows(other, node)).toList();
+        if (held.isEmpty()) {
+            return new Verdict.Offers(offers);
+        }
+        Edit release = Edit.remove("", held.stream().filter(_ -> !node.isClusterNode())
+                .flatMap(other -> new Location(draft, other.name(), draft.fresh()).keeping().stream()).toList());
+        Facts after = Facts.of(release.apply(draft.design()).topology());
+        Map<Boolean, List<String>> come = held.stream().collect(Collectors.partitioningBy(other -> after.locations().allows(other, node),
+                Collectors.mapping(Resource::name, Collectors.toList())));
+        String words = said(come.getOrDefault(true, List.of()), "; %s will leave the cluster nodes too")
+                + said(come.getOrDefault(false, List.of()), "; %s must run with it and cannot run there");
+        return new Verdict.Offers(
+                offers.stream().map(offer -> new Offer(offer.effect() + words, offer.edit().then(release), offer.shows())).toList());
+    }
+
+    private static String said(List<String> names, String sentence) {
+        return names.isEmpty() ? "" : sentence.formatted(Names.listed(names, 3));
     }
 
     private List<Bond> against(Node node) {
@@ -83,10 +109,9 @@ final class Company {
         Offer own = stating.apply(resource, fresh).getFirst();
         List<Resource> taken = draft.facts().colocations().followed(resource).stream()
                 .filter(other -> !draft.facts().locations().allows(other, node)).toList();
-        Edit edit = taken.stream().flatMap(other -> stating.apply(other, fresh).stream().limit(1)).map(Offer::edit).reduce(own.edit(),
-                Edit::then);
-        return new Offer(own.effect() + " and take along " + Names.listed(taken.stream().map(Resource::name).toList(), 3), edit,
-                own.shows());
+        Edit edit = taken.stream().flatMap(other -> stating.apply(other, fresh).stream().limit(1)).map(Offer::edit)
+                .reduce(Edit.of("", design -> design), Edit::then);
+        return own.and("take along " + Names.listed(taken.stream().map(Resource::name).toList(), 3), edit);
     }
 
     /// It runs with another resource, instead of the services that it has followed. Empty: it does already, or it could not.
@@ -106,7 +131,7 @@ final class Company {
         String effect = resource.name() + " will run with " + other.name() + (followed.isEmpty() ? "" : " instead of " + names(followed))
                 + (shunned.isEmpty() ? "" : ", and let go of " + names(shunned));
         if (!draft.facts().locations().allows(resource, node)) {
-            edit = edit.then(new Location(draft, resource.name(), draft.fresh()).freeing(node.name()));
+            edit = edit.then(new Location(draft, resource.name(), draft.fresh()).freeing(node));
             effect += ", and lose what keeps it off " + node.name();
         }
         return Optional.of(new Offer(effect, edit, List.of(shows))).filter(offer -> mayRun(offer.edit(), node));

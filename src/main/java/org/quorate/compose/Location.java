@@ -6,13 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Preferences;
+import org.quorate.analysis.Resources;
 import org.quorate.model.CibRule;
+import org.quorate.model.Clone;
 import org.quorate.model.ElementId;
 import org.quorate.model.Foreign;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.LocationConstraint.ByRules;
 import org.quorate.model.LocationConstraint.Named;
 import org.quorate.model.LocationConstraint.OnNode;
+import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
 
@@ -22,6 +26,8 @@ final class Location {
     /// strong enough to be seen, weak enough to leave recovery free
     static final Score PREFERENCE = Score.of(100);
     private static final String EXCLUSIVE = "exclusive";
+    private static final CibRule ON_CLUSTER_NODES = new CibRule(Optional.empty(), Optional.of(Score.MINUS_INFINITY.text()), Optional.empty(),
+            Optional.empty(), Optional.empty(), List.of(CibRule.NodeExpression.of("#kind", "ne", "cluster")));
 
     private final Draft draft;
     private final String resource;
@@ -34,14 +40,61 @@ final class Location {
         this.fresh = fresh;
     }
 
+    /// What a drop on a node may mean, the likeliest first.
+    ///
     /// @param shown who moves, as the user sees it
-    Offer preferring(String shown, String node, ElementId shows) {
-        return stating("Let " + shown + " prefer " + node, shown + " will prefer " + node + " (score " + PREFERENCE.text() + ")",
+    List<Offer> on(String shown, Node node, ElementId shows) {
+        Offer prefers = preferring(shown, node.name(), shows);
+        Offer confined = confining(shown, node.name(), shows);
+        if (!node.isClusterNode()) {
+            return Stream.of(confined, prefers).map(this::released).toList();
+        }
+        return mayStray() ? List.of(prefers.and("stay on cluster nodes", Edit.put("", onClusterNodes())), confined, prefers)
+                : List.of(prefers, confined);
+    }
+
+    /// Whether remote or guest nodes would take it when the node that it prefers fails, and nothing says that they should.
+    private boolean mayStray() {
+        Optional<Resource> present = draft.facts().resources().find(resource);
+        boolean settled = present.filter(each -> each instanceof Clone || draft.facts().resources().primitives(each)
+                .anyMatch(primitive -> Preferences.runsOnClusterNodesOnly(primitive) || primitive.machine().isPresent())).isPresent();
+        boolean ruled = present.stream().flatMap(each -> draft.facts().locations().of(each).stream())
+                .anyMatch(location -> location.place() instanceof ByRules);
+        boolean wanted = stated().stream().skip(1).filter(location -> location.discovery().isEmpty())
+                .anyMatch(location -> location.place() instanceof OnNode on
+                        && draft.facts().nodes().find(on.node()).filter(node -> !node.isClusterNode()).isPresent());
+        return !settled && !ruled && !wanted && draft.facts().locations().isSymmetric()
+                && draft.facts().nodes().all().stream().anyMatch(node -> !node.isClusterNode());
+    }
+
+    /// An offer that puts it on a remote or guest node, without the rule that keeps it on cluster nodes.
+    Offer released(Offer offer) {
+        return keeping().isEmpty() ? offer : offer.and("leave the cluster nodes", Edit.remove("", keeping()));
+    }
+
+    /// The constraints that keep it or a member of it on cluster nodes and say nothing else. A VM needs its own.
+    List<ElementId> keeping() {
+        Resources resources = draft.facts().resources();
+        return resources.find(resource).filter(each -> resources.primitives(each).allMatch(primitive -> primitive.machine().isEmpty())).stream()
+                .flatMap(each -> draft.facts().locations().of(each).stream().filter(location -> location.role().isEmpty()
+                        && location.subject() instanceof Named(String name) && resources.isIn(name, each)
+                        && draft.find(location.id(), LocationConstraint.class).equals(Optional.of(location))))
+                .filter(location -> location.place() instanceof ByRules(List<CibRule> rules) && rules.size() == 1
+                        && rules.getFirst().score().equals(ON_CLUSTER_NODES.score())
+                        && rules.getFirst().expressions().equals(ON_CLUSTER_NODES.expressions()))
+                .map(LocationConstraint::id).toList();
+    }
+
+    private Offer preferring(String shown, String node, ElementId shows) {
+        String rival = stated().stream().skip(1).filter(other -> other.discovery().isEmpty() && score(other) > PREFERENCE.orZero())
+                .flatMap(other -> other.place() instanceof OnNode on && !on.node().equals(node) ? Stream.of(on) : Stream.empty()).findFirst()
+                .map(on -> ", but less than " + on.node() + " (score " + on.score().text() + ")").orElse("");
+        return stating("Let " + shown + " prefer " + node, shown + " will prefer " + node + " (score " + PREFERENCE.text() + ")" + rival,
                 new OnNode(node, PREFERENCE), Optional.empty(), shows);
     }
 
     /// A mere preference would let a service start on a hypervisor as well.
-    Offer confining(String shown, String node, ElementId shows) {
+    private Offer confining(String shown, String node, ElementId shows) {
         return stating("Confine " + shown + " to " + node, shown + " will run only on " + node, new OnNode(node, Score.INFINITY),
                 Optional.of(EXCLUSIVE), shows);
     }
@@ -54,17 +107,16 @@ final class Location {
     }
 
     /// Takes away what confines it to other nodes or bans it from one.
-    Edit freeing(String node) {
+    Edit freeing(Node node) {
         return Edit.remove("", Stream.concat(mine().filter(location -> location.discovery().equals(Optional.of(EXCLUSIVE))),
-                onNode(node).filter(location -> score(location) < 0)).map(LocationConstraint::id).distinct().toList());
+                onNode(node.name()).filter(location -> score(location) < 0)).map(LocationConstraint::id).distinct().toList())
+                .then(Edit.remove("", node.isClusterNode() ? List.of() : keeping()));
     }
 
-    /// The rule that keeps a managed VM on cluster nodes: without it the scheduler may start it on a remote node.
+    /// The rule that keeps a resource on cluster nodes: without it the scheduler may start it on a remote node.
     LocationConstraint onClusterNodes() {
         String name = fresh.wanted("location-" + resource);
-        CibRule rule = new CibRule(Optional.empty(), Optional.of(Score.MINUS_INFINITY.text()), Optional.empty(), Optional.empty(), Optional.empty(),
-                List.of(CibRule.NodeExpression.of("#kind", "ne", "cluster")));
-        return constraint(name, new ByRules(List.of(rule)), Optional.empty());
+        return constraint(name, new ByRules(List.of(ON_CLUSTER_NODES)), Optional.empty());
     }
 
     /// A new preference, for a resource that has none yet.
@@ -72,13 +124,9 @@ final class Location {
         return fresh(new OnNode(node, PREFERENCE), Optional.empty());
     }
 
-    LocationConstraint confinement(String node) {
-        return fresh(new OnNode(node, Score.INFINITY), Optional.of(EXCLUSIVE));
-    }
-
-    /// The constraint by whose rule the resource may never run on such a node.
+    /// The constraint by whose rule the resource may never run on such a node, and that no drop takes away.
     Optional<LocationConstraint> ruledOut(Node node) {
-        return mine().filter(location -> location.place() instanceof ByRules(List<CibRule> rules)
+        return mine().filter(location -> !keeping().contains(location.id()) && location.place() instanceof ByRules(List<CibRule> rules)
                 && rules.stream().anyMatch(rule -> rulesOut(rule, node))).findFirst();
     }
 
@@ -91,13 +139,17 @@ final class Location {
 
     /// changes the strongest statement that there is, and takes away those that it contradicts or doubles
     private Offer stating(String label, String effect, OnNode place, Optional<String> discovery, ElementId shows) {
-        List<LocationConstraint> stated = mine().filter(location -> score(location) > 0)
-                .sorted(Comparator.comparingInt(Location::score).reversed()).toList();
+        List<LocationConstraint> stated = stated();
         LocationConstraint statement = stated.isEmpty() ? fresh(place, discovery) : changed(stated.getFirst(), place, discovery);
         List<ElementId> gone = new ArrayList<>(onNode(place.node()).map(LocationConstraint::id).toList());
         stated.stream().skip(1).filter(other -> discovery.isEmpty() ? other.discovery().isPresent() : other.discovery().equals(discovery)).map(LocationConstraint::id).forEach(gone::add);
         gone.remove(statement.id());
         return new Offer(effect, replaced(label, gone, statement), List.of(shows));
+    }
+
+    /// the strongest first
+    private List<LocationConstraint> stated() {
+        return mine().filter(location -> score(location) > 0).sorted(Comparator.comparingInt(Location::score).reversed()).toList();
     }
 
     private static Edit replaced(String label, List<ElementId> gone, LocationConstraint statement) {

@@ -11,7 +11,6 @@ import org.quorate.model.AgentName;
 import org.quorate.model.Element;
 import org.quorate.model.Foreign;
 import org.quorate.model.Group;
-import org.quorate.model.LocationConstraint;
 import org.quorate.model.Operations;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
@@ -46,7 +45,7 @@ final class NewService {
 
     Verdict on(Optional<Element> onto) {
         if (onto.isEmpty()) {
-            return Verdict.of(adding(service.name() + " becomes a service; the cluster chooses where it runs", List.of()));
+            return Verdict.of(adding(service.name() + " becomes a service; the cluster chooses where it runs"));
         }
         if (onto.get() instanceof Group group) {
             return Verdict.of(into(group));
@@ -59,17 +58,14 @@ final class NewService {
     }
 
     private Verdict onNode(Node node) {
-        Location location = new Location(draft, service.name(), fresh);
-        Offer prefers = adding(service.name() + " will prefer " + node.name() + " (score " + Location.PREFERENCE.text() + ")",
-                List.of(location.preference(node.name())));
-        Offer confined = adding(service.name() + " will run only on " + node.name(), List.of(location.confinement(node.name())));
-        return node.isClusterNode() ? Verdict.of(prefers, confined) : Verdict.of(confined, prefers);
+        return new Verdict.Offers(new Location(draft, service.name(), fresh).on(service.name(), node, service.id()).stream()
+                .map(offer -> new Offer(offer.effect(), adding(offer.effect()).edit().then(offer.edit()), offer.shows())).toList());
     }
 
     /// @param placed the other service, or the outermost resource around it
     private Verdict beside(Primitive other, Resource placed) {
         Offer colocation = Linking.colocation(draft, service, placed, Score.INFINITY);
-        Offer alone = adding(service.name() + " will run where " + placed.name() + " runs", List.of());
+        Offer alone = adding(service.name() + " will run where " + placed.name() + " runs");
         Offer with = new Offer(alone.effect(), alone.edit().then(colocation.edit()), alone.shows());
         if (!placed.equals(other)) {
             return draft.all(Group.class).filter(group -> group.members().contains(other.name())).findFirst()
@@ -87,9 +83,7 @@ final class NewService {
         return new Offer(service.name() + " becomes the last member of " + group.name(), edit, List.of(service.id()));
     }
 
-    private Offer adding(String effect, List<LocationConstraint> constraints) {
-        List<Element> made = new ArrayList<>(List.of(service));
-        made.addAll(constraints);
-        return Offer.adding("Add service " + service.name(), effect, made);
+    private Offer adding(String effect) {
+        return Offer.adding("Add service " + service.name(), effect, List.of(service));
     }
 }

@@ -26,6 +26,11 @@ public record Offer(String effect, Edit edit, List<ElementId> shows) {
         return new Offer(effect, Edit.put(label, element), List.of(element.id()));
     }
 
+    /// With something more that is done: `web will prefer node1` and `stay on cluster nodes`.
+    Offer and(String deed, Edit more) {
+        return new Offer(effect.replace(" and ", ", ") + " and " + deed, edit.then(more), shows);
+    }
+
     static Offer together(String label, String effect, List<Offer> offers) {
         Edit edit = offers.stream().map(Offer::edit).reduce(Edit.of(label, design -> design), Edit::then);
         return new Offer(effect, edit, offers.stream().flatMap(offer -> offer.shows().stream()).distinct().toList());

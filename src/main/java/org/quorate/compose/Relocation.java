@@ -184,12 +184,8 @@ public final class Relocation {
             return Verdict.refused(ban.get().name() + " keeps " + moved.name() + " off every " + node.kind().term());
         }
         String shown = resource.name().equals(moved.name()) || moved instanceof VirtualMachine ? moved.name() : resource.name() + " with " + moved.name();
-        return company(moved, resource).onNode(node, (placed, fresh) -> {
-            Location location = new Location(draft, placed.name(), fresh);
-            Offer prefers = location.preferring(shown, node.name(), moved.id());
-            Offer confined = location.confining(shown, node.name(), moved.id());
-            return isBarred(placed, node) ? List.of() : node.isClusterNode() ? List.of(prefers, confined) : List.of(confined, prefers);
-        });
+        return company(moved, resource).onNode(node, (placed, fresh) -> isBarred(placed, node) ? List.of()
+                : new Location(draft, placed.name(), fresh).on(shown, node, moved.id()));
     }
 
     private boolean isBarred(Resource resource, Node node) {
@@ -208,8 +204,11 @@ public final class Relocation {
         }
         List<String> members = new ArrayList<>(group.members());
         members.add(member.name());
-        return Verdict.of(new Offer(member.name() + " becomes the last member of " + group.name(),
-                Edit.put("Add " + member.name() + " to " + group.name(), group.withMembers(members)), List.of(member.id())));
+        Offer joins = new Offer(member.name() + " becomes the last member of " + group.name(),
+                Edit.put("Add " + member.name() + " to " + group.name(), group.withMembers(members)), List.of(member.id()));
+        List<ElementId> keeping = new Location(draft, member.name(), draft.fresh()).keeping();
+        return Verdict.of(keeping.isEmpty() || runsOn(group).filter(node -> !node.isClusterNode()).isEmpty() ? joins
+                : joins.and("leaves the cluster nodes", Edit.remove("", keeping)));
     }
 
     /// a new position and nothing else

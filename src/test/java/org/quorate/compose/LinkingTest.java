@@ -60,14 +60,15 @@ class LinkingTest {
 
     @Test
     void a_service_and_a_node_may_be_linked_by_preference_confinement_or_ban() {
-        assertThat(link(room, "web", "node1").choices()).extracting(Offer::effect).containsExactly("web will prefer node1 (score 100)",
-                "web will run only on node1", "web will never run on node1");
+        assertThat(link(room, "web", "node1").choices()).extracting(Offer::effect).containsExactly(
+                "web will prefer node1 (score 100) and stay on cluster nodes", "web will run only on node1",
+                "web will prefer node1 (score 100)", "web will never run on node1");
     }
 
     @Test
     void a_ban_takes_the_place_of_a_preference() {
         Design prefers = Room.designs().location("web", "node1", "100").design();
-        assertThat(choice(prefers, link(prefers, "web", "node1"), 2).topology().all(LocationConstraint.class).map(LocationConstraint::place))
+        assertThat(choice(prefers, link(prefers, "web", "node1"), 3).topology().all(LocationConstraint.class).map(LocationConstraint::place))
                 .containsExactly(new LocationConstraint.OnNode("node1", Score.MINUS_INFINITY));
     }
 

@@ -184,7 +184,8 @@ class PaletteDropTest {
     void a_service_prefers_a_cluster_node_and_the_menu_confines_it() {
         Verdict verdict = drop(room, SERVICE, on("node1"));
         assertThat(verdict.choices()).extracting(Offer::effect)
-                .containsExactly("service1 will prefer node1 (score 100)", "service1 will run only on node1");
+                .containsExactly("service1 will prefer node1 (score 100) and stay on cluster nodes", "service1 will run only on node1",
+                        "service1 will prefer node1 (score 100)");
         assertThat(get(best(room, verdict), LocationConstraint.class, "location-service1-node1-100").discovery()).isEmpty();
     }
 

@@ -9,6 +9,8 @@ import static org.quorate.compose.Room.id;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -89,7 +91,7 @@ class RelocationTest {
     void the_strongest_preference_moves_and_does_not_double_another() {
         Design two = Room.designs().location("web", "node1", "200").location("web", "node2", "50").design();
         Design moved = best(two, move(two, "web", "node2"));
-        assertThat(moved.topology().all(LocationConstraint.class).map(LocationConstraint::place)).containsExactly(new OnNode("node2", Score.of(100)));
+        assertThat(moved.topology().all(LocationConstraint.class).map(LocationConstraint::place)).filteredOn(OnNode.class::isInstance).containsExactly(new OnNode("node2", Score.of(100)));
     }
 
     @Test
@@ -100,7 +102,7 @@ class RelocationTest {
             assertThat(location.discovery()).contains("exclusive");
         });
         Design freed = best(confined, move(confined, "web", "node2"));
-        assertThat(freed.topology().all(LocationConstraint.class)).singleElement().satisfies(location -> {
+        assertThat(freed.topology().all(LocationConstraint.class)).filteredOn(location -> location.place() instanceof OnNode).singleElement().satisfies(location -> {
             assertThat(location.place()).isEqualTo(new OnNode("node2", Score.of(100)));
             assertThat(location.discovery()).isEmpty();
         });
@@ -118,16 +120,16 @@ class RelocationTest {
     void a_preference_takes_the_place_of_a_ban() {
         Design banned = Room.designs().location("web", "node1", "-INFINITY").design();
         assertThat(best(banned, move(banned, "web", "node1")).topology().all(LocationConstraint.class).map(LocationConstraint::place))
-                .containsExactly(new OnNode("node1", Score.of(100)));
+                .filteredOn(OnNode.class::isInstance).containsExactly(new OnNode("node1", Score.of(100)));
     }
 
     @Test
     void a_member_of_a_group_takes_its_group_along() {
         Design grouped = Room.designs().group("shop", "web").design();
         Verdict verdict = move(grouped, "web", "node1");
-        assertThat(verdict.sentence()).isEqualTo("shop with web will prefer node1 (score 100)");
-        assertThat(best(grouped, verdict).topology().all(LocationConstraint.class)).singleElement()
-                .satisfies(location -> assertThat(location.subject()).isEqualTo(new LocationConstraint.Named("shop")));
+        assertThat(verdict.sentence()).isEqualTo("shop with web will prefer node1 (score 100) and stay on cluster nodes");
+        assertThat(best(grouped, verdict).topology().all(LocationConstraint.class)).hasSize(2)
+                .allSatisfy(location -> assertThat(location.subject()).isEqualTo(new LocationConstraint.Named("shop")));
     }
 
     @Test
@@ -169,5 +171,41 @@ class RelocationTest {
     void a_fence_device_dropped_onto_a_node_fences_it_too() {
         Design after = best(room, move(room, "fence-node1", "node2"));
         assertThat(get(after, org.quorate.model.Primitive.class, "fence-node1").parameter("pcmk_host_list")).contains("node1,node2");
+    }
+
+    private static List<String> allowed(Design design, String resource) {
+        Facts facts = Room.facts(design);
+        return facts.locations().allowed(facts.resources().find(resource).orElseThrow()).stream().map(Node::name).toList();
+    }
+
+    @Test
+    void a_service_stays_on_cluster_nodes_until_it_is_dropped_on_another_kind() {
+        Design kept = best(room, move(room, "web", "node1"));
+        assertThat(allowed(kept, "web")).containsExactly("node1", "node2");
+        assertThat(allowed(choice(room, move(room, "web", "node1"), 2), "web")).contains("remote1");
+        assertThat(best(kept, move(kept, "web", "node2")).topology().all(LocationConstraint.class)).hasSize(2);
+        Verdict away = move(kept, "web", "remote1");
+        assertThat(away.sentence()).isEqualTo("web will run only on remote1 and leave the cluster nodes");
+        assertThat(allowed(best(kept, away), "web")).containsExactly("remote1");
+    }
+
+    @Test
+    void the_rule_holds_back_neither_a_follower_nor_a_new_member() {
+        Design both = Room.designs().resource("ip").colocation("ip", "web", "INFINITY").resource("db").group("shop", "db")
+                .confine("shop", "remote1").design();
+        Design kept = best(both, move(both, "ip", "node1"));
+        Verdict away = move(kept, "web", "remote1");
+        assertThat(away.sentence()).isEqualTo("web will run only on remote1; ip will leave the cluster nodes too");
+        assertThat(allowed(best(kept, away), "ip")).contains("remote1");
+        Design web = best(both, move(both, "web", "node1"));
+        assertThat(allowed(best(web, move(web, "web", "shop")), "shop")).containsExactly("remote1");
+    }
+
+    @Test
+    void a_follower_that_cannot_come_and_a_stronger_preference_are_named() {
+        Design held = Room.designs().resource("ip").colocation("ip", "web", "INFINITY").location("ip", "remote1", "-INFINITY").design();
+        assertThat(move(held, "web", "remote1").sentence()).endsWith("; ip must run with it and cannot run there");
+        Design torn = Room.designs().location("web", "node1", "500").location("web", "node2", "200").design();
+        assertThat(move(torn, "web", "node1").sentence()).startsWith("web will prefer node1 (score 100), but less than node2 (score 200)");
     }
 }

@@ -17,11 +17,20 @@ final class ClusterNodesOnly {
 
     /// Offers it unless a guest node has the name of a cluster node (REM-03): Pacemaker takes that one for a guest node then.
     static Problem offer(Facts facts, Problem problem, Resource resource) {
+        return offer(facts, problem, resource, isMachine(facts, resource));
+    }
+
+    /// The same where somebody has said where it runs, and may have meant the rest.
+    static Problem ask(Facts facts, Problem problem, Resource resource) {
+        return offer(facts, problem, resource, false);
+    }
+
+    private static Problem offer(Facts facts, Problem problem, Resource resource, boolean sure) {
         List<Node> members = facts.nodes().clusterNodes();
         boolean taken = facts.nodes().of(Node.Kind.GUEST)
                 .anyMatch(guest -> members.stream().anyMatch(node -> node.name().equalsIgnoreCase(guest.name())));
         Edit edit = ResourceRemedy.onlyOnClusterNodes(resource.name());
-        return taken ? problem : isMachine(facts, resource) ? problem.fix(edit) : problem.choice(edit);
+        return taken ? problem : sure ? problem.fix(edit) : problem.choice(edit);
     }
 
     /// A service may be meant for the guest nodes; a virtual machine is not.

@@ -1,10 +1,15 @@
 package org.quorate.rules.remote.spread;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Preferences;
+import org.quorate.finding.Severity;
 import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;
+import org.quorate.model.LocationConstraint;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.rules.Problem;
@@ -23,9 +28,25 @@ final class Rem22ResourcesSpread implements Rule {
         return !remotes || !facts.locations().isSymmetric() ? Stream.empty() : facts.resources().topLevel()
                 .filter(resource -> !(resource instanceof Clone) && facts.resources().primitives(resource)
                         .noneMatch(Preferences::runsOnClusterNodesOnly))
-                .filter(resource -> facts.locations().of(resource).isEmpty() && !followsAnother(facts, resource))
-                .map(resource -> ClusterNodesOnly.offer(facts, Problem.of(
-                        resource.name() + " may start on any remote or guest node: nothing says where it runs.", resource.id()), resource));
+                .flatMap(resource -> problem(facts, resource).stream());
+    }
+
+    private static Optional<Problem> problem(Facts facts, Resource resource) {
+        List<LocationConstraint> stated = facts.locations().of(resource);
+        if (!stated.stream().allMatch(location -> leavesOthersOpen(facts, location)) || followsAnother(facts, resource)) {
+            return Optional.empty();
+        }
+        String open = resource.name() + " may start on any remote or guest node: ";
+        return Optional.of(stated.isEmpty()
+                ? ClusterNodesOnly.offer(facts, Problem.of(open + "nothing says where it runs.", resource.id()), resource)
+                : ClusterNodesOnly.ask(facts, Problem.of(open + "it only prefers cluster nodes.", resource.id()).as(Severity.INFO), resource));
+    }
+
+    /// a mere preference for a cluster node
+    private static boolean leavesOthersOpen(Facts facts, LocationConstraint location) {
+        return location.place() instanceof LocationConstraint.OnNode on && on.score().orZero() > 0
+                && !location.discovery().equals(Optional.of("exclusive"))
+                && facts.nodes().find(on.node()).filter(Node::isClusterNode).isPresent();
     }
 
     /// a mandatory colocation says where it runs

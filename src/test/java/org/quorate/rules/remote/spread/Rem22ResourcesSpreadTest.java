@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Fix;
+import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.rules.RuleVerdict;
 
@@ -50,5 +51,14 @@ class Rem22ResourcesSpreadTest {
     @Test
     void optIn() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").resource("A").property("symmetric-cluster", "false")).findsNothing();
+    }
+
+    @Test
+    void aPreferenceForAClusterNodeIsANote() {
+        Designs prefers = Designs.cluster().nodes(2).remote("r1").resource("A").location("A", "node1", "100");
+        RuleVerdict.of(rule, prefers).finds("A may start on any remote or guest node: it only prefers cluster nodes.").everyFixRemoves();
+        assertThat(rule.check(prefers.facts()).flatMap(problem -> problem.severity().stream())).containsExactly(Severity.INFO);
+        RuleVerdict.of(rule, prefers.location("A", "r1", "50")).findsNothing();
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").resource("A").confine("A", "node1")).findsNothing();
     }
 }
