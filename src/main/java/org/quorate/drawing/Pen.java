@@ -236,6 +236,7 @@ final class Pen {
     }
 
     private Rect at(double x, double y, double width, double height) {
-        return new Rect(x(x), y(y), width * unit, height * unit);
+        // to and from its units, a size would change in the last digit
+        return x == 0 && y == 0 && width == width() && height == height() ? box : new Rect(x(x), y(y), width * unit, height * unit);
     }
 }
