@@ -93,15 +93,20 @@ public final class ShapePainter {
     /// @return whether any of it will be seen
     boolean background(Ink wanted, List<Rect> covers) {
         use(wanted);
-        return fillAround(new Rect(0, 0, Math.ceil(viewport.width()), Math.ceil(viewport.height())), covers);
+        return fillAround(whole(), covers);
+    }
+
+    /// With a pixel beyond: a canvas that has shrunk keeps what it showed there, and at 150 % that is blended into its edge.
+    private Rect whole() {
+        return new Rect(0, 0, Math.ceil(viewport.width()) + 1, Math.ceil(viewport.height()) + 1);
     }
 
     /// Parts reach a pixel into each other and under the covers: at 150 % their edges do not lie between pixels of the canvas.
     private boolean fillAround(Rect screen, List<Rect> covers) {
         double left = Math.max(screen.x(), 0);
         double top = Math.max(screen.y(), 0);
-        double right = Math.min(screen.right(), Math.ceil(viewport.width()));
-        double bottom = Math.min(screen.bottom(), Math.ceil(viewport.height()));
+        double right = Math.min(screen.right(), whole().right());
+        double bottom = Math.min(screen.bottom(), whole().bottom());
         List<Rect> parts = Uncovered.parts(new Rect(left, top, right - left, bottom - top), covers.stream().map(this::screen).toList());
         for (Rect part : parts) {
             double x = Math.max(left, part.x() - 1);
