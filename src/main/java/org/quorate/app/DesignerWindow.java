@@ -506,6 +506,11 @@ public final class DesignerWindow {
             }
 
             @Override
+            public Optional<Runnable> recovery(Path file) {
+                return DesignerWindow.this.recovery().of(file);
+            }
+
+            @Override
             public void used(Path file) {
                 if (!lesson.isOn()) {
                     start.used(file);

@@ -12,6 +12,7 @@ import org.quorate.app.compare.CompareMode;
 import org.quorate.app.compare.Version;
 import org.quorate.app.files.BothChanges;
 import org.quorate.app.files.FileCommands;
+import org.quorate.app.files.FileState;
 import org.quorate.app.files.Opened;
 import org.quorate.app.recovery.Autosave;
 import org.quorate.app.recovery.Leftover;
@@ -58,6 +59,7 @@ final class DiskNotices {
     void tellChanged() {
         Optional<Design> saved = work.session().saved();
         Design mine = work.session().design();
+        Optional<FileState> told = work.store().onDisk();
         Supplier<Optional<BothChanges>> both = work.store().bothChanges();
         work.store().path().ifPresent(file -> work.tasks().run("Reading " + work.store().name(),
                 _ -> {
@@ -69,11 +71,12 @@ final class DiskNotices {
                     if (change.replaces() && work.store().isChangedOnDisk()) {
                         work.session().markLost(true);
                     }
-                    ask(change.words(), change.merges());
+                    ask(told, change.words(), change.merges());
                 },
                 _ -> {
                     work.session().markLost(work.store().isChangedOnDisk());
-                    ask(", and cannot be read as a design any more", false);
+                    work.store().markUnreadable(told);
+                    askUnreadable(told);
                 }));
     }
 
@@ -94,28 +97,37 @@ final class DiskNotices {
                 : Stream.of(change.title());
     }
 
+    /// @param told       the file of which the bar speaks
     /// @param difference what has changed
-    private void ask(String difference, boolean merges) {
-        if (!work.store().isChangedOnDisk()) {
-            return;
-        }
+    private void ask(Optional<FileState> told, String difference, boolean merges) {
         Map<String, Runnable> answers = new LinkedHashMap<>();
         answers.put("Compare", () -> {
-            ask(difference, merges);
+            ask(told, difference, merges);
             compare.compareWithFile();
         });
         if (merges) {
-            answers.put("Merge", () -> {
-                files.mergeWithFile();
-                ask(difference, false);
-            });
+            answers.put("Merge", () -> files.mergeWithFile(() -> ask(told, difference, false)));
         }
         answers.put("Reload", () -> {
-            ask(difference, merges);
+            ask(told, difference, merges);
             files.reload();
         });
-        answers.put("Keep mine", work.store()::accept);
-        notices.ask(CHANGED, work.store().name() + " has changed on disk" + difference + ".", answers);
+        show(told, difference, answers);
+    }
+
+    private void askUnreadable(Optional<FileState> told) {
+        show(told, ", and cannot be read as a design any more", Map.of("Show why", () -> {
+            askUnreadable(told);
+            files.reload();
+        }));
+    }
+
+    private void show(Optional<FileState> told, String difference, Map<String, Runnable> others) {
+        if (work.store().isChangedOnDisk()) {
+            Map<String, Runnable> answers = new LinkedHashMap<>(others);
+            answers.put("Keep mine", () -> work.store().accept(told));
+            notices.ask(CHANGED, work.store().name() + " has changed on disk" + difference + ".", answers);
+        }
     }
 
     /// While the file is gone, the window may have the only copy: the design counts as unsaved.

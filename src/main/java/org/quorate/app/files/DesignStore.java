@@ -3,6 +3,7 @@ package org.quorate.app.files;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -29,9 +30,26 @@ public final class DesignStore {
     private FollowingDevices devices = FollowingDevices.NONE;
     private Optional<FileState> state = Optional.empty();
     private Optional<Found> found = Optional.empty();
+    private final List<Merge> merges = new ArrayList<>();
+    private volatile Optional<Tried> apart = Optional.empty();
+    private Optional<FileState> unreadable = Optional.empty();
+
+    /// What the window knows of its file.
+    private record Known(Optional<FileState> state, Design saved, Comments comments, FollowingDevices devices) {
+    }
+
+    /// A step that brought in the changes of somebody else. They are known only while it is not undone.
+    ///
+    /// @param with what was known when it was last undone
+    private record Merge(Design before, Design after, Known without, Known with) {
+    }
+
+    private record Tried(Design mine, Optional<FileState> theirs) {
+    }
 
     public DesignStore(DesignSession session) {
         this.session = session;
+        session.listen(this::followMerges);
     }
 
     /// The file of the design; empty: it has none yet. Any thread may ask.
@@ -82,6 +100,7 @@ public final class DesignStore {
     public void open(Opened opened, Design edited, Optional<Design> saved) {
         // the same file, read again
         found = found.filter(_ -> path.isPresent() && path.equals(opened.path()));
+        merges.clear();
         path = opened.path();
         comments = opened.comments();
         state = opened.state();
@@ -103,10 +122,22 @@ public final class DesignStore {
     public void save(Path file) throws IOException {
         savingListeners.forEach(Runnable::run);
         DesignFile.write(file, session.design(), comments);
+        if (!isKeptIn(file)) {
+            merges.clear();
+        }
         path = Optional.of(file);
         state = FileState.of(file);
         session.markSaved();
         listeners.forEach(Runnable::run);
+    }
+
+    /// Whether this is the design's file, however it is spelled.
+    boolean isKeptIn(Path file) {
+        try {
+            return path.isPresent() && Files.isSameFile(path.get(), file);
+        } catch (IOException gone) {
+            return false;
+        }
     }
 
     /// Writes the present design to another file and stays with its own.
@@ -144,20 +175,71 @@ public final class DesignStore {
     public Supplier<Optional<BothChanges>> bothChanges() {
         Opened mine = present();
         Optional<Design> saved = session.saved();
-        return () -> saved.flatMap(base -> BothChanges.of(base, mine));
+        return () -> {
+            Tried tried = new Tried(mine.design(), mine.path().flatMap(FileState::of));
+            Optional<BothChanges> both = saved.flatMap(base -> BothChanges.of(base, mine));
+            apart = Optional.of(tried).filter(_ -> both.isEmpty());
+            return both;
+        };
     }
 
-    /// Takes both as one step, and the file as it is now for known.
+    /// Whether there are edits here, and nothing is known that keeps them from going with those in the file. It takes no time.
+    boolean mayMerge() {
+        return session.saved().filter(base -> !base.equals(session.design())).isPresent() && !isUnreadable()
+                && !apart.equals(Optional.of(new Tried(session.design(), onDisk())));
+    }
+
+    /// Takes both as one step, and the file that they were made of for known.
     void take(BothChanges both) {
+        Design before = session.design();
+        Known without = known();
+        Known with = new Known(both.theirs().state(), both.theirs().design(), both.merged().comments(), both.merged().followingDevices());
         // the devices that follow from the hosts have done so
         session.completeEdits(UnaryOperator.identity());
-        session.commit(Edit.of("Merge the changes on disk", _ -> both.merged().design()));
-        comments = both.merged().comments();
-        devices = both.merged().followingDevices();
+        if (session.commit(Edit.of("Merge the changes on disk", _ -> both.merged().design()))) {
+            merges.add(new Merge(before, session.design(), without, with));
+        }
+        know(with);
+    }
+
+    private void followMerges(Design from, Design to) {
+        for (Merge merge : List.copyOf(merges)) {
+            if (from == merge.after() && to == merge.before()) {
+                merges.set(merges.indexOf(merge), new Merge(to, from, merge.without(), known()));
+                know(merge.without());
+            } else if (from == merge.before() && to == merge.after()) {
+                // a file that was saved or overruled meanwhile stays known
+                know(isChangedOnDisk() ? merge.with() : new Known(state, known().saved(), merge.with().comments(), merge.with().devices()));
+            }
+        }
+    }
+
+    private Known known() {
+        return new Known(state, session.saved().orElse(Design.EMPTY), comments, devices);
+    }
+
+    private void know(Known known) {
+        state = known.state();
+        comments = known.comments();
+        devices = known.devices();
         session.completeEdits(devices::with);
-        state = both.theirs().state();
-        session.markSaved(both.theirs().design());
+        session.markSaved(known.saved());
+        session.markLost(isGone() || isChangedOnDisk());
         listeners.forEach(Runnable::run);
+    }
+
+    /// What the file is like now; empty: there is none.
+    public Optional<FileState> onDisk() {
+        return path.flatMap(FileState::of);
+    }
+
+    /// Remembers that the file was no design when it was like this.
+    public void markUnreadable(Optional<FileState> seen) {
+        unreadable = seen;
+    }
+
+    boolean isUnreadable() {
+        return unreadable.isPresent() && unreadable.equals(onDisk());
     }
 
     /// Whether the file has been deleted or moved.
@@ -165,9 +247,9 @@ public final class DesignStore {
         return path.filter(Files::notExists).isPresent();
     }
 
-    /// Takes the file as it is now for known; it does not hold the design then.
-    public void accept() {
-        state = path.flatMap(FileState::of);
+    /// Takes the file as the user was told of it for known, and no later change; it does not hold the design then.
+    public void accept(Optional<FileState> told) {
+        state = told.or(() -> state);
         session.markLost(true);
     }
 

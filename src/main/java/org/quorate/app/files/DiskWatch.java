@@ -42,6 +42,9 @@ public final class DiskWatch {
             overruled = false;
             store.path().ifPresentOrElse(file -> openFiles.opened(window, file), () -> openFiles.closed(window));
             lookBeside();
+            if (watching && store.isChangedOnDisk()) {
+                Platform.runLater(this::look);
+            }
         });
     }
 

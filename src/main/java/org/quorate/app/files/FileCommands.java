@@ -1,10 +1,12 @@
 package org.quorate.app.files;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
@@ -49,6 +51,9 @@ public final class FileCommands {
 
         /// What was being read cannot be used; the user knows.
         void refused();
+
+        /// Restores what a crash has left of a file; empty: it has left nothing.
+        Optional<Runnable> recovery(Path file);
 
         /// A design file was opened or saved.
         void used(Path file);
@@ -145,19 +150,38 @@ public final class FileCommands {
         };
     }
 
-    /// Reads the file again.
+    /// Reads the file again. Nobody is asked to give up edits for a file that cannot be read.
     public void reload() {
-        store.path().ifPresent(file -> {
-            if (session.saved().equals(Optional.of(session.design())) || dialogs.confirm("Reload " + store.name() + "?", "Your changes that are not saved are lost.", "Reload")) {
-                read(List.of(file), () -> { });
+        store.path().ifPresent(file -> tasks.run("Opening " + store.name(), progress -> FileReading.read(List.of(file)), read -> {
+            if (store.isKeptIn(file) && (session.saved().equals(Optional.of(session.design()))
+                    || dialogs.confirm("Reload " + store.name() + "?", "Your changes that are not saved are lost.", "Reload"))) {
+                show(store.name(), read);
             }
-        });
+        }, failure -> refused(file, failure)));
     }
 
-    /// Adds to the design what somebody else has changed in its file.
-    public void mergeWithFile() {
-        store.bothChanges().get().ifPresentOrElse(store::take, () -> dialogs.tell(store.name() + " cannot be merged any more.",
-                "Your edits and the file no longer go together, or you have none. Compare shows what differs."));
+    /// Adds to the design what somebody else has changed in its file: in the background, and once more when it was edited meanwhile.
+    ///
+    /// @param failed runs when the two do not go together
+    public void mergeWithFile(Runnable failed) {
+        Opened mine = store.present();
+        Supplier<Optional<BothChanges>> work = store.bothChanges();
+        tasks.run("Merging " + store.name(), progress -> work.get(), both -> {
+            if (!store.path().equals(mine.path()) || !store.isChangedOnDisk()) {
+                return;
+            }
+            if (session.design() != mine.design()) {
+                mergeWithFile(failed);
+            } else if (both.isPresent()) {
+                store.take(both.get());
+            } else {
+                failed.run();
+                dialogs.tell(store.name() + " cannot be merged.", "Your edits and the file do not go together, or you have none. Compare shows what differs.");
+            }
+        }, failure -> {
+            failed.run();
+            dialogs.tell(store.name() + " cannot be merged.", FileProblems.of(failure));
+        });
     }
 
     private void read(List<Path> files, Runnable then) {
@@ -176,7 +200,7 @@ public final class FileCommands {
             show(name, read);
             then.run();
         }, failure -> {
-            refused(name, failure);
+            refused(files.getFirst(), failure);
             watcher.refused();
             then.run();
         });
@@ -246,8 +270,25 @@ public final class FileCommands {
     }
 
     private void refused(String name, Exception failure) {
-        dialogs.tell(name + " cannot be opened.", FileProblems.of(failure)
-                + (session.design().topology().elements().size() == 0 ? "" : "\n\nThe design on the screen is unchanged."));
+        dialogs.tell(name + " cannot be opened.", why(failure));
+    }
+
+    /// The same with the other copies that there are of a file.
+    private void refused(Path file, Exception failure) {
+        String name = String.valueOf(file.getFileName());
+        String text = why(failure) + (Files.isRegularFile(file.resolveSibling(name + ".bak"))
+                ? "\n\n" + name + ".bak beside it has what the file held before the last save. You can open it." : "");
+        Optional<Runnable> recovery = watcher.recovery(file);
+        if (recovery.isEmpty()) {
+            dialogs.tell(name + " cannot be opened.", text);
+        } else if (dialogs.choose(name + " cannot be opened.", text + "\n\nA recovery file has the whole design, with changes that were not saved.",
+                List.of("Restore", "Close")).equals("Restore")) {
+            recovery.get().run();
+        }
+    }
+
+    private String why(Exception failure) {
+        return FileProblems.of(failure) + (session.design().topology().elements().size() == 0 ? "" : "\n\nThe design on the screen is unchanged.");
     }
 
     private void choose(String title, List<Dialogs.FileKind> kinds) {
@@ -277,17 +318,24 @@ public final class FileCommands {
     }
 
     private boolean write(Path file) {
-        if (store.path().filter(file::equals).isEmpty() || !store.isChangedOnDisk()) {
+        if (!store.isKeptIn(file) || !store.isChangedOnDisk()) {
             return replace(file);
         }
         String name = store.name();
-        boolean merges = store.bothChanges().get().isPresent();
-        String verb = dialogs.choose(name + " has changed on disk since it was opened.", (merges ? "Merge: the window gets the changes of both; look at them, then save.\n" : "")
+        Optional<FileState> told = store.onDisk();
+        boolean merges = store.mayMerge();
+        boolean reads = !store.isUnreadable();
+        String verb = dialogs.choose(name + " has changed on disk since it was opened" + (reads ? "." : ", and cannot be read as a design any more."),
+                (merges ? "Merge: the window gets the changes of both, unless they conflict; look at them, then save.\n" : "")
                 + "Keep mine: your design takes its place, and until the next save what is there now stays beside it as "
-                + name + ".bak.\nReload: you see what is there now, and lose your changes.",
-                Stream.of("Compare", "Merge", "Save as…", "Keep mine", "Reload", "Cancel").filter(each -> merges || !each.equals("Merge")).toList());
+                + name + ".bak." + (reads ? "\nReload: you see what is there now, and lose your changes." : ""),
+                Stream.of("Compare", "Merge", "Save as…", "Keep mine", "Reload", "Cancel").filter(each -> merges || !each.equals("Merge"))
+                        .filter(each -> reads || !List.of("Compare", "Reload").contains(each)).toList());
         if (verb.equals("Merge")) {
-            mergeWithFile();
+            mergeWithFile(() -> { });
+        }
+        if (verb.equals("Keep mine")) {
+            store.accept(told);
         }
         if (verb.equals("Compare")) {
             watcher.compare();
@@ -295,24 +343,18 @@ public final class FileCommands {
         if (verb.equals("Reload")) {
             read(List.of(file), () -> { });
         }
-        return verb.equals("Save as…") ? saveAs() : verb.equals("Keep mine") && replace(file);
+        return verb.equals("Save as…") ? saveAs() : verb.equals("Keep mine") && write(file);
     }
 
     private boolean replace(Path file) {
-        while (true) {
-            try {
-                store.save(file);
-                watcher.used(file);
-                return true;
-            } catch (IOException failed) {
-                String verb = dialogs.choose(file.getFileName() + " could not be saved.", failed.getMessage() + "\n\nYour changes are kept in the recovery file.",
-                        List.of("Save elsewhere…", "Try again", "Cancel"));
-                if (verb.equals("Save elsewhere…")) {
-                    return saveAs();
-                } else if (verb.equals("Cancel")) {
-                    return false;
-                }
-            }
+        try {
+            store.save(file);
+            watcher.used(file);
+            return true;
+        } catch (IOException failed) {
+            String verb = dialogs.choose(file.getFileName() + " could not be saved.", failed.getMessage() + "\n\nYour changes are kept in the recovery file.",
+                    List.of("Save elsewhere…", "Try again", "Cancel"));
+            return verb.equals("Save elsewhere…") ? saveAs() : verb.equals("Try again") && write(file);
         }
     }
 }

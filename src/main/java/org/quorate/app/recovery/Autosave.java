@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,8 @@ import javafx.util.Duration;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.files.DesignStore;
 import org.quorate.app.files.FileState;
+import org.quorate.designfile.DesignText;
+import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
 
@@ -36,6 +39,8 @@ public final class Autosave {
     private Supplier<Optional<Edit>> unpasted = Optional::empty;
     /// the steps of an earlier run that were restored and are not saved yet
     private List<String> restored = List.of();
+    private Map.Entry<Design, String> printed = Map.entry(Design.EMPTY, "");
+    private String adopted = "";
     private String id = UUID.randomUUID().toString();
 
     /// @param writer runs one job after the other, in the background
@@ -72,7 +77,12 @@ public final class Autosave {
     /// Goes on with the side file of an earlier run, so that the next save removes it.
     public void adopt(Leftover leftover) {
         id = leftover.id();
+        adopted = id;
         restored = leftover.changes();
+    }
+
+    boolean hasAdopted(Leftover leftover) {
+        return adopted.equals(leftover.id()) && adopted.equals(id);
     }
 
     /// Removes the side file: the edits are saved, or the user let them go.
@@ -102,7 +112,17 @@ public final class Autosave {
         Optional<FileState> base = store.present().state();
         String text = store.present().comments().text();
         String name = id;
-        return write(() -> folder.write(name, file, base, clock.instant(), changes, back.map(edit -> edit.apply(design)).orElse(design), text));
+        Optional<Design> saved = session.saved();
+        return write(() -> folder.write(name, file, base, clock.instant(), changes, back.map(edit -> edit.apply(design)).orElse(design), text,
+                saved.filter(_ -> base.filter(state -> state.held(text)).isEmpty()).map(this::printed).orElse("")));
+    }
+
+    /// Once for each save, on the writer's thread.
+    private String printed(Design saved) {
+        if (printed.getKey() != saved) {
+            printed = Map.entry(saved, DesignText.print(saved, Comments.NONE));
+        }
+        return printed.getValue();
     }
 
     /// A program that ends between a save and the removal of the side file must not leave older edits there than were saved.

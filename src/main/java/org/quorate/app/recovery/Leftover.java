@@ -15,8 +15,9 @@ import org.quorate.model.Design;
 /// @param written  when
 /// @param changes  the names of the steps since the last save, the oldest first
 /// @param text     of the design file when it was read, with its comments and short forms; empty: there was none
+/// @param saved    the design that was last saved, as text; empty: it is that of `text`, or not known
 public record Leftover(String id, Optional<Path> original, Optional<FileState> base, Instant written, List<String> changes, Design design,
-                       String text) {
+                       String text, String saved) {
 
     public Leftover {
         changes = List.copyOf(changes);

@@ -38,8 +38,9 @@ public final class RecoveryFolder {
     /// Writes what would be lost, in one step for each of the two files.
     ///
     /// @param read the text of the original when it was read
+    /// @param saved see [Leftover#saved]
     void write(String id, Optional<Path> original, Optional<FileState> base, Instant now, List<String> changes, Design design,
-               String read) throws IOException {
+               String read, String saved) throws IOException {
         if (Files.notExists(folder)) {
             Files.createDirectories(folder);
             keepPrivate(folder);
@@ -48,6 +49,7 @@ public final class RecoveryFolder {
         Run.current().write(about);
         base.ifPresent(state -> state.write(about));
         about.setProperty("text", read);
+        about.setProperty("saved", saved);
         about.setProperty("written", now.toString());
         original.ifPresent(file -> about.setProperty("original", file.toAbsolutePath().toString()));
         for (int i = 0; i < changes.size(); i++) {
@@ -113,7 +115,7 @@ public final class RecoveryFolder {
             }
             return Optional.of(new Leftover(id, Optional.ofNullable(about.getProperty("original")).map(Path::of), FileState.read(about),
                     Instant.parse(about.getProperty("written", "")), changes, DesignFile.read(folder.resolve(id + DESIGN)).design(),
-                    about.getProperty("text", "")));
+                    about.getProperty("text", ""), about.getProperty("saved", "")));
         } catch (IOException | UnusableFileException | IllegalArgumentException | DateTimeException broken) {
             return Optional.empty();
         }

@@ -51,7 +51,7 @@ public final class RecoveryOffer {
     /// Asks about each, the latest first; nothing happens when there is none.
     public void make() {
         List<Leftover> differing = new ArrayList<>();
-        for (Leftover leftover : folder.leftovers()) {
+        for (Leftover leftover : leftovers()) {
             if (leftover.design().equals(Design.EMPTY) || onDisk(leftover).map(Opened::design).equals(Optional.of(leftover.design()))) {
                 folder.forget(leftover);
             } else {
@@ -63,18 +63,31 @@ public final class RecoveryOffer {
         }
     }
 
+    /// Restores the latest edits of a file; empty: there are none.
+    public Optional<Runnable> of(Path file) {
+        return leftovers().stream().filter(leftover -> leftover.original().map(Path::normalize).equals(Optional.of(file.toAbsolutePath().normalize())))
+                .findFirst().map(leftover -> () -> restoreSomewhere(leftover));
+    }
+
+    /// Without the one that this window has restored.
+    private List<Leftover> leftovers() {
+        return folder.leftovers().stream().filter(leftover -> !autosave.hasAdopted(leftover)).toList();
+    }
+
+    private void restoreSomewhere(Leftover leftover) {
+        if (isFreeFor(leftover)) {
+            restore(leftover);
+        } else {
+            elsewhere.accept(leftover);
+        }
+    }
+
     private void ask(Leftover leftover, List<Leftover> following) {
         String warning = leftover.original().filter(Files::notExists).isPresent() ? "\n\n" + leftover.name() + " has been deleted or moved since."
                 : isChanged(leftover) ? "\n\n" + leftover.name() + " has changed on disk since. Saving will ask which version counts." : "";
         String next = following.isEmpty() ? "" : "\n\nAfter this you are asked about " + Names.listed(following.stream().map(other -> other.nameAfter(leftover)).distinct().toList(), 3) + ".";
         switch (dialogs.choose("Quorate did not close properly.", text(leftover) + warning + next, List.of("Restore", "Discard", "Not now"))) {
-            case "Restore" -> {
-                if (isFreeFor(leftover)) {
-                    restore(leftover);
-                } else {
-                    elsewhere.accept(leftover);
-                }
-            }
+            case "Restore" -> restoreSomewhere(leftover);
             case "Discard" -> folder.forget(leftover);
             default -> { }
         }
@@ -108,12 +121,12 @@ public final class RecoveryOffer {
     public void restore(Leftover leftover) {
         Optional<Opened> onDisk = onDisk(leftover).filter(_ -> !isChanged(leftover));
         // the edits go with the text that they were made on, not with what others have written since
-        Optional<DesignText.Parsed> was = asItWas(leftover);
+        Optional<DesignText.Parsed> was = parsed(leftover.text());
         Opened opened = onDisk.orElseGet(() -> new Opened(leftover.design(), leftover.original(), leftover.base(),
                 was.map(DesignText.Parsed::comments).orElse(Comments.NONE),
                 was.map(DesignText.Parsed::followingDevices).orElse(FollowingDevices.NONE), List.of()));
         // that text is the one that was opened, and a save may have followed
-        Optional<Design> saved = onDisk.map(Opened::design)
+        Optional<Design> saved = onDisk.map(Opened::design).or(() -> parsed(leftover.saved()).map(DesignText.Parsed::design))
                 .or(() -> was.filter(_ -> leftover.base().filter(base -> base.held(leftover.text())).isPresent()).map(DesignText.Parsed::design));
         store.open(opened, leftover.design(), saved);
         session.markLost(onDisk.isEmpty());
@@ -129,9 +142,9 @@ public final class RecoveryOffer {
         }
     }
 
-    private static Optional<DesignText.Parsed> asItWas(Leftover leftover) {
+    private static Optional<DesignText.Parsed> parsed(String text) {
         try {
-            return Optional.of(DesignText.parse(leftover.name(), leftover.text()));
+            return text.isEmpty() ? Optional.empty() : Optional.of(DesignText.parse("the recovery file", text));
         } catch (UnusableFileException none) {
             return Optional.empty();
         }

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javafx.scene.control.Button;
 import javafx.scene.control.TextInputControl;
 import javafx.stage.Stage;
 import javafx.stage.WindowEvent;
@@ -225,6 +226,7 @@ class SavingTest {
             Frames.until(() -> !window.labels("#changed-on-disk .label").isEmpty());
             window.fire("Merge");
         }
+        window.settle();
         assertThat(window.labels("#changed-on-disk .label")).isEmpty();
         assertThat(window.session().isUnsaved()).isTrue();
         window.run(Command.SAVE);
@@ -238,7 +240,70 @@ class SavingTest {
         Path file = window.open(TestWindow.threeNodes());
         DesignFile.write(file, Edit.rename(ElementId.of("rack-a"), "west").apply(window.design()), Comments.NONE);
         window.commit(Edit.rename(ElementId.of("rack-a"), "east"));
+        Design mine = window.design();
+        window.dialogs().willAnswer("Merge");
         window.run(Command.SAVE);
-        assertThat(window.dialogs().asked()).singleElement().asString().contains("Keep mine").doesNotContain("Merge");
+        window.settle();
+        assertThat(window.dialogs().asked().getLast()).startsWith("three-node.yaml cannot be merged.");
+        assertThat(window.design()).isSameAs(mine);
+        window.run(Command.SAVE);
+        assertThat(window.dialogs().asked().getLast()).contains("Keep mine").doesNotContain("Merge");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMergeThatIsUndoneIsAskedAboutAgain(boolean savedBetween, TestWindow window) throws Exception {
+        Path file = window.open(TestWindow.threeNodes());
+        window.commit(Edit.put("Add", Host.named(SPARE, "spare")));
+        Files.writeString(file, "# colleague\n" + Files.readString(file).replace("cores: 16", "cores: 32"));
+        Frames.until(() -> hasBar(window));
+        window.fire("Merge");
+        window.settle();
+        if (savedBetween) {
+            window.run(Command.SAVE);
+        }
+        window.run(Command.UNDO);
+        window.run(Command.SAVE);
+        assertThat(window.dialogs().asked()).singleElement().asString().contains("has changed on disk");
+        assertThat(file).content().contains("cores: 32");
+        Frames.until(() -> hasBar(window));
+
+        window.run(Command.REDO);
+        assertThat(hasBar(window)).isFalse();
+        assertThat(window.session().isUnsaved()).isEqualTo(!savedBetween);
+        window.run(Command.SAVE);
+        assertThat(window.dialogs().asked()).hasSize(1);
+        assertThat(file).content().contains("spare", "cores: 32", "# colleague");
+    }
+
+    @Test
+    void keepingMineDoesNotHoldForALaterChange(TestWindow window) throws Exception {
+        Path file = window.open(TestWindow.threeNodes());
+        Files.writeString(file, Files.readString(file).replace("cores: 16", "cores: 32"));
+        Frames.until(() -> hasBar(window));
+        Runnable keepMine = window.lookup("Keep mine").queryButton()::fire;
+        Files.writeString(file, Files.readString(file).replace("cores: 32", "cores: 64"));
+        Frames.after(keepMine::run);
+        window.run(Command.SAVE);
+        assertThat(file).content().contains("cores: 64");
+    }
+
+    @Test
+    void nobodyIsAskedToGiveUpEditsForAFileThatCannotBeRead(TestWindow window) throws Exception {
+        Path file = window.open(TestWindow.threeNodes());
+        window.commit(Edit.put("Add", Host.named(SPARE, "spare")));
+        Files.writeString(file, "quorate: 1\ntopology: [");
+        Frames.until(() -> hasBar(window));
+        assertThat(window.lookup("#changed-on-disk .button").queryAllAs(Button.class)).extracting(Button::getText)
+                .containsExactlyInAnyOrder("Show why", "Keep mine");
+        window.run(Command.RELOAD);
+        window.settle();
+        assertThat(window.dialogs().asked()).singleElement().asString().startsWith("three-node.yaml cannot be opened.");
+        window.run(Command.SAVE);
+        assertThat(window.dialogs().asked().getLast()).contains("Keep mine").doesNotContain("Reload", "Merge");
+    }
+
+    private static boolean hasBar(TestWindow window) {
+        return !window.labels("#changed-on-disk .label").isEmpty();
     }
 }

@@ -33,19 +33,19 @@ class RecoveryFolderTest {
 
     @Test
     void whatALivingProgramWritesIsNoLeftover() throws IOException {
-        folder.write("one", Optional.empty(), Optional.empty(), NOW, List.of("Add alpha"), design, "");
+        folder.write("one", Optional.empty(), Optional.empty(), NOW, List.of("Add alpha"), design, "", "");
         assertThat(folder.leftovers()).isEmpty();
     }
 
     @Test
     void nobodyElseReadsWhatWasLeft() throws IOException {
-        folder.write("one", Optional.empty(), Optional.empty(), NOW, List.of("Add alpha"), design, "");
+        folder.write("one", Optional.empty(), Optional.empty(), NOW, List.of("Add alpha"), design, "", "");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.resolve("recovery")))).isEqualTo("rwx------");
     }
 
     @Test
     void whatADeadProgramLeftIsOffered() throws IOException {
-        folder.write("one", Optional.of(home.resolve("shop.yaml")), Optional.empty(), NOW, List.of("Add alpha", "Rename"), design, "");
+        folder.write("one", Optional.of(home.resolve("shop.yaml")), Optional.empty(), NOW, List.of("Add alpha", "Rename"), design, "", "");
         die("one");
         assertThat(folder.leftovers()).singleElement().satisfies(leftover -> {
             assertThat(leftover.name()).isEqualTo("shop.yaml");
@@ -57,7 +57,7 @@ class RecoveryFolderTest {
 
     @Test
     void aProcessNumberThatIsUsedAgainDoesNotHideALeftover() throws IOException {
-        folder.write("one", Optional.empty(), Optional.empty(), NOW, List.of(), design, "");
+        folder.write("one", Optional.empty(), Optional.empty(), NOW, List.of(), design, "", "");
         Path about = home.resolve("recovery/one.properties");
         Files.writeString(about, Files.readString(about).replaceAll("(?m)^started=.*$", "started=1999-01-01T00\\\\:00\\\\:00Z"));
         assertThat(folder.leftovers()).hasSize(1);
@@ -65,9 +65,9 @@ class RecoveryFolderTest {
 
     @Test
     void theLatestComesFirstAndWhatIsBrokenIsPassedOver() throws IOException {
-        folder.write("old", Optional.empty(), Optional.empty(), NOW, List.of(), design, "");
-        folder.write("new", Optional.empty(), Optional.empty(), NOW.plusSeconds(60), List.of(), design, "");
-        folder.write("broken", Optional.empty(), Optional.empty(), NOW, List.of(), design, "");
+        folder.write("old", Optional.empty(), Optional.empty(), NOW, List.of(), design, "", "");
+        folder.write("new", Optional.empty(), Optional.empty(), NOW.plusSeconds(60), List.of(), design, "", "");
+        folder.write("broken", Optional.empty(), Optional.empty(), NOW, List.of(), design, "", "");
         Files.writeString(home.resolve("recovery/broken.yaml"), "quorate: [");
         die("old");
         die("new");
@@ -78,7 +78,7 @@ class RecoveryFolderTest {
 
     @Test
     void deletedIsGone() throws IOException {
-        folder.write("one", Optional.empty(), Optional.empty(), NOW, List.of(), design, "");
+        folder.write("one", Optional.empty(), Optional.empty(), NOW, List.of(), design, "", "");
         folder.delete("one");
         assertThat(home.resolve("recovery")).isEmptyDirectory();
     }

@@ -14,7 +14,7 @@ import javafx.stage.Window;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
@@ -119,7 +119,7 @@ class SideFilesTest {
     }
 
     @Test
-    void afterARestoreNoPartOfWhatChangedOnDiskPassesForAll(TestWindow window) throws Exception {
+    void whatIsRestoredIsMergedThoughItWasSavedSinceItWasOpened(TestWindow window) throws Exception {
         Path file = window.open(TestWindow.threeNodes());
         window.commit(Edit.put("Add saved", Host.named(ElementId.of("saved"), "saved")));
         window.run(Command.SAVE);
@@ -129,8 +129,45 @@ class SideFilesTest {
         Files.writeString(file, Files.readString(file).replace("cores: 16", "cores: 32"));
         window.dialogs().willAnswer("Restore");
         window.offerRecovery();
-        Files.writeString(file, Files.readString(file) + "# later\n");
-        Frames.until(() -> window.labels("#changed-on-disk .label").stream().anyMatch(text -> text.contains("since these edits began")));
+        Frames.until(() -> !window.labels("#changed-on-disk .label").isEmpty());
+        window.fire("Merge");
+        window.settle();
+        window.run(Command.SAVE);
+        assertThat(file).content().contains("saved", "spare", "cores: 32").doesNotContain("cores: 16");
+    }
+
+    @Test
+    void aFileThatCannotBeOpenedLeadsToItsOtherCopies(TestWindow window) throws Exception {
+        Path file = window.open(TestWindow.threeNodes());
+        window.commit(Edit.put("Add saved", Host.named(ElementId.of("saved"), "saved")));
+        window.run(Command.SAVE);
+        window.commit(Edit.put("Add spare", Host.named(SPARE, "spare")));
+        Frames.until(() -> isKept(window, "Add spare"));
+        dieWithTheWindow(window);
+        window.run(Command.NEW);
+        Files.writeString(file, "quorate: 1\ntopology: [");
+        window.dialogs().willAnswer("Restore");
+        window.open(file);
+        Frames.until(() -> window.design().topology().find(SPARE).isPresent());
+        window.offerRecovery();
+        assertThat(window.dialogs().asked()).singleElement().asString().contains("cannot be opened", "three-node.yaml.bak", "recovery file");
+    }
+
+    @Test
+    void severalCutsAreRestored(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        Edit add = Edit.put("Add spare", Host.named(SPARE, "spare"));
+        Design whole = add.apply(window.design());
+        for (String name : List.of("remote1", "pdu-a1", "rack-b")) {
+            window.select(ElementId.of(name));
+            window.run(Command.CUT);
+        }
+        window.commit(add);
+        Frames.until(() -> isKept(window, "Add spare"));
+        dieWithTheWindow(window);
+        window.dialogs().willAnswer("Restore");
+        window.offerRecovery();
+        assertThat(window.design().topology().elements()).containsExactlyInAnyOrderElementsOf(whole.topology().elements());
     }
 
     @Test
@@ -196,7 +233,7 @@ class SideFilesTest {
         }
         Frames.until(() -> !isKept(window, "Add spare"));
         new RecoveryFolder(window.home().resolve("recovery")).write("crashed", leftover.original(), leftover.base(), leftover.written(),
-                leftover.changes(), leftover.design(), leftover.text());
+                leftover.changes(), leftover.design(), leftover.text(), leftover.saved());
         die(window);
     }
 
@@ -268,8 +305,8 @@ class SideFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, in its revision.", "true, since these edits began; Compare shows in what."})
-    void aFileThatComesBackIsComparedWithNoEmptyDesign(boolean savedSince, String said, TestWindow window) throws Exception {
+    @ValueSource(booleans = {false, true})
+    void aFileThatComesBackIsComparedWithNoEmptyDesign(boolean savedSince, TestWindow window) throws Exception {
         Path file = window.open(TestWindow.threeNodes());
         if (savedSince) {
             window.commit(Edit.put("Add saved", Host.named(ElementId.of("saved"), "saved")));
@@ -283,7 +320,7 @@ class SideFilesTest {
         window.dialogs().willAnswer("Restore");
         window.offerRecovery();
         DesignFile.write(file, saved.withInfo(Components.with(saved.info(), "revision", "other")), Comments.NONE);
-        Frames.until(() -> window.labels("#changed-on-disk .label").contains("three-node.yaml has changed on disk " + said));
+        Frames.until(() -> window.labels("#changed-on-disk .label").contains("three-node.yaml has changed on disk in its revision."));
     }
 
     @Test
