@@ -138,6 +138,12 @@ public final class Copying {
         return someStay ? names : Map.of();
     }
 
+    /// The feeds that a paste takes for those of another design by their letter alone: `feed-a-n for feed-a`.
+    public static List<String> guessedFeeds(Design design, Design clip) {
+        return feedsThere(design, clip).entrySet().stream().filter(feed -> !feed.getKey().equals(feed.getValue()))
+                .map(feed -> design.topology().find(feed.getValue()).orElseThrow().name() + " for " + clip.topology().find(feed.getKey()).orElseThrow().name()).toList();
+    }
+
     /// The addresses that a paste replaces although a name stays. Where all names are new, nobody expects the old addresses.
     public static List<String> readdressed(Design design, Design clip) {
         Fresh fresh = new Fresh(design, Design.EMPTY);

@@ -32,9 +32,10 @@ public final class Replugging {
     public static Optional<Offer> after(Topology before, Topology now) {
         Optional<Offer> power = power(before, now);
         Optional<Offer> outlets = outlets(before, now, power.map(Offer::shows).orElse(List.of()));
-        return Stream.concat(power.stream(), outlets.stream()).reduce((one, other) -> new Offer(one.effect() + ". " + other.effect(),
-                Edit.of("Plug them in", one.edit().then(other.edit())::apply),
-                Stream.concat(one.shows().stream(), other.shows().stream()).toList()));
+        return Stream.of(SiteCables.after(before, now), power, outlets).flatMap(Optional::stream)
+                .reduce((one, other) -> new Offer(one.effect() + ". " + other.effect(),
+                        Edit.of("Plug them in", one.edit().then(other.edit())::apply),
+                        Stream.concat(one.shows().stream(), other.shows().stream()).toList()));
     }
 
     private static Optional<Offer> power(Topology before, Topology now) {

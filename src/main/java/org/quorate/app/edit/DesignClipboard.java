@@ -94,6 +94,12 @@ final class DesignClipboard {
                 .map(names -> "New names: %s.".formatted(Names.listed(names.entrySet().stream().map(name -> name.getValue() + " for " + name.getKey()).toList(), 6)));
     }
 
+    /// Feeds of another design are not this one's, whatever their letter.
+    Optional<String> guessedFeeds(Design design) {
+        return clip(Clipboard.getSystemClipboard().getString()).map(clip -> Copying.guessedFeeds(design, clip)).filter(feeds -> !feeds.isEmpty())
+                .map(feeds -> "Feeds were guessed by their letter: %s.".formatted(Names.listed(feeds, 4)));
+    }
+
     /// Why nothing on the clipboard fits.
     String misfit() {
         return clip(Clipboard.getSystemClipboard().getString()).flatMap(clip -> clip.topology().elements().stream().findFirst())

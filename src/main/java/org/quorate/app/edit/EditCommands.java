@@ -169,7 +169,7 @@ public final class EditCommands {
             clipboard.goneSinceTheCut(session.design()).ifPresent(text -> notices.offer(GONE, text, Map.of("OK", () -> { })));
             tellOfLostComments();
         }
-        Stream.of(Optional.of(lost).filter(_ -> lostItsName), clipboard.takenAddresses(before), clipboard.takenNames(before),
+        Stream.of(Optional.of(lost).filter(_ -> lostItsName), clipboard.takenAddresses(before), clipboard.takenNames(before), clipboard.guessedFeeds(before),
                         clipboard.notCopied(before, session.design()))
                 .flatMap(Optional::stream).filter(_ -> !isMove)
                 .reduce((one, other) -> one + " " + other).ifPresent(text -> notices.offer(NOT_COPIED, text, Map.of("OK", () -> { })));

@@ -2,6 +2,8 @@ package org.quorate.app.edit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +15,10 @@ import org.quorate.app.action.Command;
 import org.quorate.app.control.Copied;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.Primitive;
+import org.quorate.model.edit.Edit;
+import org.quorate.model.edit.HostLists;
 
 @ExtendWith(WindowExtension.class)
 class UnpastedTest {
@@ -39,6 +45,21 @@ class UnpastedTest {
         window.fire("Put back");
         assertThat(window.labels(NOTE)).isEmpty();
         assertThat(window.design().topology().find(REMOTE)).isEqualTo(whole.topology().find(REMOTE));
+    }
+
+    @Test
+    void aPduTakesItsIdleFenceDeviceAlongAndBack(TestWindow window) throws Exception {
+        Design source = TestWindow.threeNodes();
+        Primitive idle = HostLists.without(source.topology().named(Primitive.class, "fence-pdu-c1").orElseThrow(), Set.of("node3"));
+        List<ElementId> levels = source.topology().all(FencingLevel.class).filter(level -> level.devices().contains(idle.name()))
+                .map(FencingLevel::id).toList();
+        window.open(Edit.remove("", levels).then(Edit.put("", idle)).apply(source));
+        Design whole = window.design();
+        window.select(ElementId.of("pdu-c1"));
+        window.run(Command.CUT);
+        assertThat(window.design().topology().find(idle.id())).isEmpty();
+        window.run(Command.PASTE);
+        assertThat(window.design().topology().find(idle.id())).isEqualTo(whole.topology().find(idle.id()));
     }
 
     @Test

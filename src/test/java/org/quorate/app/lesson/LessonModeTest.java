@@ -49,6 +49,24 @@ class LessonModeTest {
     }
 
     @Test
+    void leavingAsksAboutWhatIsCut(TestWindow window) throws Exception {
+        LessonRoom room = new LessonRoom(window);
+        room.open("05-two-nodes-two-triggers");
+        List.of("next", "choice-1", "answer", "reveal", "next").forEach(button -> window.fire("#lesson-" + button));
+        Element device = window.design().topology().fenceDevices().findFirst().orElseThrow();
+        window.select(device.id());
+        window.run(Command.CUT);
+        window.dialogs().willAnswer("Cancel", "Put back");
+        window.fire("#lesson-leave");
+        assertThat(window.lookup("#lesson").tryQuery()).isPresent();
+        window.fire("#lesson-leave");
+        window.settle();
+        assertThat(window.dialogs().asked()).hasSize(2).allMatch(question -> question.startsWith("Put back " + device.name()));
+        room.open("05-two-nodes-two-triggers");
+        assertThat(window.design().topology().find(device.id())).contains(device);
+    }
+
+    @Test
     void oneAnswerDoesNotShowTheNext(TestWindow window) throws Exception {
         new LessonRoom(window).open("11-no-vote-but-a-fence");
         window.fire("#lesson-next");

@@ -150,7 +150,8 @@ class SideFilesTest {
         window.open(file);
         Frames.until(() -> window.design().topology().find(SPARE).isPresent());
         window.offerRecovery();
-        assertThat(window.dialogs().asked()).singleElement().asString().contains("cannot be opened", "three-node.yaml.bak", "recovery file");
+        assertThat(window.dialogs().asked()).singleElement().asString().contains("cannot be opened", "three-node.yaml.bak",
+                "recovery file");
     }
 
     @Test
