@@ -18,8 +18,11 @@ final class Chips {
     private final TextMeasure measure;
     private final ZoomedArrangement seen;
     private final View view;
+    private final boolean overlay;
 
-    Chips(TextMeasure measure, ZoomedArrangement seen, View view) {
+    /// @param overlay whether they speak for themselves; else they are the ends of lines, and leave these room in the gutter
+    Chips(TextMeasure measure, ZoomedArrangement seen, View view, boolean overlay) {
+        this.overlay = overlay;
         this.measure = measure;
         this.seen = seen;
         this.view = view;
@@ -35,7 +38,7 @@ final class Chips {
         if (view.isFull()) {
             return new Measures(30, 18, 22, 6);
         }
-        return free >= 25 || !isSmall(machine) && view.level() == Level.OVERVIEW ? new Measures(22, 14, 16, 3)
+        return free >= (overlay ? 25 : 36) || !isSmall(machine) && view.level() == Level.OVERVIEW ? new Measures(22, 14, 16, 3)
                 : new Measures(11, 11, 12, 1);
     }
 

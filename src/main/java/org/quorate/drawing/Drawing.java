@@ -185,8 +185,8 @@ public final class Drawing {
     /// The links of a view: drops of the cluster network always, others as asked for.
     public List<Link> lines(View view, LinkSet wanted) {
         ZoomedArrangement seen = scene.seen(view);
-        return Stream.concat(links.of(view, wanted).stream(), new MoveLinks(seen, new Routes(seen))
-                .of(Stream.concat(prospect.now().moves().stream(), traces.moves().stream()).toList())).toList();
+        return new MoveLinks(seen, view, !prospect.isUndisturbed())
+                .after(links.of(view, wanted), Stream.concat(prospect.now().moves().stream(), traces.moves().stream()).toList());
     }
 
     /// What is painted of links, with the chips at which those of fencing end.

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.FencingMatrix;
@@ -28,7 +27,7 @@ final class FenceLinks {
 
     private static final double LANE = 7;
     /// lanes that are closer cannot be told apart
-    private static final double CLOSEST = 4;
+    private static final double CLOSEST = 3.5;
 
     private final Scene scene;
     private final Directory directory;
@@ -52,10 +51,19 @@ final class FenceLinks {
     private record Entry(Wire wire, double x) {
     }
 
-    /// @param strong which links are wanted also where lanes lie so close that a bundle of them says nothing; their chips say the rest
-    List<Link> links(View view, Predicate<Link> strong) {
+    /// The machines that some levels fence.
+    List<BoxId> targets(Set<BoxId> levels) {
+        return rows()
+                .filter(row -> row.ways().stream().flatMap(way -> way.level().stream())
+                        .anyMatch(level -> levels.contains(BoxId.of(level.id()))))
+                .flatMap(row -> scene.arrangement().show(directory.box(row.node())).stream()).map(Placed::id).toList();
+    }
+
+    /// @param strong  whose links are wanted also where lanes lie so close that a bundle of them says nothing; their chips say the rest
+    /// @param overlay whether all machines have chips
+    List<Link> links(View view, Set<BoxId> strong, boolean overlay) {
         ZoomedArrangement seen = scene.seen(view);
-        Chips chips = new Chips(measure, seen, view);
+        Chips chips = new Chips(measure, seen, view, overlay);
         Map<BoxId, List<Wire>> groups = new LinkedHashMap<>();
         rows().forEach(row -> machine(row, seen).ifPresent(machine -> {
             for (int i = 0; i < row.ways().size(); i++) {
@@ -75,7 +83,8 @@ final class FenceLinks {
                 .anyMatch(wires -> !isFoldedPlace(wires.getFirst().machine) && isCrowded(wires, seen, view));
         return groups.values().stream()
                 .flatMap(wires -> isFoldedPlace(wires.getFirst().machine) ? together(wires).stream()
-                        : laid(wires, seen, view).stream().filter(link -> strong.test(link) || !crowded))
+                        : laid(wires.stream().filter(wire -> !crowded || ends(wire).stream().anyMatch(strong::contains)).toList(), seen,
+                                view).stream())
                 .toList();
     }
 
@@ -151,7 +160,7 @@ final class FenceLinks {
     }
 
     private static double left(Wire wire, ZoomedArrangement seen, View view) {
-        return rack(wire, seen).map(Rect::x).orElse(wire.chip.x() - 16 * view.unit()) + 5 * view.unit();
+        return rack(wire, seen).map(Rect::x).orElse(wire.chip.x() - 16 * view.unit()) + (view.isFull() ? 5 : 3) * view.unit();
     }
 
     private static Optional<Rect> rack(Wire wire, ZoomedArrangement seen) {
@@ -160,7 +169,8 @@ final class FenceLinks {
 
     /// From one lane to the next.
     private static double pitch(Wire wire, double left, int count, View view) {
-        return Math.min(LANE * view.unit(), Math.max(0, wire.chip.x() - 6 * view.unit() - left) / Math.max(1, count - 1));
+        return Math.min(LANE * view.unit(),
+                Math.max(0, wire.chip.x() - (view.isFull() ? 6 : 4) * view.unit() - left) / Math.max(1, count - 1));
     }
 
     private static Set<BoxId> ends(Wire wire) {
@@ -213,7 +223,7 @@ final class FenceLinks {
     /// @param wanted empty: all
     Stream<Group> chips(View view, Optional<Set<BoxId>> wanted) {
         ZoomedArrangement seen = scene.seen(view);
-        Chips chips = new Chips(measure, seen, view);
+        Chips chips = new Chips(measure, seen, view, wanted.isEmpty());
         return view.level() == Level.MAP ? Stream.empty() : rows().flatMap(row -> machine(row, seen).stream()
                 .filter(machine -> !machine.isClosed() && (machine.kind() == Kind.HOST || machine.kind() == Kind.VM)
                         && chips.areShown(machine))

@@ -101,7 +101,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
                 chip(Verdict.Kind.CONDITIONAL, "works only if something else lives"),
                 chip(Verdict.Kind.UNKNOWN, "not known: the design does not say enough"), chip(Verdict.Kind.IMPOSSIBLE, "cannot work"),
                 line(LinkKind.FENCING, false, "devices of what is selected, in the order of tries"),
-                line(LinkKind.FENCING, true, "all others"),
+                line(LinkKind.FENCING, true, "others, if they fit"),
                 entry(pen -> pen.icon(12, 1, 16, Icon.VM, Token.GUEST), "guests are fenced with their host")));
     }
 

@@ -17,8 +17,8 @@ public enum LinkKind {
     COLOCATION(Token.COLOC, 2, Dash.SOLID),
     APART(Token.COLOC, 2, new Dash(4, 4)),
     LOCATION(Token.LOCATION, 1, new Dash(2, 3)),
-    /// between sites
-    SITES(Token.MUTED, 2, Dash.SOLID),
+    /// between sites; dotted, unlike their borders
+    SITES(Token.MUTED, 3, new Dash(3, 3)),
     /// from where something ran to where it is started again
     MOVE(Token.RECOVER, 2, Dash.SOLID);
 

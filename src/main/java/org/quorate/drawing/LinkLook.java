@@ -40,8 +40,10 @@ final class LinkLook {
     private static Group inner(Link link, Group line, View view, ZoomedArrangement seen) {
         List<Shape> shapes = new ArrayList<>();
         List<Point> route = link.route();
-        inside(link, route.getFirst(), route.get(1), seen, shapes);
-        inside(link, route.getLast(), route.get(route.size() - 2), seen, shapes);
+        List<Placed> around = Stream.of(route.getFirst(), route.getLast())
+                .flatMap(end -> seen.at(end.x(), end.y()).stream().filter(box -> box.bounds().grown(-0.5).contains(end.x(), end.y())))
+                .filter(box -> Captions.layer(box.kind()) == Group.Layer.ELEMENTS).distinct().toList();
+        Detours.parts(route).forEach(part -> inside(link, part, around, seen, shapes));
         if (view.level().compareTo(Level.NAMES) >= 0) {
             double unit = view.isFull() ? 1 : SMALL * view.unit();
             end(link.start(), route.get(1), route.getFirst(), ink(link), unit, shapes);
@@ -50,21 +52,30 @@ final class LinkLook {
         return new Group(link.id().part((link.id().part() + " ends").strip()), link.caption(), Group.Layer.ELEMENTS, line.bounds(), shapes);
     }
 
-    /// From an end to the right, out of what is around it, and behind what stands beside it.
-    private static void inside(Link link, Point end, Point next, ZoomedArrangement seen, List<Shape> shapes) {
-        if (next.y() != end.y() || next.x() <= end.x()) {
-            return;
-        }
-        List<Rect> boxes = seen.in(new Rect(end.x(), end.y(), next.x() - end.x(), 0)).stream()
-                .filter(placed -> Captions.layer(placed.kind()) == Group.Layer.ELEMENTS).map(Placed::bounds)
-                .sorted(Comparator.comparingDouble(Rect::x)).toList();
-        double out = Math.min(next.x(), boxes.stream().mapToDouble(Rect::right).max().orElse(end.x()));
-        double from = end.x();
-        for (Rect box : Stream.concat(boxes.stream().filter(each -> each.x() >= end.x()), Stream.of(new Rect(out, 0, 0, 0))).toList()) {
-            if (box.x() > from) {
-                shapes.add(new Shape.Line(from, end.y(), box.x(), end.y(), ink(link), link.kind().px(), link.kind().dash(), 0));
+    static boolean isInward(LinkKind kind) {
+        return INWARD.contains(kind);
+    }
+
+    /// What of a part lies in a box around an end, but not behind what else stands there.
+    private static void inside(Link link, Rect part, List<Placed> around, ZoomedArrangement seen, List<Shape> shapes) {
+        boolean level = part.height() == 0;
+        for (Placed outer : around) {
+            Rect room = outer.bounds();
+            if (!room.overlaps(part) || around.stream().anyMatch(other -> other.id().equals(outer.parent()))) {
+                continue;
             }
-            from = Math.max(from, box.right());
+            double from = level ? Math.max(part.x(), room.x()) : Math.max(part.y(), room.y());
+            double out = level ? Math.min(part.right(), room.right()) : Math.min(part.bottom(), room.bottom());
+            List<Rect> boxes = seen.tree(outer).stream().filter(box -> box.bounds().overlaps(part) && !around.contains(box)).map(Placed::bounds)
+                    .sorted(Comparator.comparingDouble(level ? Rect::x : Rect::y)).toList();
+            for (Rect box : Stream.concat(boxes.stream(), Stream.of(new Rect(out, out, 0, 0))).toList()) {
+                double to = level ? box.x() : box.y();
+                if (to > from) {
+                    shapes.add(new Shape.Line(level ? from : part.x(), level ? part.y() : from, level ? to : part.x(), level ? part.y() : to,
+                            ink(link), link.kind().px(), link.kind().dash(), 0));
+                }
+                from = Math.max(from, level ? box.right() : box.bottom());
+            }
         }
     }
 
@@ -135,7 +146,7 @@ final class LinkLook {
         }
         double width = measure.width(link.label(), font) + 6;
         boolean beside = outlet && from.y() == to.y() && from.x() < to.x();
-        double x = Math.floor(Math.min((from.x() + to.x()) / 2, beside ? to.x() - width / 2 - 1 : Double.MAX_VALUE));
+        double x = Math.floor(beside ? to.x() - width / 2 - 1 : (from.x() + to.x()) / 2);
         double y = Math.floor((from.y() + to.y()) / 2);
         Rect frame = new Rect(x - width / 2, y - 7, width, 14);
         Ink ink = link.kind().token();

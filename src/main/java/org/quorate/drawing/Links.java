@@ -41,19 +41,22 @@ final class Links {
         EquipmentLinks equipment = new EquipmentLinks(scene, directory, seen, routes);
         boolean overlay = !wanted.kinds().isEmpty();
         Set<BoxId> selected = selected(wanted);
+        if (wanted.kinds().contains(LinkKind.FENCING) && !selected.isEmpty()) {
+            selected.addAll(fencing.targets(selected));
+        }
         if (view.level().compareTo(Level.OVERVIEW) >= 0) {
             networks.drops(!view.isFull(), seen, routes).forEach(link -> links.add(link.withFaint(overlay && !isOf(link, selected))));
         }
         equipment.sites().forEach(links::add);
         boolean all = view.level().compareTo(Level.OVERVIEW) >= 0;
         List<Family> families = List.of(new Family(Set.of(LinkKind.POWER_A, LinkKind.POWER_B), () -> new PowerLinks(scene, directory, seen, routes, view).all()),
-                new Family(Set.of(LinkKind.MANAGEMENT), equipment::management), new Family(Set.of(LinkKind.FENCING), () -> fencing.links(view, link -> isOf(link, selected)).stream()),
+                new Family(Set.of(LinkKind.MANAGEMENT), equipment::management), new Family(Set.of(LinkKind.FENCING), () -> fencing.links(view, selected, overlay).stream()),
                 new Family(Set.of(LinkKind.ORDER, LinkKind.COLOCATION, LinkKind.APART, LinkKind.LOCATION), () -> new ConstraintLinks(scene, directory, seen, routes).all()));
         families.stream().filter(family -> overlay ? family.kinds.stream().anyMatch(wanted.kinds()::contains) : !selected.isEmpty())
                 .flatMap(family -> family.links.get()).filter(link -> link.route().size() > 1)
                 .filter(link -> overlay ? wanted.kinds().contains(link.kind()) && (all || isOf(link, selected)) : isOf(link, selected))
                 .forEach(link -> links.add(link.withFaint(!isOf(link, selected))));
-        return links.stream().map(link -> LinkCourse.of(link.id(), scene.design().diagram()).placed(link, view)).toList();
+        return new Detours(seen, view).round(links).stream().map(link -> LinkCourse.of(link.id(), scene.design().diagram()).placed(link, view)).toList();
     }
 
     private static boolean isOf(Link link, Set<BoxId> selected) {

@@ -1,11 +1,10 @@
 package org.quorate.drawing;
 
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.model.Diagram.Point;
@@ -14,25 +13,32 @@ import org.quorate.model.Diagram.Point;
 final class MoveLinks {
 
     private final ZoomedArrangement seen;
-    private final Routes routes;
+    private final View view;
+    private final boolean toRow;
+    private final Detours detours;
 
-    MoveLinks(ZoomedArrangement seen, Routes routes) {
+    /// @param toRow whether an arrow points at the row that says what has arrived
+    MoveLinks(ZoomedArrangement seen, View view, boolean toRow) {
         this.seen = seen;
-        this.routes = routes;
+        this.view = view;
+        this.toRow = toRow;
+        detours = new Detours(seen, view);
     }
 
-    /// Those of one machine to one other are one arrow.
-    Stream<Link> of(List<Standings.Move> moves) {
-        Map<List<BoxId>, Link> links = new LinkedHashMap<>();
+    /// Some links, and after them the arrows, which keep off them. Those of one machine to one other are one arrow.
+    List<Link> after(List<Link> others, List<Standings.Move> moves) {
+        List<Link> links = new ArrayList<>(others);
+        Set<List<BoxId>> pairs = new HashSet<>();
         for (Standings.Move move : moves) {
-            seen.find(move.from()).ifPresent(from -> seen.find(move.to()).ifPresent(to ->
-                    links.computeIfAbsent(List.of(from.parent(), to.id()), _ -> link(move, from, to, links.size()))));
+            seen.find(move.from()).ifPresent(from -> seen.find(move.to()).filter(to -> pairs.add(List.of(from.parent(), to.id())))
+                    .ifPresent(to -> links.add(link(move, from, to, links))));
         }
-        return links.values().stream();
+        return links;
     }
 
-    private Link link(Standings.Move move, Placed from, Placed to, int lane) {
-        List<Point> route = routes.beside(from, to, lane);
+    private Link link(Standings.Move move, Placed from, Placed to, List<Link> others) {
+        Optional<Double> row = toRow ? Optional.of(StandingTags.row(to, view).centerY()) : Optional.empty();
+        List<Point> route = detours.arrow(from, to, row, others).orElseGet(() -> new Routes(seen).beside(from, to, others.size()));
         return new Link(move.from().part((move.from().part() + " to " + move.to()).strip()), LinkKind.MOVE, move.name() + " moves", Set.of(move.from(), move.to()),
                 new Statement.Consequence(Optional.empty()), route,
                 Link.End.SQUARE, Link.End.TRIANGLE, "");

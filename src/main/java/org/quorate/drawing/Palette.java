@@ -25,6 +25,9 @@ public enum Palette {
             case Token token -> color(token);
             // nothing is translucent in high contrast
             case Ink.Blend blend when this == HIGH_CONTRAST -> color(blend.token());
+            // on a dark site a line needs more of its colour to keep a contrast of 3 to 1
+            case Ink.Blend(Token token, Token ground, double share) when this == DARK && ground == Token.SITE ->
+                color(token).over(color(ground), Math.max(share, 0.6));
             case Ink.Blend(Token token, Token ground, double share) -> color(token).over(color(ground), share);
         };
     }

@@ -21,6 +21,8 @@ import org.quorate.model.PowerSupply;
 record PowerLinks(Scene scene, Directory directory, ZoomedArrangement seen, Routes routes, View view) {
 
     private static final double LANE = 7;
+    /// between the lanes and what they lead to: room for the number of an outlet
+    private static final double OUTLET = 22;
 
     /// @param number of the supply in its machine
     private record Wire(Host host, Placed machine, int number, Placed source) {
@@ -43,7 +45,7 @@ record PowerLinks(Scene scene, Directory directory, ZoomedArrangement seen, Rout
         racks.forEach((rack, wires) -> {
             double left = seen.find(rack).orElseThrow().bounds().x() + 6 * view.unit();
             for (int i = 0; i < wires.size(); i++) {
-                double right = wires.get(i).machine.bounds().x() - 6 * view.unit();
+                double right = wires.get(i).machine.bounds().x() - (view.isFull() ? OUTLET : 6) * view.unit();
                 double pitch = Math.min(LANE * view.unit(), (right - left) / Math.max(1, wires.size() - 1));
                 links.add(link(wires.get(i), lane(wires.get(i), right - (wires.size() - 1 - i) * pitch)));
             }
@@ -83,7 +85,13 @@ record PowerLinks(Scene scene, Directory directory, ZoomedArrangement seen, Rout
 
     private List<Point> lane(Wire wire, double lane) {
         Rect source = wire.source.bounds();
-        double below = wire.machine.bounds().bottom() + (4 + 5 * wire.number) * view.unit();
+        Rect box = wire.machine.bounds();
+        double gap = seen.beside(wire.machine).stream().map(Placed::bounds)
+                .filter(other -> other.y() >= box.bottom() && other.x() < box.right() && other.right() > box.x())
+                .mapToDouble(other -> other.y() - box.bottom()).min().orElse(0);
+        // outside of the frame of a selected machine, as far as the gap below it allows
+        double below =
+                box.bottom() + Math.min((8 + 4 * wire.number) * view.unit(), gap * (wire.number + 2) / (wire.host.supplies().size() + 2));
         double end = Math.floor(source.centerY());
         return List.of(new Point(supplyX(wire), wire.machine.bounds().bottom()), new Point(supplyX(wire), below), new Point(lane, below),
                 new Point(lane, end),

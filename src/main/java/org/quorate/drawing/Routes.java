@@ -10,8 +10,8 @@ import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
 
-/// Finds ways for links: along the axes, through the gutters between boxes. Where the drawing is so full that no gutter is
-/// free, a link passes behind a box.
+/// Finds ways for links: along the axes, through the gutters between boxes. [Detours] mends those that
+/// pass behind a box.
 final class Routes {
 
     /// from a box's edge to the first line beside it
@@ -41,7 +41,7 @@ final class Routes {
             return List.of(new Point(portX, bar.bottom()), new Point(portX, box.y()));
         }
         double gutter = gutter(machine, bar.bottom(), lane);
-        double above = box.y() - 10 + Math.min(lane, 1) * 4;
+        double above = box.y() - 8 + Math.min(lane, 1) * 4;
         List<Point> route = new ArrayList<>(toGutter(bar, machine, gutter, lane));
         route.add(new Point(gutter, above));
         route.add(new Point(portX, above));

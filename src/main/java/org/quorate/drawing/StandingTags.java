@@ -108,7 +108,7 @@ final class StandingTags {
     }
 
     /// the row that a machine keeps free, else the lowest one
-    private static Rect row(Placed placed, View view) {
+    static Rect row(Placed placed, View view) {
         Rect box = placed.bounds();
         if (placed.kind() != Box.Kind.HOST) {
             double height = Math.min(18 * view.unit(), box.height());

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.quorate.drawing.Lanes;
 import org.quorate.drawing.Link;
+import org.quorate.drawing.LinkKind;
 import org.quorate.model.Diagram.Point;
 
 /// What the selected link can be taken hold of by: its ends, its bends, and the middle of its longest part that can move.
@@ -13,6 +14,9 @@ import org.quorate.model.Diagram.Point;
 /// @param at   the corner of its route; of a part the first one
 /// @param place on the drawing
 public record LinkHandle(Use use, int at, Point place) {
+
+    /// in world units
+    private static final double BEFORE_CHIP = 6;
 
     /// What comes of dragging it.
     public enum Use {
@@ -34,7 +38,7 @@ public record LinkHandle(Use use, int at, Point place) {
             if (isHidden(route, i)) {
                 continue;
             }
-            handles.add(new LinkHandle(i == 0 || i == route.size() - 1 ? Use.END : Use.BEND, i, route.get(i)));
+            handles.add(new LinkHandle(i == 0 || i == route.size() - 1 ? Use.END : Use.BEND, i, i == 0 ? start(link) : route.get(i)));
             if (i == longest) {
                 Point next = route.get(i + 1);
                 handles.add(new LinkHandle(Use.PART, i,
@@ -42,6 +46,12 @@ public record LinkHandle(Use use, int at, Point place) {
             }
         }
         return handles;
+    }
+
+    /// Before a chip, so that its sign stays to be seen.
+    private static Point start(Link link) {
+        Point at = link.route().getFirst();
+        return link.kind() == LinkKind.FENCING && link.route().get(1).x() < at.x() ? new Point(at.x() - BEFORE_CHIP, at.y()) : at;
     }
 
     /// Where a bend was added and nothing is moved yet, two corners lie on one another. One of them is enough: that whose parts can move.

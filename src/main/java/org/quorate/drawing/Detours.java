@@ -1,0 +1,185 @@
+package org.quorate.drawing;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.quorate.drawing.Maze.Door;
+import org.quorate.layout.Box.Kind;
+import org.quorate.layout.BoxId;
+import org.quorate.layout.Placed;
+import org.quorate.layout.Rect;
+import org.quorate.layout.Sizes;
+import org.quorate.model.Diagram.Point;
+
+/// Leads links round boxes: one that passes behind a box seems to end there. The work for one view is bounded, so where there are very
+/// many links, the later ones keep their plain ways.
+final class Detours {
+
+    /// so many links are looked at
+    private static final int MOST_LINKS = 120;
+    /// so many crossings are searched in all
+    private static final int MOST_CROSSINGS = 60_000;
+    /// how far a way may lead beyond its ends, in pixels
+    private static final double AROUND = 60;
+    /// before a bend, in pixels
+    private static final double STRAIGHT = 8;
+    /// the same with the head of an arrow
+    private static final double ARROW = STRAIGHT + 9;
+
+    private final ZoomedArrangement seen;
+    private final View view;
+    private int left = MOST_CROSSINGS;
+
+    Detours(ZoomedArrangement seen, View view) {
+        this.seen = seen;
+        this.view = view;
+    }
+
+    /// The same links, those that pass behind a box on another way.
+    List<Link> round(List<Link> links) {
+        List<Link> all = new ArrayList<>(links);
+        int[] loose = IntStream.range(0, all.size()).filter(i -> switch (all.get(i).kind()) {
+            case RING_0, RING_1, SITES -> false;
+            default -> true;
+        }).toArray();
+        IntStream.of(loose).filter(i -> loose.length <= MOST_LINKS || !links.get(i).faint()).limit(MOST_LINKS)
+                .forEach(i -> round(all.get(i), all).ifPresent(route -> all.set(i, all.get(i).withRoute(route))));
+        return all;
+    }
+
+    private Optional<List<Point>> round(Link link, List<Link> all) {
+        List<Point> route = link.route();
+        Placed from = nearest(link, route.getFirst()).orElse(null);
+        Placed to = nearest(link, route.getLast()).orElse(null);
+        if (from == null || to == null || from.equals(to)) {
+            return Optional.empty();
+        }
+        Set<BoxId> around = around(from, to);
+        // a bar passes over what only crosses it, and racks and sites hide nothing
+        if (parts(route).noneMatch(part -> seen.in(part).stream().anyMatch(box -> isWall(box, around) && box.kind() != Kind.NETWORK
+                && Captions.layer(box.kind()) == Group.Layer.ELEMENTS
+                && !box.equals(from) && !box.equals(to) && box.bounds().overlaps(part)))) {
+            return Optional.empty();
+        }
+        boolean inward = LinkLook.isInward(link.kind());
+        List<Door> starts = inward ? sides(from.bounds(), from.bounds().centerY(), true, STRAIGHT) : port(from.bounds(), route);
+        return way(from, starts, to, sides(to.bounds(), to.bounds().centerY(), true, inward ? ARROW : 2),
+                all.stream().filter(other -> other != link).toList());
+    }
+
+    /// Where a line leaves its machine; from a chip in the lowest row, below that.
+    private List<Door> port(Rect machine, List<Point> route) {
+        Point at = route.getFirst();
+        return (machine.grown(-view.unit()).contains(at.x(), at.y())
+                ? doors(new Point(at.x() + 8 * view.unit(), machine.bottom()), 0, 1, 0, 2)
+                : doors(at, Math.signum(route.get(1).x() - at.x()), Math.signum(route.get(1).y() - at.y()), 0, 2)).toList();
+    }
+
+    /// The way of an arrow between the sides of two boxes that face each other.
+    ///
+    /// @param row the height at which it must arrive
+    Optional<List<Point>> arrow(Placed from, Placed to, Optional<Double> row, List<Link> others) {
+        return way(from, sides(from.bounds(), from.bounds().centerY(), row.isEmpty(), STRAIGHT), to,
+                sides(to.bounds(), row.orElse(to.bounds().centerY()), row.isEmpty(), ARROW), others);
+    }
+
+    private Optional<List<Point>> way(Placed from, List<Door> starts, Placed to, List<Door> ends, List<Link> others) {
+        if (left <= 0) {
+            return Optional.empty();
+        }
+        Set<BoxId> around = around(from, to);
+        Routes routes = new Routes(seen);
+        Rect area = routes.outer(from).bounds().union(routes.outer(to).bounds()).grown(AROUND * view.unit());
+        List<Rect> walls = new ArrayList<>();
+        List<Rect> lines = new ArrayList<>();
+        Set<BoxId> walled = new HashSet<>();
+        for (Placed box : seen.in(area)) {
+            if (walled.contains(box.parent())) {
+                walled.add(box.id());
+            } else if (isWall(box, around) || box.equals(from) || box.equals(to)) {
+                walled.add(box.id());
+                walls.add(box.bounds());
+            } else {
+                lines.add(box.bounds());
+                writing(box).forEach(walls::add);
+            }
+        }
+        others.stream().flatMap(other -> parts(other.route())).filter(area::overlaps).forEach(lines::add);
+        Maze maze = new Maze(area, walls, lines, Stream.concat(starts.stream(), ends.stream()).toList(), view.unit());
+        left -= maze.crossings() + lines.size() + walled.size();
+        return left < 0 ? Optional.empty() : maze.way(open(starts, walls), open(ends, walls));
+    }
+
+    private List<Door> open(List<Door> doors, List<Rect> walls) {
+        return doors.stream().filter(door -> walls.stream()
+                .noneMatch(wall -> wall.grown(-view.unit() / 4).overlaps(part(door.at(), door.porch())))).toList();
+    }
+
+    /// The rows of a box that a link may enter in which it has words.
+    private Stream<Rect> writing(Placed box) {
+        Rect all = box.bounds();
+        if (box.kind() == Kind.FENCE_STRIP) {
+            return Stream.empty();
+        }
+        double first = seen.children(box).stream().mapToDouble(child -> child.bounds().y()).min().orElse(all.bottom());
+        Rect heading = new Rect(all.x(), all.y(), all.width(), Math.clamp(first - all.y(), 0, Sizes.HOST_HEADER * view.unit()));
+        double foot = Sizes.PORT_ROW * view.unit();
+        return box.kind() == Kind.HOST && view.level().compareTo(Level.OVERVIEW) >= 0
+                ? Stream.of(heading, new Rect(all.x(), all.bottom() - foot, all.width(), foot))
+                : Stream.of(heading);
+    }
+
+    private static boolean isWall(Placed box, Set<BoxId> around) {
+        return !around.contains(box.id())
+                && (box.kind() != Kind.FENCE_STRIP || box.id().part().startsWith("together"));
+    }
+
+    private Set<BoxId> around(Placed from, Placed to) {
+        Set<BoxId> around = new HashSet<>();
+        for (Placed end : List.of(from, to)) {
+            Optional<Placed> at = seen.find(end.parent());
+            while (at.isPresent() && around.add(at.get().id())) {
+                at = seen.find(at.get().parent());
+            }
+        }
+        return around;
+    }
+
+    /// Of the boxes that a link belongs to, the one whose edge is nearest.
+    private Optional<Placed> nearest(Link link, Point at) {
+        return link.ends().stream().flatMap(id -> seen.find(id).stream()).min(Comparator.comparingDouble(box -> {
+            Rect rect = box.bounds();
+            return Math
+                    .abs(Math.max(Math.max(rect.x() - at.x(), at.x() - rect.right()), Math.max(rect.y() - at.y(), at.y() - rect.bottom())));
+        }));
+    }
+
+    /// @param upright whether also the upper and the lower one
+    private List<Door> sides(Rect box, double y, boolean upright, double straight) {
+        Stream<Door> level =
+                Stream.concat(doors(new Point(box.x(), y), -1, 0, 0, straight), doors(new Point(box.right(), y), 1, 0, 0, straight));
+        return Stream.concat(level, !upright ? Stream.empty()
+                : Stream.concat(doors(new Point(box.centerX(), box.y()), 0, -1, 20, straight),
+                        doors(new Point(box.centerX(), box.bottom()), 0, 1, 20, straight)))
+                .toList();
+    }
+
+    /// With a straight piece before it, and where that has no room with shorter ones.
+    private Stream<Door> doors(Point at, double dx, double dy, double toll, double straight) {
+        return Stream.of(straight, STRAIGHT, 4.0, 2.0).filter(length -> length <= straight).distinct().map(length -> new Door(at,
+                new Point(at.x() + dx * length * view.unit(), at.y() + dy * length * view.unit()), toll + (straight - length) * 8));
+    }
+
+    static Stream<Rect> parts(List<Point> route) {
+        return IntStream.range(1, route.size()).mapToObj(i -> part(route.get(i - 1), route.get(i)));
+    }
+
+    private static Rect part(Point from, Point to) {
+        return new Rect(from.x(), from.y(), 0, 0).union(new Rect(to.x(), to.y(), 0, 0));
+    }
+}
