@@ -7,15 +7,20 @@ import org.quorate.text.Search;
 ///
 /// @param text   its name
 /// @param detail what it is, or its key
+/// @param called the words by which it is found before others
 /// @param icon   literal of its icon; empty: none
 /// @param run    goes to it, or does it
 /// @param more   what it does with Shift: selects it as well, or puts in several
-public record Entry(String text, String detail, String icon, Runnable run, Runnable more) {
+public record Entry(String text, String detail, List<String> called, String icon, Runnable run, Runnable more) {
 
     private static final int MOST = 60;
 
+    public Entry(String text, String detail, String icon, Runnable run, Runnable more) {
+        this(text, detail, List.of(), icon, run, more);
+    }
+
     /// Those that have all the words of a question in them, the ones that begin with it first.
     static List<Entry> matching(List<Entry> entries, String question) {
-        return Search.in(entries, Entry::text, Entry::detail, question).limit(MOST).toList();
+        return Search.in(entries, Entry::text, Entry::called, Entry::detail, question).limit(MOST).toList();
     }
 }

@@ -86,7 +86,7 @@ public final class PalettePanel implements Panel {
             section(section.title(), Search.in(pieces, Piece::title, Piece::detail, wanted).map(this::button).toList());
         }
         if (!wanted.isEmpty()) {
-            section("Services", Search.in(Piece.services(target), Piece::title, Piece::detail, wanted).limit(MOST_SERVICES)
+            section("Services", Search.in(Piece.services(target), Piece::title, Piece::called, Piece::detail, wanted).limit(MOST_SERVICES)
                     .map(this::explained).toList());
         }
         if (items.getChildren().isEmpty()) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import org.quorate.agents.AgentCatalogue;
+import org.quorate.agents.AgentPurpose;
 import org.quorate.app.kind.Kind;
 import org.quorate.compose.PaletteItem;
 import org.quorate.model.AgentName;
@@ -12,19 +13,22 @@ import org.quorate.model.AgentName;
 /// Something to put into a design: an item of the palette, or a service by its agent.
 ///
 /// @param detail  other words by which it is found
+/// @param called  the words by which it is found before others
 /// @param several puts it in, and asks how many
-record Piece(String id, String title, String detail, Kind kind, Runnable insert, Runnable several, Supplier<PaletteTarget.Drag> drag) {
+record Piece(String id, String title, String detail, List<String> called, Kind kind, Runnable insert, Runnable several,
+        Supplier<PaletteTarget.Drag> drag) {
 
     static Piece of(PaletteItem item, PaletteTarget target) {
         return new Piece(item.name().toLowerCase(Locale.ROOT).replace('_', '-'), item.title(),
-                item == PaletteItem.VIRTUAL_MACHINE ? "guest node, opaque VM or cluster member" : "", PaletteLook.kind(item),
+                item == PaletteItem.VIRTUAL_MACHINE ? "guest node, opaque VM or cluster member" : "", List.of(), PaletteLook.kind(item),
                 () -> target.insert(item), () -> target.insertSeveral(item), () -> target.begin(item));
     }
 
     static List<Piece> services(PaletteTarget target) {
         return AgentCatalogue.bundled().entries().stream().filter(entry -> isService(entry.name()))
                 .sorted(Comparator.comparing(entry -> entry.name().type().toLowerCase(Locale.ROOT)))
-                .map(entry -> new Piece("agent-" + entry.name().type(), entry.name().type(), entry.text(), Kind.SERVICE,
+                .map(entry -> new Piece("agent-" + entry.name().type(), entry.name().type(), entry.text(),
+                        AgentPurpose.commonWords(entry.name()), Kind.SERVICE,
                         () -> target.insert(entry.name()), () -> target.insertSeveral(entry.name()), () -> target.begin(entry.name())))
                 .toList();
     }

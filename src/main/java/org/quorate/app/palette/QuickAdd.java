@@ -12,6 +12,8 @@ public final class QuickAdd {
 
     public static List<Entry> entries(PaletteTarget target) {
         return Stream.concat(PaletteLook.commands().values().stream().map(item -> Piece.of(item, target)), Piece.services(target).stream())
-                .map(piece -> new Entry(piece.title(), piece.detail(), piece.kind().icon(), piece.insert(), piece.several())).toList();
+                .map(piece -> new Entry(piece.title(), piece.detail(), piece.called(), piece.kind().icon(), piece.insert(),
+                        piece.several()))
+                .toList();
     }
 }

@@ -2,6 +2,7 @@ package org.quorate.app.finder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,7 @@ import org.quorate.app.action.Command;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Primitive;
 
 /// The field over the window that finds objects and commands.
 @ExtendWith(WindowExtension.class)
@@ -82,5 +84,18 @@ class FinderTest {
         assertThat(window.stage().getScene().getFocusOwner()).isInstanceOf(TextField.class);
         window.enter((TextField) window.stage().getScene().getFocusOwner(), "alpha");
         assertThat(window.design().topology().find(id).orElseThrow().name()).isEqualTo("alpha");
+    }
+
+    @Test
+    void aCommonWordInsertsWhatPeopleMeanByIt(TestWindow window) {
+        for (String word : List.of("PostgreSQL", "postg", "nfs", "ip", "web")) {
+            window.run(Command.QUICK_ADD);
+            look(window, word);
+            window.push(KeyCode.ENTER);
+            Frames.pass();
+            window.select();
+        }
+        assertThat(window.design().topology().all(Primitive.class)).extracting(each -> each.agent().type())
+                .containsExactly("pgsql", "pgsql", "nfsserver", "IPaddr2", "apache");
     }
 }

@@ -16,6 +16,7 @@ import javafx.scene.layout.VBox;
 import javafx.stage.Popup;
 import org.jspecify.annotations.Nullable;
 import org.quorate.agents.AgentCatalogue;
+import org.quorate.agents.AgentPurpose;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.inspector.editor.Changes;
 import org.quorate.app.inspector.editor.Codec;
@@ -132,7 +133,8 @@ public final class AgentEditor implements Editor<AgentName> {
 
     /// All words have to be there, in the name or in the text.
     static List<AgentCatalogue.Entry> matching(AgentCatalogue catalogue, String search) {
-        return Search.in(catalogue.entries(), entry -> entry.name().type(), entry -> entry.name() + " " + entry.text(), search).toList();
+        return Search.in(catalogue.entries(), entry -> entry.name().type(), entry -> AgentPurpose.commonWords(entry.name()),
+                entry -> entry.name() + " " + entry.text(), search).toList();
     }
 
     private static ListCell<AgentCatalogue.Entry> cell(AgentCatalogue catalogue) {
