@@ -149,8 +149,17 @@ public final class FenceRemedy {
                 .filter(device -> device.agent() == FenceAgent.CONTROLLER && device.enabled() && device.targets().size() == 1)
                 .filter(device -> Stream.of("username", "login").anyMatch(name -> NvSet.names(device.primitive().instanceAttributes(), name)))
                 .limit(1)
-                .flatMap(device -> address.stream().map(ip -> copy(device, node.name(), ip)));
+                .flatMap(device -> address.stream().map(ip -> withWatchdog(facts, device, node, copy(device, node.name(), ip))));
         return Stream.concat(copies, lists).toList();
+    }
+
+    /// A node joins the list of the watchdog device where its like is in it, and only if its host is known to have a watchdog.
+    private static Edit withWatchdog(Facts facts, FenceDevice like, Node node, Edit copy) {
+        boolean has = facts.topology().find(node.machine(), Host.class).flatMap(Host::watchdog).isPresent();
+        return facts.fencing().device(Fencing.WATCHDOG)
+                .filter(device -> has && device.agent() == FenceAgent.WATCHDOG && device.enabled() && facts.fencing().isByWatchdog()
+                        && device.reach(node.name()) == FenceDevice.Reach.NO && device.targets().containsAll(like.targets()))
+                .map(device -> Edit.of(copy.label() + ", and the watchdog", copy.then(addTarget(device, node.name()))::apply)).orElse(copy);
     }
 
     private static boolean takesNames(FenceDevice device, Node node) {

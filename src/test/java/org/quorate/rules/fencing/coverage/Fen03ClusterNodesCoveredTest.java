@@ -1,7 +1,15 @@
 package org.quorate.rules.fencing.coverage;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.Facts;
+import org.quorate.model.Design;
+import org.quorate.model.Host;
+import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
 import org.quorate.rules.RuleVerdict;
 
@@ -48,5 +56,21 @@ class Fen03ClusterNodesCoveredTest {
     void aNodeWithoutItsHost() {
         RuleVerdict.of(rule, Designs.cluster().hosts(2).fenceEach().node("new"))
                 .because("It names no machine, and no host is called new.");
+    }
+
+    @Test
+    void aNodeWithAWatchdogIsListedAsItsLikeIs() {
+        Designs designs = Designs.cluster().hosts(3).sbd().property("stonith-watchdog-timeout", "10s")
+                .fenceAt("f1", "fence_ipmilan", "node1").param("f1", "username", "admin").fence("watchdog", "fence_watchdog", "node1", "node2")
+                .change(Host.class, "host3", host -> host.withController(
+                        Optional.of(new ManagementController(Optional.of("10.9.9.3"), Optional.empty(), Optional.empty()))));
+        assertThat(stepsOnceMended(designs)).containsExactly("fence-node3");
+        assertThat(stepsOnceMended(designs.change(Host.class, "host3", host -> host.withWatchdog(Optional.of("/dev/watchdog")))))
+                .containsExactly("fence-node3", "watchdog");
+    }
+
+    private Stream<String> stepsOnceMended(Designs designs) {
+        Design mended = rule.check(designs.facts()).findFirst().orElseThrow().fixes().getFirst().edit().apply(designs.design());
+        return Facts.of(mended.topology()).fencing().steps("node3").stream().flatMap(step -> step.devices().stream());
     }
 }
