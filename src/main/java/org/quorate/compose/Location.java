@@ -171,8 +171,12 @@ final class Location {
         return new LocationConstraint(fresh.id(LocationConstraint.class, name), name, new Named(resource), Optional.empty(), place, discovery, Foreign.NONE);
     }
 
-    /// as pcs names it
     private String generatedName(OnNode place) {
+        return name(resource, place);
+    }
+
+    /// as pcs names it
+    static String name(String resource, OnNode place) {
         return "location-" + resource + "-" + place.node() + "-" + place.score().text();
     }
 

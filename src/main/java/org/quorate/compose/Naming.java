@@ -8,14 +8,19 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Fencing;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.ColocationConstraint;
+import org.quorate.model.Constraint;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
+import org.quorate.model.LocationConstraint;
 import org.quorate.model.Machine;
+import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.RemoteNodeEntry;
+import org.quorate.model.Score;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.Renaming;
@@ -55,7 +60,7 @@ public final class Naming {
         Optional<Element> clash = design.topology().elements().stream()
                 .filter(other -> !together.contains(other.id()) && clashes(element, other, name)).findFirst();
         return clash.map(other -> Verdict.refused("There is another " + name)).orElseGet(() ->
-                Verdict.of(new Offer(element.name() + " is called " + name, edit(design, together, element.name(), name, asOne), List.of(id))));
+                Verdict.of(new Offer(element.name() + " is called " + name, withConstraints(edit(design, together, element.name(), name, asOne)), List.of(id))));
     }
 
     /// the element, and what has its name because it is the same thing in the cluster
@@ -97,6 +102,33 @@ public final class Naming {
         return guest.isPresent() || isNode(design, together) ? fencing(design, old).map(each -> following(each, old, name)).reduce(renamed, Edit::then) : renamed;
     }
 
+    /// A constraint whose name is made of what it speaks of stays so, where that name is free.
+    private static Edit withConstraints(Edit renaming) {
+        return Edit.of(renaming.label(), before -> {
+            Design after = renaming.apply(before);
+            for (Constraint old : before.topology().all(Constraint.class).toList()) {
+                int form = madeNames(old).indexOf(old.name());
+                Optional<String> wanted = after.topology().find(old.id(), Constraint.class).filter(now -> form >= 0 && now.name().equals(old.name()))
+                        .map(now -> madeNames(now).get(form)).filter(name -> !name.equals(old.name()));
+                after = wanted.isPresent() ? whereFree(old, wanted.get()).apply(after) : after;
+            }
+            return after;
+        });
+    }
+
+    /// The names that drops, links, remedies and pcs give a constraint.
+    private static List<String> madeNames(Constraint constraint) {
+        return switch (constraint) {
+            case LocationConstraint location when location.subject() instanceof LocationConstraint.Named(String resource) ->
+                    location.place() instanceof LocationConstraint.OnNode on
+                            ? List.of(Location.name(resource, on), "location-" + resource + "-" + on.node())
+                            : List.of("location-" + resource, "location-" + resource + "-cluster-nodes");
+            case ColocationConstraint pair -> List.of("colocation-" + pair.resource() + "-" + pair.with() + "-" + pair.score().map(Score::text).orElse(""));
+            case OrderConstraint order -> List.of("order-" + order.first() + "-" + order.then() + "-mandatory");
+            default -> List.of();
+        };
+    }
+
     /// A quorum device that is called after its host stays so, where a host can have the name.
     private static Edit hostOf(ElementId id, String old, String name) {
         return Edit.of("", design -> design.topology().find(id, QuorumDevice.class)
@@ -114,7 +146,10 @@ public final class Naming {
 
     /// What is named after a node is named after it again, where that name is free.
     private static Edit following(Element element, String old, String name) {
-        String wanted = CopyNames.speakingOf(element.name(), old, name);
+        return whereFree(element, CopyNames.speakingOf(element.name(), old, name));
+    }
+
+    private static Edit whereFree(Element element, String wanted) {
         return Edit.of("", design -> ElementId.isValid(wanted) && design.topology().elements().stream().noneMatch(other -> clashes(element, other, wanted))
                 ? Edit.rename(element.id(), wanted).apply(design) : design);
     }

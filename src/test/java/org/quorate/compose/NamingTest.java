@@ -5,6 +5,7 @@ import static org.quorate.compose.Room.best;
 import static org.quorate.compose.Room.get;
 import static org.quorate.compose.Room.id;
 
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.model.ClusterNode;
@@ -15,6 +16,7 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.LocationConstraint.OnNode;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Edit;
 
 class NamingTest {
 
@@ -76,5 +78,16 @@ class NamingTest {
         assertThat(best(design, Naming.alone(design, device, "judge")).topology().quorumDevice().orElseThrow().host()).contains("judge");
         Design described = best(design, Naming.alone(design, device, "the judge"));
         assertThat(best(described, Naming.alone(described, device, "judge")).topology().quorumDevice().orElseThrow().host()).contains("qnetd1");
+    }
+
+    @Test
+    void the_names_that_drops_gave_follow_and_others_stay() {
+        Design plain = Edit.rename(room.topology().all(LocationConstraint.class).findFirst().orElseThrow().id(), "web-likes-node1").apply(room);
+        assertThat(best(plain, Naming.of(plain, id("node1"), "alpha")).topology().named(LocationConstraint.class, "web-likes-node1")).isPresent();
+        Design bare = Room.design();
+        Design dropped = best(bare, Relocation.of(bare, Room.facts(bare), List.of(id("web")), Optional.of(id("node1"))));
+        Design node = best(dropped, Naming.of(dropped, id("node1"), "alpha"));
+        assertThat(best(node, Naming.of(node, id("web"), "shop")).topology().all(LocationConstraint.class))
+                .extracting(LocationConstraint::name).containsExactly("location-shop-alpha-100", "location-shop");
     }
 }
