@@ -278,6 +278,7 @@ public final class DesignerWindow {
         work.actions().bind(Command.APPLY_FIX, Handler.when(panels.problems()::hasRemedy, panels.problems()::remedy));
         new WindowCommands(stage, program, work.actions(), dialogs).bind(frame, panels, finder);
         canvas.bind(work.actions());
+        canvas.duplicatesBy(edits::duplicate);
         work.actions().bind(Command.RENAME, Handler.when(() -> !work.selection().isEmpty(), () -> work.selection().primary().ifPresent(this::rename)));
         work.store().listen(panels.palette()::endSearch);
         work.actions().bind(Command.QUICK_ADD, () -> finder.insert(QuickAdd.entries(paletteTarget())));

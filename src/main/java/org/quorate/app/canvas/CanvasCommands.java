@@ -29,11 +29,14 @@ final class CanvasCommands {
     private final CanvasView view;
     private final CanvasModel model;
     private final Consumer<ElementId> link;
+    private final Consumer<Runnable> duplicating;
     /// what was selected when the tool for links was last asked for
     private Optional<ElementId> connecting = Optional.empty();
 
-    /// @param link asks with what an element is to be linked
-    CanvasCommands(CanvasView view, CanvasModel model, Consumer<ElementId> link) {
+    /// @param link        asks with what an element is to be linked
+    /// @param duplicating runs a duplication, and tells what it leaves out
+    CanvasCommands(CanvasView view, CanvasModel model, Consumer<ElementId> link, Consumer<Runnable> duplicating) {
+        this.duplicating = duplicating;
         this.link = link;
         this.view = view;
         this.model = model;
@@ -90,8 +93,8 @@ final class CanvasCommands {
         actions.bind(Command.SELECT_SAME_KIND, Handler.when(this::isSelected, this::selectSameKind));
         actions.bind(Command.SELECT_CONNECTED, Handler.when(this::isSelected, () ->
                 model.selection().set(List.copyOf(Connected.with(design(), model.session().facts(), model.selection().ids())))));
-        actions.bind(Command.DUPLICATE, Handler.when(this::isSelected, () ->
-                Copying.duplicate(design(), model.selection().ids(), model.spared()).ifPresent(this::commit)));
+        actions.bind(Command.DUPLICATE, Handler.when(this::isSelected, () -> Copying.duplicate(design(), model.selection().ids(), model.spared())
+                .ifPresent(copy -> duplicating.accept(() -> commit(copy)))));
         actions.bind(Command.DUPLICATE_SEVERAL, Handler.when(this::isSelected, view::duplicateSeveral));
         actions.bind(Command.CONNECT, Handler.toggle(model::isConnecting, () -> {
             // with another object selected meanwhile it begins anew there

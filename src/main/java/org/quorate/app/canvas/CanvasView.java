@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.property.ReadOnlyDoubleWrapper;
 import javafx.geometry.BoundingBox;
@@ -57,6 +58,7 @@ import org.quorate.model.edit.Edit;
 public final class CanvasView extends Region implements CanvasSlot {
 
     private final CanvasModel model;
+    private Consumer<Runnable> duplicating = Runnable::run;
     private final Canvas canvas = new Canvas();
     private final Signs signs;
     private final Locks locks;
@@ -272,6 +274,11 @@ public final class CanvasView extends Region implements CanvasSlot {
         return model.picture().inside(ids);
     }
 
+    /// @param telling runs a duplication, and tells what it leaves out
+    public void duplicatesBy(Consumer<Runnable> telling) {
+        duplicating = telling;
+    }
+
     /// Pastes where the pointer is, or into what is selected.
     ///
     /// @return why it has not gone there
@@ -420,7 +427,7 @@ public final class CanvasView extends Region implements CanvasSlot {
 
     @Override
     public void bind(Actions actions) {
-        new CanvasCommands(this, model, new LinkSearch(this, choices)::open).bind(actions);
+        new CanvasCommands(this, model, new LinkSearch(this, choices)::open, duplication -> duplicating.accept(duplication)).bind(actions);
         beginning.bind(actions);
         pointer.menu(new CanvasMenu(this, actions));
         model.listen(() -> {

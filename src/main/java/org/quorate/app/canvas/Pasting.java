@@ -58,8 +58,9 @@ final class Pasting {
                     Optional.of("A network has no place of its own: it is drawn where something is plugged into it"));
         }
         if (standing.isEmpty()) {
-            return new Pasted(pasted.edit(), over.map(_ -> Relocation.of(after, facts, pasted.shows(), Optional.empty()))
-                    .filter(Verdict.Refusal.class::isInstance).map(Verdict::sentence));
+            // a selected service is no wish to go where it runs
+            return over.isEmpty() ? new Pasted(pasted.edit(), Optional.empty())
+                    : onNode(pasted, after, facts, at.isPresent() ? targets : targets.subList(0, 1));
         }
         boolean alone = standing.size() == pasted.shows().size();
         List<ElementId> moved = new ArrayList<>();
@@ -84,6 +85,20 @@ final class Pasting {
                     model.viewport().worldY(at.get().getY())));
         }
         return new Pasted(edit, refusal);
+    }
+
+    /// What the cluster places goes to a node as by a drop.
+    private static Pasted onNode(Offer pasted, Design after, Facts facts, List<Optional<ElementId>> targets) {
+        if (!(Relocation.of(after, facts, pasted.shows(), Optional.empty()) instanceof Verdict.Refusal)) {
+            return new Pasted(pasted.edit(), Optional.empty());
+        }
+        List<Verdict> verdicts = targets.stream().filter(target -> target.flatMap(facts.nodes()::on).isPresent()
+                || facts.nodes().all().stream().anyMatch(node -> target.equals(Optional.of(node.element()))))
+                .map(target -> Relocation.of(after, facts, pasted.shows(), target)).toList();
+        return verdicts.stream().flatMap(verdict -> verdict.choices().stream()).findFirst()
+                .map(drop -> new Pasted(pasted.edit().then(drop.edit()), Optional.empty()))
+                .orElseGet(() -> new Pasted(pasted.edit(), verdicts.stream().map(Verdict::sentence).findFirst()
+                        .or(() -> Optional.of("The cluster places it: select or point at a node to paste it there"))));
     }
 
     /// Sites and notes stand in nothing. The first comes to the pointer, and the others find room.

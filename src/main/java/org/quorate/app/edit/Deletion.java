@@ -2,6 +2,7 @@ package org.quorate.app.edit;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +34,8 @@ record Deletion(List<ElementId> chosen, Set<ElementId> all, Design design) {
 
     /// more than these are worth a question
     private static final int MANY = 10;
+    /// the characters that a note has for names
+    private static final int LINE = 80;
     /// what is named of the contents of a place, where there is any of it
     private static final Set<Term> MAIN = EnumSet.of(Term.RACK, Term.HOST, Term.STORAGE);
 
@@ -118,6 +121,19 @@ record Deletion(List<ElementId> chosen, Set<ElementId> all, Design design) {
     /// `node1`, `3 objects`
     String what() {
         return chosen.size() == 1 ? design.topology().find(chosen.getFirst()).map(element -> element.name()).orElse("1 object") : Count.of(chosen.size(), "object");
+    }
+
+    /// `node3, fence-node3 and location-web-node3-100`: what was chosen first, constraints and levels last, as many as a line holds.
+    String named() {
+        List<String> names = design.topology().elements().stream().filter(element -> all.contains(element.id()))
+                .sorted(Comparator.comparing((Element element) -> !chosen.contains(element.id()))
+                        .thenComparing(element -> element instanceof Constraint || element instanceof FencingLevel))
+                .map(Element::name).distinct().toList();
+        int most = 1;
+        while (most < names.size() && Names.listed(names, most + 1).length() <= LINE) {
+            most++;
+        }
+        return Names.listed(names, most);
     }
 
     Edit edit() {

@@ -23,11 +23,15 @@ import org.quorate.app.document.OwnStep;
 import org.quorate.app.document.Selection;
 import org.quorate.app.shell.Notices;
 import org.quorate.compose.Contents;
+import org.quorate.compose.Copying;
 import org.quorate.compose.Offer;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.Design;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
+import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -133,6 +137,22 @@ public final class EditCommands {
         unpasted.tell();
     }
 
+    /// Has the selection duplicated, and tells which of the services and machines in it the duplicate lacks.
+    public void duplicate(Runnable duplication) {
+        Design before = session.design();
+        Set<ElementId> copied = Copying.clip(before, selection.ids()).topology().elements().ids();
+        Set<ElementId> inside = drawnInside.apply(copied);
+        List<String> left = before.topology().elements().stream().filter(each -> inside.contains(each.id()) && !copied.contains(each.id()))
+                .filter(each -> each instanceof VirtualMachine
+                        || each instanceof Primitive primitive && !primitive.isFenceDevice() && primitive.machine().isEmpty())
+                .map(Element::name).toList();
+        duplication.run();
+        if (!left.isEmpty()) {
+            notices.offer(NOT_COPIED, "Not copied: %s, which the cluster places. Select what is to come along as well.".formatted(Names.listed(left, 3)),
+                    Map.of("OK", () -> { }));
+        }
+    }
+
     private void cut() {
         Design before = session.design();
         List<ElementId> ids = List.copyOf(selection.ids());
@@ -232,8 +252,7 @@ public final class EditCommands {
         List<String> scenarios = deletion.design().scenarios().stream().map(Scenario::name).filter(name -> !left.contains(name))
                 .map(name -> "“" + name + "”").toList();
         if (deletion.all().size() > 1 || !scenarios.isEmpty()) {
-            notices.say(DELETED, (deletion.chosen().size() == 1 && deletion.all().size() > 1 ? deletion.what() + " and " + Count.of(deletion.all().size() - 1, "other object")
-                            : Count.of(deletion.all().size(), "object")) + " deleted" + (scenarios.isEmpty() ? "."
+            notices.say(DELETED, deletion.named() + " deleted" + (scenarios.isEmpty() ? "."
                             : ", and " + Count.of(scenarios.size(), "scenario") + " that cannot be played any more: " + Names.listed(scenarios, 3) + "."),
                     Map.of("Undo", done::takeBack));
         }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.Designs;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
@@ -90,5 +91,13 @@ class DeletingTest {
         window.select(ElementId.of("rack-a"));
         window.run(Command.DELETE);
         assertThat(window.dialogs().asked().getLast()).contains("It unplugs remote1.");
+    }
+
+    @Test
+    void theNoteNamesWhatWentAsFarAsALineHasRoom() {
+        Design design = Designs.cluster().hosts(30).fence("ipmi3", "fence_ipmilan", "node3").design();
+        assertThat(Deletion.of(design, List.of(Designs.id("node3"))).named()).isEqualTo("node3 and ipmi3");
+        assertThat(Deletion.of(design, design.topology().all(Host.class).map(Host::id).toList()).named()).startsWith("host1, host2, ")
+                .endsWith(" more").hasSizeLessThanOrEqualTo(80);
     }
 }

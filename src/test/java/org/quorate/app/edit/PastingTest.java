@@ -26,6 +26,7 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
+import org.quorate.model.LocationConstraint;
 import org.quorate.model.Network;
 import org.quorate.model.Note;
 import org.quorate.model.OrderConstraint;
@@ -224,14 +225,16 @@ class PastingTest {
     }
 
     @Test
-    void whatTheClusterPlacesSaysSo(TestWindow window) throws Exception {
+    void whatTheClusterPlacesPrefersTheSelectedNode(TestWindow window) throws Exception {
         window.open(Designs.cluster().nodes(2).resource("web").design());
         window.moveTo(new Point2D(300, 985));
         window.select(Designs.id("web"));
         window.run(Command.CUT);
         window.select(id(window, "node2"));
         window.run(Command.PASTE);
-        assertThat(window.labels("#not-moved .label")).singleElement().asString().contains("The cluster places web");
+        assertThat(window.labels("#not-moved .label")).isEmpty();
+        assertThat(window.design().topology().all(LocationConstraint.class)).extracting(Element::name)
+                .containsExactly("location-web-node2-100");
     }
 
     @Test
@@ -277,5 +280,13 @@ class PastingTest {
     void aNetworkSaysThatItHasNoPlace(TestWindow window) throws Exception {
         cutAndPaste(window, "south", "ring1");
         assertThat(window.labels("#not-moved .label")).singleElement().asString().contains("A network has no place of its own");
+    }
+
+    @Test
+    void aDuplicateNamesTheServicesThatStayInTheOriginal(TestWindow window) throws Exception {
+        window.open(Designs.cluster().hosts(2).guest("vm1", "g1").resource("web").confine("web", "g1").design());
+        window.select(window.design().topology().all(VirtualMachine.class).findFirst().orElseThrow().id());
+        window.run(Command.DUPLICATE);
+        assertThat(window.labels("#not-copied .label")).singleElement().asString().startsWith("Not copied: web,");
     }
 }
