@@ -106,7 +106,10 @@ final class DiskNotices {
             compare.compareWithFile();
         });
         if (merges) {
-            answers.put("Merge", () -> files.mergeWithFile(() -> ask(told, difference, false)));
+            answers.put("Merge", () -> {
+                ask(told, difference, true);
+                files.mergeWithFile(() -> ask(told, difference, false));
+            });
         }
         answers.put("Reload", () -> {
             ask(told, difference, merges);

@@ -8,7 +8,8 @@ import org.quorate.compose.Offer;
 import org.quorate.compose.Replugging;
 import org.quorate.model.Design;
 
-/// Offers the PDUs of their rack, and the feeds and switches of their site, to those that a step has left without them, however the step was made.
+/// Offers the PDUs of their rack, and the feeds and switches of their site, to those that a step has left without them, however the
+/// step was made.
 public final class PowerCard {
 
     private static final String ID = "power-card";

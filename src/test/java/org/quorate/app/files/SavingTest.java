@@ -283,7 +283,7 @@ class SavingTest {
         Frames.until(() -> hasBar(window));
         Runnable keepMine = window.lookup("Keep mine").queryButton()::fire;
         Files.writeString(file, Files.readString(file).replace("cores: 32", "cores: 64"));
-        Frames.after(keepMine::run);
+        Frames.after(keepMine);
         window.run(Command.SAVE);
         assertThat(file).content().contains("cores: 64");
     }
