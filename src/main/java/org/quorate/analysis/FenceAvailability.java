@@ -100,6 +100,15 @@ public final class FenceAvailability {
                         .allMatch(use -> use.needs().stream().allMatch(need -> need.holds().test(outage))));
     }
 
+    /// The devices that an outage has left of no use for any of their targets.
+    public List<FenceDevice> broken(Outage outage) {
+        Map<String, Boolean> broken = new java.util.HashMap<>();
+        matrix.byDevice().flatMap(row -> tries(row.node()).stream()).flatMap(each -> each.uses().stream()).forEach(use -> broken.merge(use.device(),
+                use.needs().stream().anyMatch(need -> need.otherwise() instanceof FenceFailure.Now now && now.kind() != Kind.NO_CRASH && !need.holds().test(outage)),
+                Boolean::logicalAnd));
+        return fencing.devices().stream().filter(device -> broken.getOrDefault(device.name(), false)).toList();
+    }
+
     /// How a node would be fenced by some others during an outage.
     ///
     /// @param executors the cluster nodes that are there to do it

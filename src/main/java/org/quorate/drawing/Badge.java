@@ -53,8 +53,14 @@ final class Badge {
     }
 
     /// So narrow that its name needs nearly all of it.
-    private static boolean isCell(Placed placed, View view) {
-        return placed.kind() == Kind.FENCE_DEVICE && placed.bounds().width() < 78 * view.unit();
+    static boolean isCell(Placed placed, View view) {
+        return !view.isFull() && placed.kind() == Kind.FENCE_DEVICE && placed.bounds().width() < 78 * view.unit();
+    }
+
+    /// Where a cell has room for a sign: over its bar and the gap before it.
+    static Rect lead(Placed cell, View view) {
+        Rect box = cell.bounds();
+        return new Rect(box.x() - 3 * view.unit(), box.y(), 9 * view.unit(), box.height());
     }
 
     private static boolean isSum(Placed placed) {
@@ -78,13 +84,13 @@ final class Badge {
             pen.fill(0, 0, pen.width(), size, color);
             return;
         }
-        pen.fill(-1, -1, size + 2, size + 2, Token.HOST);
+        // behind what is cut out of the sign, so that no border shows there
+        double top = worst.getKey() == Severity.WARNING ? 0.35 : 0.25;
+        pen.fill(0.38 * size, top * size, 0.24 * size, (0.78 - top) * size, Token.HOST);
         pen.icon(0, 0, size, icon(worst.getKey()), color);
         String count = Integer.toString(worst.getValue());
         if (pen.view().isFull() && size > 16 && worst.getValue() > 1) {
-            Font font = Font.text(10, Weight.BOLD);
-            pen.fill(size, 3, pen.textWidth(count, font) + 4, 12, Token.HOST);
-            pen.text(size + 1, 12.6, count, font, color, size + 40);
+            pen.block(size - 1, 2, pen.textWidth(count, Font.text(10, Weight.BOLD)) + 5, 14, color, count, 10, Token.HOST);
         } else if (!pen.view().isFull() && pen.width() > size + 3) {
             pen.text(size + 3, size / 2 + 3.7, count, Font.text(10.5, Weight.BOLD), color, pen.width() + 4);
         }

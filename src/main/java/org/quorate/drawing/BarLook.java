@@ -1,7 +1,6 @@
 package org.quorate.drawing;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -33,7 +32,7 @@ final class BarLook implements Look {
     public void draw(Placed placed, Pen pen) {
         ElementId id = placed.id().element().orElseThrow();
         if (placed.kind() == Box.Kind.PDU) {
-            scene.topology().find(id, Pdu.class).ifPresent(pdu -> pdu(pdu, longest(placed), pen));
+            scene.topology().find(id, Pdu.class).ifPresent(pdu -> pdu(pdu, placed, pen));
         } else {
             scene.topology().find(id, Network.class).ifPresent(network -> network(network, switches(id, placed.parent()), pen));
         }
@@ -110,14 +109,14 @@ final class BarLook implements Look {
         return !pen.view().isFull() && pen.height() < Pixels.LINE - 2;
     }
 
-    /// The longest name in the same rack: all there look alike.
-    private String longest(Placed placed) {
+    /// The width of the widest name in the same rack: all there look alike.
+    private double widest(Placed placed, Font font, Pen pen) {
         return scene.seen(View.at(1)).beside(placed).stream().filter(other -> other.kind() == Box.Kind.PDU)
                 .flatMap(other -> other.id().element().flatMap(scene.topology()::find).map(Element::name).stream())
-                .max(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())).orElse("");
+                .mapToDouble(name -> pen.textWidth(name, font)).max().orElse(0);
     }
 
-    private void pdu(Pdu pdu, String longest, Pen pen) {
+    private void pdu(Pdu pdu, Placed placed, Pen pen) {
         Optional<PowerFeed> feed = directory.feed(pdu.feed());
         Token color = feed.isEmpty() ? Token.HOST_LINE : Directory.color(feed);
         if (isLine(pen)) {
@@ -130,12 +129,16 @@ final class BarLook implements Look {
             return;
         }
         Font font = Font.text(10, Weight.MEDIUM);
-        double room = pen.right() - 3 - pen.textWidth(longest, font);
-        if (room < 3) {
-            pen.block(0, 0, Math.min(16, pen.width()), pen.height(), color, Directory.letter(feed), 10.5, Token.HOST);
+        double room = pen.right() - 3 - widest(placed, font, pen);
+        if (room < 3.5) {
+            pen.fill(1, 1, pen.width() - 2, pen.height() - 2, color);
+            if (pen.right() >= 10) {
+                pen.textMiddle(pen.right() / 2, pen.height() / 2 + 3.8, Directory.letter(feed), Font.text(10.5, Weight.BOLD), Token.HOST);
+            }
         } else if (room < 20) {
-            pen.bar(3, color);
-            pen.text(Math.min(6, 3 + room / 2), pen.height() / 2 + 3.7, pdu.name(), font, Token.INK, pen.right());
+            double bar = room < 6 ? 2 : 3;
+            pen.bar(bar, color);
+            pen.text(Math.min(6, (bar + 1 + room) / 2), pen.height() / 2 + 3.7, pdu.name(), font, Token.INK, pen.right());
         } else {
             pen.block(0, 0, 16, pen.height(), color, Directory.letter(feed), 10.5, Token.HOST);
             pen.text(20, pen.height() / 2 + 3.7, pdu.name(), font, Token.INK, pen.right() - 2);

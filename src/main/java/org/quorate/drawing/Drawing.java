@@ -62,7 +62,7 @@ public final class Drawing {
         this.lights = lights;
         this.traces = traces;
         captions = new Captions(scene, directory);
-        hosts = new HostLook(scene, directory);
+        hosts = new HostLook(scene, directory, prospect.now().moves());
         machines = new MachineLook(scene, directory);
         services = new ServiceLook(scene, directory);
         containers = new ContainerLook(scene, directory);
@@ -137,7 +137,7 @@ public final class Drawing {
         Pen pen = new Pen(view, measure, placed.bounds(), mark);
         look(placed.kind()).ifPresent(look -> look.draw(traces.now(placed), pen));
         Group group = new Group(placed.id(), captions.of(placed), Captions.layer(placed.kind()), placed.bounds().grown(OUTREACH), pen.shapes());
-        return lights.on(traces.framed(placed, prospect.isUndisturbed() ? group : standing.of(placed, group, view)), placed.bounds());
+        return lights.on(traces.framed(placed, prospect.isUndisturbed() ? group : standing.of(placed, group, view), view), placed.bounds());
     }
 
     private Optional<Look> look(Box.Kind kind) {

@@ -19,10 +19,10 @@ final class HostLook implements Look {
     private final PortRow portRow;
     private final HostTile tile;
 
-    HostLook(Scene scene, Directory directory) {
+    HostLook(Scene scene, Directory directory, List<Standings.Move> moves) {
         this.scene = scene;
         this.directory = directory;
-        this.portRow = new PortRow(scene, directory);
+        this.portRow = new PortRow(scene, directory, moves);
         this.tile = new HostTile(scene, directory);
     }
 
@@ -85,9 +85,16 @@ final class HostLook implements Look {
             return right + 2;
         }
         pen.block(right, 6, 18, 18, Token.MEMBER, votes(node.get()), 11, Token.HOST);
-        double width = Math.max(28, Math.ceil(pen.textWidth("DC?", Font.text(10, Weight.BOLD))) + 7);
-        pen.outlined(right - 6 - width, 6, width, 18, Token.MEMBER, "DC?", 10, Token.MEMBER);
-        return right - 6 - width;
+        return mayLead(right - 6, 6, pen);
+    }
+
+    /// The mark of what may become the DC.
+    ///
+    /// @return where it begins
+    static double mayLead(double right, double top, Pen pen) {
+        double width = Math.max(28, Math.ceil(pen.textWidth("DC?", Font.text(10, Weight.BOLD)) + pen.px(7)));
+        pen.outlined(right - width, top, width, 18, Token.MEMBER, "DC?", 10, Token.MEMBER);
+        return right - width;
     }
 
     private String votes(Node node) {

@@ -85,9 +85,11 @@ final class HostTile {
         double unit = pen.view().unit();
         double x = inside.isEmpty() ? Pixels.INSET : (inside.getLast().bounds().right() - placed.bounds().x()) / unit + 4;
         double y = inside.isEmpty() ? Pixels.HOST_HEADER - 3 : (inside.getLast().bounds().y() - placed.bounds().y()) / unit;
-        if (inside.isEmpty() && hidden == 1 && pen.height() - y >= 11) {
+        // above the border, or the edge in the colours of the feeds
+        double baseline = Math.min(y + 9, pen.height() - (pen.view().level() == Level.NAMES ? 1 : 3) - 2.5);
+        if (inside.isEmpty() && hidden == 1 && baseline >= y + 7) {
             String name = placed.box().children().getFirst().id().element().flatMap(scene.topology()::find).map(Element::name).orElse("");
-            pen.text(x, y + 9, name, Font.text(10, Weight.REGULAR), Token.INK, pen.width() - 3);
+            pen.text(x, baseline, name, Font.text(10, Weight.REGULAR), Token.INK, pen.width() - 3);
         } else if (y + Pixels.SQUARE <= pen.height()) {
             pen.whole(x, y + 11.8, "+" + hidden, Font.text(10.5, Weight.SEMI_BOLD), Token.MUTED, pen.width() - 3);
         }

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Overlaid;
 import org.quorate.layout.Placed;
@@ -67,8 +68,14 @@ public record LaidOver(Drawing over, Drawing before, Drawing after) {
         overlaid.moved().values().forEach(box -> signs.put(box, Difference.MOVED));
         Map<BoxId, Placed> placed = overlaid.arrangement().boxes().stream().collect(Collectors.toMap(Placed::id, each -> each));
         overlaid.gone().stream().map(placed::get).filter(Objects::nonNull)
-                .filter(box -> box.id().isElement() && !overlaid.gone().contains(box.parent()))
+                .filter(box -> box.id().isElement() && !goesWithAnother(box, overlaid))
                 .forEach(box -> signs.put(box.id(), Difference.REMOVED));
         return signs;
+    }
+
+    /// Whether a thing around it is gone, whose sign stands for both; a mere frame has none.
+    private static boolean goesWithAnother(Placed box, Overlaid overlaid) {
+        return overlaid.gone().contains(box.parent()) && overlaid.arrangement().find(box.parent())
+                .filter(parent -> parent.kind() != Box.Kind.FENCE_STRIP && parent.kind() != Box.Kind.TRAY).isPresent();
     }
 }

@@ -7,8 +7,8 @@ public enum Level {
     MAP(0, 0.1, "racks with sums"),
     /// 15 to 30 %: names of hosts, a square for each guest
     SQUARES(0.15, 0.2, "guests as squares"),
-    /// 30 to 50 %: every name
-    NAMES(0.3, 0.39, "every name"),
+    /// 30 to 50 %: names of hosts and guests, and of what else has room
+    NAMES(0.3, 0.39, "names of machines"),
     /// 50 to 75 %: names and supplies
     OVERVIEW(0.5, 0.6, "names and supplies"),
     /// 75 % and more: everything

@@ -99,8 +99,7 @@ final class MachineLook implements Look {
             case MEMBER -> {
                 pen.block(right - 18, top, 18, 18, Token.MEMBER, directory.node(id).map(node -> Integer.toString(directory.votes(node))).orElse("0"),
                         11, Token.HOST);
-                pen.outlined(right - 52, top, 28, 18, Token.MEMBER, "DC?", 10, Token.MEMBER);
-                yield right - 58;
+                yield HostLook.mayLead(right - 24, top, pen) - 6;
             }
             case REMOTE -> {
                 pen.outlined(right - 16, top, 16, 16, Token.DIM, "0", 10.5, Token.MUTED);
@@ -123,10 +122,12 @@ final class MachineLook implements Look {
 
     private void address(ElementId id, double left, double right, Pen pen) {
         directory.address(id).ifPresent(address -> {
-            double start = pen.textEnd(right, 21.2, address, Font.mono(10), Token.MUTED, left);
+            // at this size the dotted zero of the mono face reads as an eight
+            Font font = Font.text(10, Weight.REGULAR);
+            double start = pen.textEnd(right, 21.2, address, font, Token.MUTED, left);
             int dot = address.lastIndexOf('.');
             if (start == right && dot >= 0) {
-                pen.textEnd(right, 21.2, address.substring(dot), Font.mono(10), Token.MUTED, left);
+                pen.textEnd(right, 21.2, address.substring(dot), font, Token.MUTED, left);
             }
         });
     }

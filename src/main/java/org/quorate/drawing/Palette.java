@@ -1,5 +1,7 @@
 package org.quorate.drawing;
 
+import org.quorate.layout.Rect;
+
 /// The colours of a theme.
 public enum Palette {
 
@@ -37,8 +39,9 @@ public enum Palette {
         return this != HIGH_CONTRAST || line.ink() instanceof Token ? line : Shape.Line.solid(line.x1(), line.y1(), line.x2(), line.y2(), line.ink(), 1);
     }
 
-    /// The least width of a border, in screen pixels.
-    public double leastBorder() {
-        return this == HIGH_CONTRAST ? 2 : 1;
+    /// The width of a border in screen pixels. High contrast makes it thick, but not on low parts or from afar, where it would meet the texts.
+    public double border(Rect around, double px, double zoom) {
+        boolean thick = this == HIGH_CONTRAST && around.height() * zoom >= Pixels.ROOMY && Level.at(zoom) == Level.FULL;
+        return Math.max(px, thick ? 2 : 1);
     }
 }

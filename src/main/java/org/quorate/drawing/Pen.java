@@ -70,9 +70,19 @@ final class Pen {
         shapes.add(new Shape.Frame(at(x, y, width, height), ink, px));
     }
 
-    /// A dashed border inside the edge of the whole box.
+    /// A border of two pixels around the whole box.
+    void strongFrame(Ink ink) {
+        shapes.add(new Shape.Frame(box.grown(outside(2) / view.zoom()), ink, 2));
+    }
+
+    /// How many pixels of a border lie outside: a low box needs its inside for its text.
+    private double outside(double px) {
+        return box.height() * view.zoom() < Pixels.ROOMY && view.level().compareTo(Level.NAMES) >= 0 ? px - 1 : 0;
+    }
+
+    /// A dashed border at the edge of the whole box.
     void dashedFrame(Ink ink, double px) {
-        double inset = px / 2 / view.zoom();
+        double inset = (px / 2 - outside(px)) / view.zoom();
         double right = box.right() - inset;
         double bottom = box.bottom() - inset;
         double left = box.x() + inset;

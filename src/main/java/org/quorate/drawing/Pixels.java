@@ -15,6 +15,8 @@ final class Pixels {
     static final double GUEST_HEADER = 16;
     /// the lowest box in which a line of text stands free
     static final double LINE = 14;
+    /// the lowest box in which a thick border leaves a line of text free
+    static final double ROOMY = 20;
     /// a guest without a name
     static final double SQUARE = 16;
     /// between tiles

@@ -1,9 +1,12 @@
 package org.quorate.drawing;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box;
+import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.model.Host;
 import org.quorate.model.PowerFeed;
@@ -18,16 +21,24 @@ final class PortRow {
 
     private final Scene scene;
     private final Directory directory;
+    /// of each host: the memory of the machines that have come, less that of those that have left
+    private final Map<BoxId, Integer> gained = new HashMap<>();
 
-    PortRow(Scene scene, Directory directory) {
+    /// @param moves of a what-if
+    PortRow(Scene scene, Directory directory, List<Standings.Move> moves) {
         this.scene = scene;
         this.directory = directory;
+        for (Standings.Move move : moves) {
+            int memory = memory(move.from());
+            gained.merge(move.to(), memory, Integer::sum);
+            scene.arrangement().find(move.from()).ifPresent(left -> gained.merge(left.parent(), -memory, Integer::sum));
+        }
     }
 
     void draw(Placed placed, Pen pen) {
         placed.id().element().flatMap(id -> scene.topology().find(id, Host.class)).ifPresent(host -> {
             double top = pen.height() - HEIGHT;
-            double right = controller(host, top, pen);
+            double right = controller(host, pen);
             double left = supplies(host.supplies(), top, pen);
             memory(host, placed.box(), left + 2, right - 6, top, pen);
         });
@@ -37,12 +48,13 @@ final class PortRow {
         return Math.max(34, pen.textWidth("BMC", Font.text(10, Weight.BOLD)) + 8);
     }
 
-    private double controller(Host host, double top, Pen pen) {
+    private double controller(Host host, Pen pen) {
         if (host.controller().isEmpty() && directory.node(host.id()).flatMap(node -> scene.facts().fencing().askedController(node.name())).isEmpty()) {
             return pen.width() - 8;
         }
         double width = controllerWidth(pen);
-        pen.outlined(pen.width() - 8 - width, top, width, HEIGHT, Token.MGMT, "BMC", 10, Token.MGMT);
+        double height = Math.max(HEIGHT, pen.px(Pixels.LINE));
+        pen.outlined(pen.width() - 8 - width, pen.height() - height, width, height, Token.MGMT, "BMC", 10, Token.MGMT);
         return pen.width() - 8 - width;
     }
 
@@ -60,9 +72,12 @@ final class PortRow {
         return x;
     }
 
+    private int memory(BoxId machine) {
+        return scene.topology().find(machine.element(), VirtualMachine.class).flatMap(VirtualMachine::memory).orElse(0);
+    }
+
     private void memory(Host host, Box box, double left, double right, double top, Pen pen) {
-        int used = box.children(Box.Kind.VM).flatMap(vm -> scene.topology().find(vm.id().element(), VirtualMachine.class).stream())
-                .mapToInt(vm -> vm.memory().orElse(0)).sum();
+        int used = box.children(Box.Kind.VM).mapToInt(vm -> memory(vm.id())).sum() + gained.getOrDefault(box.id(), 0);
         if (host.memory().isEmpty() || host.memory().get() <= 0) {
             return;
         }
@@ -71,8 +86,10 @@ final class PortRow {
         if (left + METER + 7 + pen.textWidth(text, Font.text(10, Weight.REGULAR)) > right) {
             return;
         }
-        pen.fill(left, top + 5, METER, 5, Token.LINE);
-        pen.fill(left, top + 5, METER * Math.min(1, used / (double) total), 5, used > total ? Token.ERROR : Token.DIM);
-        pen.text(left + METER + 7, top + 11.2, text, Font.text(10, Weight.REGULAR), Token.MUTED, right);
+        pen.frame(left, top + 3, METER, 7, Token.HOST_LINE, 1);
+        if (used > 0) {
+            pen.fill(left, top + 3, METER * Math.min(1, used / (double) total), 7, used > total ? Token.ERROR : Token.MUTED);
+        }
+        pen.text(left + METER + 7, pen.height() - Math.max(3.8, pen.px(4)), text, Font.text(10, Weight.REGULAR), Token.MUTED, right);
     }
 }

@@ -44,13 +44,13 @@ final class StandingLook {
         switch (state) {
             case DEAD, FENCED, UNFENCEABLE -> {
                 hatch(pen, placed);
-                pen.frame(0, 0, pen.width(), pen.height(), Token.ERROR, 2);
+                pen.strongFrame(Token.ERROR);
             }
             case MOVED -> pen.frame(0, 0, pen.width(), pen.height(), Token.DIM, 1);
             case STARTING, RECOVERED -> pen.brackets(Token.RECOVER, Math.min(14, pen.height() / 2), 3);
             case UNQUORATE -> pen.fill(0, 0, pen.width(), pen.px(6), Token.ERROR);
-            case CUT_OFF, RESTING -> pen.frame(0, 0, pen.width(), pen.height(), Token.WARNING, 2);
-            case BLOCKED, LOST -> pen.frame(0, 0, pen.width(), pen.height(), Token.ERROR, 2);
+            case CUT_OFF, RESTING -> pen.strongFrame(Token.WARNING);
+            case BLOCKED, LOST -> pen.strongFrame(Token.ERROR);
         }
         return new Group(group.id(), group.name() + ", " + now.words(), group.layer(), group.bounds(), pen.shapes());
     }
@@ -73,11 +73,12 @@ final class StandingLook {
 
     /// A shape of something that is out of work.
     static Shape faded(Shape shape, Rect box) {
-        return shape instanceof Shape.Fill(Rect rect, Ink _) && rect.equals(box) ? new Shape.Fill(rect, Token.FAILED) : shape.inked(StandingLook::faded);
+        return shape instanceof Shape.Fill(Rect rect, Ink _) && rect.equals(box) ? new Shape.Fill(rect, Token.FAILED) : shape.inked(ink -> faded(ink, shape));
     }
 
-    private static Ink faded(Ink ink) {
-        return ink instanceof Token token && KINDS.contains(token) ? Token.FAILED_INK : ink;
+    private static Ink faded(Ink ink, Shape of) {
+        Token grey = of instanceof Shape.Fill ? Token.FAILED_MARK : Token.FAILED_INK;
+        return ink instanceof Token token && KINDS.contains(token) ? grey : ink;
     }
 
     /// lines between the heading and the foot of a host, which must be read
@@ -98,7 +99,7 @@ final class StandingLook {
     /// What texts leave free for the sign of a state, in pixels.
     double room(Placed placed, View view) {
         boolean told = !prospect.isUndisturbed() && (prospect.now().of(placed.id()).isPresent() || prospect.wouldBe(placed.id()).isPresent());
-        return told && StandingTags.isSign(placed, view) ? StandingTags.SIGN + 2 : 0;
+        return told && StandingTags.isSign(placed, view) && !Badge.isCell(placed, view) ? StandingTags.SIGN + 2 : 0;
     }
 
     /// The tag that says the state, and on a machine the one that says what has come to it; outlined: what would be so.

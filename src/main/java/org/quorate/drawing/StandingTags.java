@@ -42,13 +42,20 @@ final class StandingTags {
     private Group tag(Placed placed, Standing standing, Rect room, String part, Style style, View view) {
         Pen pen = new Pen(view, measure, room);
         Standing.State state = standing.state();
-        pen.fill(0, 0, pen.width(), pen.height(), style == Style.SOLID ? state.ground() : Token.HOST);
+        Token ground = style == Style.SOLID ? state.ground() : Token.HOST;
         if (room.width() < Math.min(3 * room.height(), wanted(standing, view)) || pen.height() < view.text(10) * 1.2) {
-            pen.icon(Math.max(0, pen.width() - pen.height()), 0, pen.height(), state.icon(), state.ink());
+            double side = Math.min(pen.width(), pen.height());
+            pen.fill(pen.width() - side, 0, side, pen.height(), ground);
+            pen.icon(pen.width() - side, (pen.height() - side) / 2, side, state.icon(), state.ink());
         } else {
-            double icon = Math.min(pen.height() - 2, 14);
+            // a bar or a fence device is so low that it is the ground and the frame of its words itself
+            boolean bare = placed.kind() == Box.Kind.PDU || placed.kind() == Box.Kind.NETWORK || placed.kind() == Box.Kind.FENCE_DEVICE;
+            if (!bare) {
+                pen.fill(0, 0, pen.width(), pen.height(), ground);
+            }
+            double icon = Math.min(pen.height() - (bare ? 5 : 2), 14);
             // a frame would meet the text, above all where borders are thick
-            if (pen.height() >= view.text(10) * 1.4) {
+            if (!bare && pen.height() >= view.text(10) * 1.4) {
                 frame(pen, style, state.ink());
             }
             pen.icon(4, (pen.height() - icon) / 2, icon, state.icon(), state.ink());
@@ -90,6 +97,9 @@ final class StandingTags {
     private Rect place(Placed placed, View view, Standing standing) {
         Rect box = placed.bounds();
         double unit = view.unit();
+        if (Badge.isCell(placed, view)) {
+            return Badge.lead(placed, view);
+        }
         if (isSign(placed, view)) {
             double side = Math.min(Math.min((view.level() == Level.MAP ? 10 : SIGN) * unit, box.height()), box.width());
             return new Rect(box.right() - side - Math.min(2 * unit, box.width() - side), box.y() + Math.min(2 * unit, box.height() - side), side, side);
@@ -101,13 +111,14 @@ final class StandingTags {
             case SITE, RACK -> beside(placed, words, (view.isFull() ? 5 : 1) * unit, (view.isFull() ? 18 : 14) * unit);
             case VM -> beside(placed, words, placed.compact() ? 5 : 9, Math.min(18, box.height() - 2));
             case SERVICE, GROUP -> beside(placed, words, 4, Math.min(18, box.height() - 4));
-            case NETWORK, PDU -> beside(placed, words, 2, Math.min(14, box.height() - 4));
-            case STORAGE, QUORUM_DEVICE, FENCE_DEVICE -> new Rect(box.x() + 6, box.bottom() - 21, box.width() - 10, 18);
+            case NETWORK, PDU -> beside(placed, words, 0, box.height());
+            case FENCE_DEVICE -> new Rect(box.x() + 9, box.bottom() - 21, box.width() - 11, 18);
+            case STORAGE, QUORUM_DEVICE -> new Rect(box.x() + 6, box.bottom() - 21, box.width() - 10, 18);
             case ROOT, FENCE_STRIP, TRAY, NOTE -> new Rect(box.right() - 18, box.y(), 18, 18);
         };
     }
 
-    /// the row that a machine keeps free, else the lowest one
+    /// the row that a machine keeps free; else the second line of a host, and the lowest row of a guest
     static Rect row(Placed placed, View view) {
         Rect box = placed.bounds();
         if (placed.kind() != Box.Kind.HOST) {
@@ -118,9 +129,10 @@ final class StandingTags {
             double height = Math.min((Pixels.SPARE_ROW - 2) * view.unit(), box.height() / 2);
             return new Rect(box.x() + 5 * view.unit(), box.bottom() - height - view.unit(), box.width() - 7 * view.unit(), height);
         }
-        boolean spare = placed.box().rows() > 0 && !placed.isClosed();
-        double height = Math.min(22, box.height() / 2);
-        return new Rect(box.x() + 10, (spare ? box.bottom() - Sizes.PORT_ROW - 6 : box.bottom() - 1) - height, box.width() - 20, height);
+        if (placed.isClosed() || placed.box().rows() == 0 && !placed.box().children().isEmpty()) {
+            return new Rect(box.x() + 39, box.y() + Sizes.HOST_HEADER - 17.5, box.width() - 45, 17);
+        }
+        return new Rect(box.x() + 10, box.bottom() - Sizes.PORT_ROW - 28, box.width() - 20, 22);
     }
 
     /// at the right of the name, as wide as there is room

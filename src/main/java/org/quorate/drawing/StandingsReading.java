@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.drawing.Standing.State;
 import org.quorate.drawing.Standings.Arrival;
@@ -19,6 +20,7 @@ import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.model.ElementId;
+import org.quorate.model.Pdu;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.Placement;
@@ -55,6 +57,7 @@ public final class StandingsReading {
         Outcome now = snapshot.outcome();
         List<Outcome> past = snapshot.past();
         reading.dead(now);
+        reading.devices(now);
         reading.nodes(past, snapshot);
         Map<String, Optional<String>> first = new LinkedHashMap<>();
         (past.isEmpty() ? now : past.getFirst()).fates().forEach(fate -> first.put(fate.instance(), reading.drawn(fate)));
@@ -91,12 +94,23 @@ public final class StandingsReading {
             boolean whole = death.part().aspect() == Part.Aspect.WHOLE;
             boolean told = arrangement.show(death.part().element()).filter(placed -> states.containsKey(placed.id())).isPresent();
             if (whole && !told) {
-                put(death.part().element(), new Standing(State.DEAD, death.cause().map(cause -> "lost with " + name(cause)).orElse("failed")));
+                put(death.part().element(), new Standing(State.DEAD, death.cause().map(cause -> lost(death.part(), cause)).orElse("failed")));
             } else if (!whole && death.cause().isEmpty()) {
                 arrangement.show(death.part().element()).filter(placed -> !states.containsKey(placed.id()))
                         .ifPresent(placed -> states.put(placed.id(), new Standing(State.UNQUORATE, death.part().aspect().word() + " failed")));
             }
         }
+    }
+
+    private String lost(Part part, Part cause) {
+        return facts.topology().find(part.element(), Pdu.class).isPresent() ? "no power" : "lost with " + name(cause);
+    }
+
+    private void devices(Outcome now) {
+        Outage outage = facts.faultTree().outage(now.after().failed());
+        facts.fenceAvailability().broken(outage).forEach(device -> arrangement.show(device.primitive().id())
+                .filter(placed -> placed.kind() == Box.Kind.FENCE_DEVICE)
+                .ifPresent(placed -> states.putIfAbsent(placed.id(), new Standing(State.DEAD, "cannot work"))));
     }
 
     private String name(Part part) {

@@ -35,6 +35,8 @@ final class StripLook implements Look {
         if (pen.view().isFull()) {
             boolean framed = band.box().all().anyMatch(box -> box.id().part().startsWith("together"));
             heading("Fence devices", "shut out a node that is lost" + (framed ? "; all in a frame with + must succeed" : ""), Icon.FENCE_DEVICE, Token.FENCE, pen.height() - 5, pen);
+        } else if (pen.view().level() == Level.NAMES && pen.height() >= Pixels.ROOMY && scene.seen(pen.view()).children(band).isEmpty()) {
+            asOne(count, pen);
         } else if (pen.view().level() != Level.MAP && pen.height() >= 12) {
             if (pen.view().level() == Level.SQUARES) {
                 // links end here
@@ -46,6 +48,16 @@ final class StripLook implements Look {
             heading(Term.FENCE_DEVICE.counted(count), named ? "names without their common “" + common + "”" : "", Icon.FENCE_DEVICE, Token.FENCE,
                     pen.view().level() == Level.SQUARES ? pen.height() / 2 + 4 : pen.height(), pen);
         }
+    }
+
+    /// Devices that have no room for their names are one box.
+    private static void asOne(long count, Pen pen) {
+        double middle = pen.height() / 2;
+        // without a ground: links run along its head
+        pen.frame(0, 0, pen.width(), pen.height(), Token.FENCE, 1);
+        pen.bar(3, Token.FENCE);
+        pen.icon(8, middle - 7, 14, Icon.FENCE_DEVICE, Token.FENCE);
+        pen.whole(26, middle + 3.8, Term.FENCE_DEVICE.counted(count), Font.text(10.5, Weight.SEMI_BOLD), Token.INK, pen.right() - 4);
     }
 
     private static void heading(String heading, String remark, Icon icon, Token kind, double baseline, Pen pen) {
@@ -68,9 +80,14 @@ final class StripLook implements Look {
         double unit = pen.view().unit();
         for (int i = 1; i < devices.size(); i++) {
             double gap = (devices.get(i).bounds().x() - devices.get(i - 1).bounds().right()) / unit;
-            if (gap > 6) {
-                pen.textMiddle((devices.get(i).bounds().x() - frame.bounds().x()) / unit - gap / 2, (devices.get(i).bounds().centerY() - frame.bounds().y()) / unit + 4.5,
-                        "+", Font.text(13, Weight.BOLD), Token.FENCE);
+            double x = (devices.get(i).bounds().x() - frame.bounds().x()) / unit - gap / 2;
+            double y = (devices.get(i).bounds().centerY() - frame.bounds().y()) / unit;
+            if (pen.view().isFull() && gap > 6) {
+                pen.textMiddle(x, y + 4.5, "+", Font.text(13, Weight.BOLD), Token.FENCE);
+            } else if (gap > 6) {
+                // the letter would touch both
+                pen.fill(x - 2.5, y - 0.5, 5, 1, Token.FENCE);
+                pen.fill(x - 0.5, y - 2.5, 1, 5, Token.FENCE);
             }
         }
     }

@@ -69,6 +69,7 @@ public enum Token implements Ink {
     OK_SOFT("okSoft", 0xDAFBE1, 0x10301A, 0x002B0B),
     FAILED("failed", 0xD9DEE4, 0x2A3139, 0x2E2E2E),
     FAILED_INK("failedInk", 0x57606A, 0xA0ABB8, 0xFFFFFF),
+    FAILED_MARK("failedMark", 0x57606A, 0xA0ABB8, 0xA6A6A6),
     DIM("dim", 0x8C959F, 0x66727F, 0xB0B0B0),
     RECOVER("recover", 0x8A5A00, 0xE3B341, 0xFFD60A),
     // scripts

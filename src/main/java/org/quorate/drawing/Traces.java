@@ -1,6 +1,5 @@
 package org.quorate.drawing;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,30 +74,33 @@ record Traces(Map<BoxId, Difference> signs, Optional<Drawing> earlier, Map<BoxId
     }
 
     /// What is new or another one has a border that says so.
-    Group framed(Placed placed, Group group) {
+    Group framed(Placed placed, Group group, View view) {
         Difference sign = signs.get(placed.id());
         if (sign == null) {
             return group;
         }
-        List<Shape> shapes = new ArrayList<>(group.shapes());
-        shapes.add(new Shape.Frame(placed.bounds(), sign.ink(), FRAME_PX));
-        return new Group(group.id(), group.name() + ", " + sign.word(), group.layer(), group.bounds(), shapes);
+        Pen pen = new Pen(view, measure, placed.bounds());
+        pen.shapes().addAll(group.shapes());
+        pen.strongFrame(sign.ink());
+        return new Group(group.id(), group.name() + ", " + sign.word(), group.layer(), group.bounds(), pen.shapes());
     }
 
     /// What texts leave free for the sign, in pixels; the names of fence devices need all of their low cells.
     double room(Placed placed, View view) {
-        return !view.isFull() && placed.kind() == Kind.FENCE_DEVICE || !signs.containsKey(placed.id()) ? 0 : Badge.room(placed, view, 1);
+        return Badge.isCell(placed, view) || !signs.containsKey(placed.id()) ? 0 : Badge.room(placed, view, 1);
     }
 
     /// @param inset free at the right of the sign, in pixels
     Optional<Group> mark(Placed placed, View view, double inset) {
         return Optional.ofNullable(signs.get(placed.id())).map(sign -> {
             Rect place = Badge.square(placed, view, 1, inset);
-            Rect square = new Rect(place.right() - place.height(), place.y(), place.height(), place.height());
+            Rect square = Badge.isCell(placed, view) ? Badge.lead(placed, view)
+                    : new Rect(place.right() - place.height(), place.y(), place.height(), place.height());
             Pen pen = new Pen(view, measure, square);
             pen.fill(0, 0, pen.width(), pen.height(), sign.ink());
             if (pen.height() >= pen.px(9)) {
-                pen.icon(1, 1, pen.height() - 2, sign.icon(), Token.HOST);
+                double size = Math.min(pen.width(), pen.height() - 2);
+                pen.icon((pen.width() - size) / 2, (pen.height() - size) / 2, size, sign.icon(), Token.HOST);
             }
             return new Group(placed.id().part((placed.id().part() + " difference").strip()), sign.word(), Group.Layer.MARKS, square,
                     pen.shapes());

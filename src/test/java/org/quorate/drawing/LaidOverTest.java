@@ -2,6 +2,7 @@ package org.quorate.drawing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
+import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.edit.Edit;
 import org.quorate.template.Template;
@@ -82,5 +84,34 @@ class LaidOverTest {
                         || placed.kind() == org.quorate.layout.Box.Kind.RACK).toList();
         return racks.stream().flatMap(one -> racks.stream().filter(other -> one != other && one.parent().equals(other.parent())
                 && one.bounds().overlaps(other.bounds())).map(other -> one.id() + " lies over " + other.id()));
+    }
+
+    private static LaidOver withoutTwoDevicesAndOthersChanged() {
+        Design before = before();
+        List<Primitive> devices = before.topology().all(Primitive.class).filter(Primitive::isFenceDevice).toList();
+        Design after =
+                Edit.remove("", devices.stream().filter(device -> device.name().startsWith("fence-pdu-c")).map(Primitive::id).toList())
+                        .apply(before);
+        return LaidOver.of(Scene.of(before), Scene.of(after), devices.stream().map(Primitive::id).toList(), new BundledFonts());
+    }
+
+    @Test
+    void devicesThatGoWithTheirFrameHaveAMinusAndEverySignCanBeRead() {
+        LaidOver over = withoutTwoDevicesAndOthersChanged();
+        for (Drawing drawing : List.of(over.over(), over.before())) {
+            for (double zoom : new double[] {1, 0.6, 0.38}) {
+                List<Group> groups = drawing.list(View.at(zoom), LinkSet.NONE).groups();
+                assertThat(groups).as("at " + zoom).filteredOn(group -> group.name().equals("removed")).hasSize(2);
+                assertThat(groups).filteredOn(group -> group.layer() == Group.Layer.MARKS)
+                        .allMatch(sign -> sign.shapes().stream().anyMatch(Shape.Glyph.class::isInstance));
+            }
+        }
+    }
+
+    @Test
+    void framesAndSignsLeaveTheNamesAlone() {
+        Drawing drawing = withoutTwoDevicesAndOthersChanged().over();
+        assertThat(Arrays.stream(LegibilityTest.ZOOMS).boxed()
+                .flatMap(zoom -> Legibility.faults(drawing.list(View.at(zoom), LinkSet.NONE), new BundledFonts()).stream())).isEmpty();
     }
 }

@@ -8,11 +8,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.layout.Rect;
 
-/// What a reader would stumble over in a drawing: texts that are too small, lie over each other, are cut, or have a line through them.
+/// What a reader would stumble over in a drawing: texts that are too small, lie over each other, are cut, have a line through them,
+/// or touch a frame as thick as high contrast draws it.
 /// A box that covers a text wholly hides it, and that is no fault.
 final class Legibility {
 
     private record Written(String text, Rect area) {
+
+        /// Beside its letters a pixel stays free; only some of them reach below the line.
+        boolean touches(Rect edge) {
+            double height = area.height() * (text.matches(".*[gjpqy_].*") ? 0.93 : 0.72) / 0.88;
+            return shared(new Rect(area.x() - 1.3, area.y(), area.width() + 2.6, height), edge, 0.3);
+        }
     }
 
     private final DisplayList list;
@@ -20,6 +27,7 @@ final class Legibility {
     private final Set<String> faults = new LinkedHashSet<>();
     private final List<Written> texts = new ArrayList<>();
     private final List<Rect> lines = new ArrayList<>();
+    private final List<Rect> edges = new ArrayList<>();
 
     private Legibility(DisplayList list, TextMeasure measure) {
         this.list = list;
@@ -45,7 +53,9 @@ final class Legibility {
         switch (shape) {
             case Shape.Text text -> text(text);
             case Shape.Fill fill -> box(screen(fill.rect()));
-            case Shape.Frame frame -> edges(screen(frame.rect())).forEach(edge -> line(edge, "frame through"));
+            case Shape.Frame frame ->
+                    edges(screen(frame.rect()), Palette.HIGH_CONTRAST.border(frame.rect(), frame.px(), list.view().zoom()))
+                            .forEach(this::edge);
             case Shape.Line line -> {
                 Rect thin = screen(new Rect(Math.min(line.x1(), line.x2()), Math.min(line.y1(), line.y2()), Math.abs(line.x1() - line.x2()),
                         Math.abs(line.y1() - line.y2()))).grown(line.px() / 2);
@@ -62,6 +72,8 @@ final class Legibility {
         boolean says = list.view().level() == Level.MAP || group.layer() != Group.Layer.ELEMENTS
                 || group.shapes().stream()
                         .anyMatch(shape -> shape instanceof Shape.Text || shape instanceof Shape.Glyph || shape instanceof Shape.Line);
+        // a frame around devices has them in it
+        says |= group.id().part().startsWith("together");
         boolean marked = list.groups().stream().anyMatch(mark -> mark.id().equals(group.id().part("findings")));
         if (!says && !marked) {
             group.shapes().stream().filter(Shape.Frame.class::isInstance).map(Shape.Frame.class::cast).map(frame -> screen(frame.rect()))
@@ -69,9 +81,14 @@ final class Legibility {
         }
     }
 
-    private static List<Rect> edges(Rect rect) {
-        return List.of(new Rect(rect.x(), rect.y(), rect.width(), 1), new Rect(rect.x(), rect.bottom() - 1, rect.width(), 1),
-                new Rect(rect.x(), rect.y(), 1, rect.height()), new Rect(rect.right() - 1, rect.y(), 1, rect.height()));
+    private static List<Rect> edges(Rect rect, double px) {
+        return List.of(new Rect(rect.x(), rect.y(), rect.width(), px), new Rect(rect.x(), rect.bottom() - px, rect.width(), px),
+                new Rect(rect.x(), rect.y(), px, rect.height()), new Rect(rect.right() - px, rect.y(), px, rect.height()));
+    }
+
+    private void edge(Rect edge) {
+        edges.add(edge);
+        texts.stream().filter(text -> text.touches(edge)).forEach(text -> fault("frame through", text.text, text.area));
     }
 
     private void text(Shape.Text text) {
@@ -90,7 +107,9 @@ final class Legibility {
         }
         texts.stream().filter(other -> shared(other.area, area, 0.8)).forEach(other -> fault("over " + other.text, text.text(), area));
         lines.stream().filter(line -> shared(line, area, 0.3)).forEach(_ -> fault("line under", text.text(), area));
-        texts.add(new Written(text.text(), area));
+        Written written = new Written(text.text(), area);
+        edges.stream().filter(written::touches).forEach(_ -> fault("touches a frame", text.text(), area));
+        texts.add(written);
     }
 
     private void box(Rect box) {
@@ -103,6 +122,11 @@ final class Legibility {
             }
             return hidden;
         });
+        hide(lines, box);
+        hide(edges, box);
+    }
+
+    private static void hide(List<Rect> lines, Rect box) {
         List<Rect> seen = lines.stream().flatMap(line -> outside(line, box)).toList();
         lines.clear();
         lines.addAll(seen);

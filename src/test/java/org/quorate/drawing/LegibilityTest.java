@@ -12,7 +12,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
@@ -30,7 +32,8 @@ import org.quorate.template.Templates;
 class LegibilityTest {
 
     private static final TextMeasure FONTS = new BundledFonts();
-    private static final double[] ZOOMS = {2, 1.3, 1, 0.93, 0.75, 0.74, 0.6, 0.5, 0.49, 0.39, 0.35, 0.3, 0.29, 0.2, 0.15, 0.14, 0.1, 0.05};
+    static final double[] ZOOMS =
+            {2, 1.3, 1, 0.93, 0.8, 0.75, 0.74, 0.6, 0.5, 0.49, 0.39, 0.36, 0.35, 0.32, 0.3, 0.298, 0.29, 0.2, 0.15, 0.14, 0.1, 0.05};
 
     static Stream<String> samples() {
         return Templates.all().stream().map(Template::name);
@@ -130,10 +133,75 @@ class LegibilityTest {
         assertThat(faults(text, new Shape.Fill(new Rect(0, 0, 100, 30), Token.HOST))).as("hidden altogether").isEmpty();
         assertThat(faults(text, new Shape.Frame(new Rect(20, 0, 100, 30), Token.HOST, 1))).singleElement().asString()
                 .contains("frame through: words");
+        assertThat(faults(new Shape.Frame(new Rect(9, 0, 100, 30), Token.HOST, 1), text)).singleElement().asString()
+                .contains("touches a frame: words");
     }
 
     private static Set<String> faults(Shape... shapes) {
         Group group = new Group(org.quorate.layout.BoxId.ROOT, "test", Group.Layer.ELEMENTS, new Rect(0, 0, 1, 1), List.of(shapes));
         return Legibility.faults(new DisplayList(View.at(1), group.bounds(), List.of(group)), FONTS);
+    }
+
+    private static Drawing drawing(String sample) {
+        return new Drawing(Scene.of(Templates.named(sample).orElseThrow().create(Map.of())), FONTS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {1, 0.6, 0.38})
+    void theFrameOfWhatIsSoughtCutsNoName(double zoom) {
+        Drawing drawing = drawing("scale-out-16-64-64");
+        View view = View.at(zoom);
+        DisplayList list = drawing.list(view, LinkSet.NONE);
+        List<Shape> frames = drawing.scene().seen(view).boxes().stream().filter(placed -> placed.kind() == Box.Kind.SERVICE)
+                .<Shape>map(placed -> Sought.frame(placed, view)).toList();
+        Group sought = new Group(org.quorate.layout.BoxId.ROOT, "sought", Group.Layer.MARKS, list.bounds(), frames);
+        assertThat(frames).hasSize(64);
+        assertThat(Legibility
+                .faults(new DisplayList(view, list.bounds(), Stream.concat(list.groups().stream(), Stream.of(sought)).toList()), FONTS))
+                .isEmpty();
+    }
+
+    @Test
+    void aPowerUnitWithoutRoomForItsNameIsNoBlankBox() {
+        Drawing drawing = drawing("three-node-remotes-guests");
+        View view = View.at(0.32);
+        assertThat(drawing.scene().seen(view).boxes()).filteredOn(placed -> placed.kind() == Box.Kind.PDU).hasSize(6).allSatisfy(pdu ->
+                assertThat(drawing.group(pdu, view).shapes()).anyMatch(shape -> shape instanceof Shape.Fill(Rect rect, Ink ink)
+                        && ink != Token.SERVICE && rect.width() > 0.9 * pdu.bounds().width()));
+    }
+
+    @Test
+    void fenceDevicesWithoutRoomAreOneBox() {
+        assertThat(drawing("scale-out-16-64-64").list(View.at(0.3), LinkSet.NONE).groups())
+                .filteredOn(group -> group.shapes().stream()
+                        .anyMatch(shape -> shape instanceof Shape.Text text && text.text().equals("25 fence devices")))
+                .singleElement().matches(band -> band.shapes().stream().anyMatch(Shape.Frame.class::isInstance));
+    }
+
+    /// The dot in the zero of the mono face makes it an eight.
+    @Test
+    void smallAddressesHavePlainZeros() {
+        assertThat(drawing("three-node-remotes-guests").list(View.at(0.8), LinkSet.NONE).groups().stream()
+                .flatMap(group -> group.shapes().stream())
+                .filter(Shape.Text.class::isInstance).map(Shape.Text.class::cast).filter(text -> text.text().equals("10.0.0.102")))
+                .singleElement().matches(text -> text.font().face() == Font.Face.TEXT);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Severity.class)
+    void theMarkOfAFindingStandsOnNoPatch(Severity severity) {
+        Rect square = new Rect(0, 0, 18, 18);
+        Pen pen = new Pen(View.at(1), FONTS, square);
+        Badge.draw(Map.entry(severity, 3), pen);
+        assertThat(pen.shapes()).filteredOn(shape -> shape instanceof Shape.Fill && shape.ink() == Token.HOST).singleElement()
+                .matches(shape -> ((Shape.Fill) shape).rect().union(square.grown(-3)).equals(square.grown(-3)));
+    }
+
+    @Test
+    void freeMemoryIsHollow() {
+        Drawing drawing = drawing("three-node-remotes-guests");
+        List<Shape> shapes = drawing.group(drawing.scene().arrangement().show(ElementId.of("node1")).orElseThrow(), View.at(1)).shapes();
+        assertThat(shapes).filteredOn(shape -> shape instanceof Shape.Frame frame && frame.rect().width() == 54).hasSize(1);
+        assertThat(shapes).noneMatch(shape -> shape instanceof Shape.Fill fill && fill.rect().width() == 54);
     }
 }

@@ -288,4 +288,53 @@ class StandingsTest {
                     .allSatisfy(pdu -> assertThat(pdu.bounds().height() * zoom).isGreaterThanOrEqualTo(Pixels.LINE));
         }
     }
+
+    private static DisplayList settled(String failed, double zoom) throws UnclearEventException {
+        return new Drawing(new Scene(design, facts, arrangement, List.of()), FONTS, new Prospect(at(play(failed), 1_000_000), Optional.empty()))
+                .list(View.at(zoom), LinkSet.NONE);
+    }
+
+    private static List<String> texts(Stream<Group> groups) {
+        return groups.flatMap(group -> group.shapes().stream()).filter(Shape.Text.class::isInstance).map(shape -> ((Shape.Text) shape).text()).toList();
+    }
+
+    @Test
+    void fenceDevicesCannotWorkWithoutWhatIsBehindThem() throws UnclearEventException {
+        Standings rack = at(play("rack-a"), 0);
+        assertThat(Stream.of("fence-node1", "fence-remote1", "fence-pdu-a1", "fence-pdu-a2").map(name -> says(rack, name))).containsOnly("DEAD cannot work");
+        assertThat(Stream.of("fence-node2", "fence-pdu-b1").map(name -> says(rack, name))).containsOnly("as it was");
+        assertThat(says(at(play("host:node1"), 0), "fence-node1")).as("its controller lives").isEqualTo("as it was");
+        assertThat(says(at(play("rack-a", "return:rack-a"), 0), "fence-node1")).isEqualTo("as it was");
+    }
+
+    @Test
+    void memoryGoesWithTheGuest() throws UnclearEventException {
+        Standings settled = at(play("rack-a"), 1_000_000);
+        assertThat(texts(Stream.of(drawn(settled, "host:node2", 1)))).contains("16 / 64 GiB");
+        assertThat(texts(Stream.of(drawn(settled, "host:node1", 1)))).contains("0 / 64 GiB");
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {1, 0.82, 0.75})
+    void aDeadRackSaysWhatIsSoAndKeepsItsPorts(double zoom) throws UnclearEventException {
+        List<Group> groups = settled("rack-a", zoom).groups();
+        assertThat(texts(groups.stream())).filteredOn("no power"::equals).hasSize(2);
+        assertThat(texts(groups.stream())).filteredOn("cannot work"::equals).hasSize(4);
+        assertThat(Legibility.faults(settled("rack-a", zoom), FONTS)).isEmpty();
+        Rect host = box("host:remote1").bounds();
+        Rect ports = new Rect(host.x(), host.bottom() - 15, host.width(), 15);
+        assertThat(groups).filteredOn(group -> group.name().startsWith("fenced by")).hasSize(2).noneMatch(tag -> tag.bounds().overlaps(ports));
+    }
+
+    @Test
+    void theSignOfAStateLeavesAFenceDeviceItsName() throws UnclearEventException {
+        assertThat(texts(settled("rack-a", 0.36).groups().stream().filter(group -> group.name().startsWith("fence device"))))
+                .contains("node1", "remote1", "pdu-a1");
+    }
+
+    @Test
+    void aDeadVoteIsNotTheBrightestInHighContrast() throws UnclearEventException {
+        assertThat(drawn(at(play("rack-a"), 0), "host:node1", 1).shapes()).filteredOn(Shape.Fill.class::isInstance)
+                .noneMatch(shape -> Palette.HIGH_CONTRAST.color(shape.ink()).equals(Palette.HIGH_CONTRAST.color(Token.INK)));
+    }
 }

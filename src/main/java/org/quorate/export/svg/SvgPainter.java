@@ -81,10 +81,10 @@ public final class SvgPainter {
         switch (shape) {
             case Shape.Fill fill -> rect(xml, fill.rect(), "fill", color);
             case Shape.Frame frame -> {
-                double width = width(frame.px(), zoom);
+                double width = width(frame.rect(), frame.px(), zoom);
                 rect(xml, frame.rect().grown(-width / 2), "fill", "none", "stroke", color, "stroke-width", number(width));
             }
-            case Shape.Brackets brackets -> brackets(xml, brackets, color, width(brackets.px(), zoom));
+            case Shape.Brackets brackets -> brackets(xml, brackets, color, width(brackets.rect(), brackets.px(), zoom));
             case Shape.Line line -> line(xml, palette.line(line), color, zoom);
             case Shape.Text text -> text(xml, text, color);
             case Shape.Glyph glyph -> xml.empty("use", "href", "#icon-" + glyph.icon().glyph(), "fill", color, "transform",
@@ -94,8 +94,8 @@ public final class SvgPainter {
         }
     }
 
-    private double width(double px, double zoom) {
-        return Math.max(px, palette.leastBorder()) / zoom;
+    private double width(Rect around, double px, double zoom) {
+        return palette.border(around, px, zoom) / zoom;
     }
 
     private static void rect(XmlText xml, Rect rect, String... more) throws XMLStreamException {
@@ -120,7 +120,7 @@ public final class SvgPainter {
 
     /// A solid line is a rectangle on whole units, so that it is sharp.
     private void line(XmlText xml, Shape.Line line, String color, double zoom) throws XMLStreamException {
-        double width = width(line.px(), zoom);
+        double width = Math.max(1, line.px()) / zoom;
         double half = Math.floor(width / 2 * zoom) / zoom;
         boolean level = line.y1() == line.y2();
         double left = Math.min(line.x1(), line.x2());

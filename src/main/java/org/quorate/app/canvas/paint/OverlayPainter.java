@@ -12,6 +12,7 @@ import org.quorate.drawing.Drawing;
 import org.quorate.drawing.Ink;
 import org.quorate.drawing.Link;
 import org.quorate.drawing.Palette;
+import org.quorate.drawing.Sought;
 import org.quorate.drawing.Token;
 import org.quorate.drawing.ZoomedArrangement;
 import org.quorate.layout.Placed;
@@ -133,8 +134,9 @@ public final class OverlayPainter {
     }
 
     private void sought(CanvasModel model) {
-        model.sought().stream().filter(id -> !model.selection().contains(id)).flatMap(id -> model.seen().show(id).stream()).map(Placed::bounds).distinct()
-                .filter(viewport.visible()::overlaps).limit(MOST_FRAMES).forEach(bounds -> frame(screen(bounds).grown(2), Token.ACCENT, 2));
+        model.sought().stream().filter(id -> !model.selection().contains(id)).flatMap(id -> model.seen().show(id).stream())
+                .filter(placed -> viewport.visible().overlaps(placed.bounds())).map(placed -> Sought.frame(placed, model.view())).distinct()
+                .limit(MOST_FRAMES).forEach(found -> frame(screen(found.rect()), found.ink(), found.px()));
     }
 
     private void band(Rect band) {

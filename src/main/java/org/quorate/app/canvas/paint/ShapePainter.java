@@ -123,7 +123,7 @@ public final class ShapePainter {
     }
 
     private void bordered(Shape.Fill ground, Shape.Frame border, List<Rect> covers) {
-        double px = Math.max(border.px(), colours.palette().leastBorder());
+        double px = colours.palette().border(border.rect(), border.px(), viewport.zoom());
         double x = left(ground.rect());
         double y = top(ground.rect());
         double width = right(ground.rect()) - x;
@@ -147,8 +147,8 @@ public final class ShapePainter {
         use(shape.ink());
         switch (shape) {
             case Shape.Fill(Rect rect, Ink _) -> fill(rect);
-            case Shape.Frame(Rect rect, Ink _, double px) -> frame(rect, Math.max(px, colours.palette().leastBorder()));
-            case Shape.Brackets(Rect rect, Ink _, double arm, double px) -> brackets(rect, arm, Math.max(px, colours.palette().leastBorder()));
+            case Shape.Frame(Rect rect, Ink _, double px) -> frame(rect, colours.palette().border(rect, px, viewport.zoom()));
+            case Shape.Brackets(Rect rect, Ink _, double arm, double px) -> brackets(rect, arm, colours.palette().border(rect, px, viewport.zoom()));
             case Shape.Line line -> line(colours.palette().line(line));
             case Shape.Text text -> text(text);
             case Shape.Glyph glyph -> glyph(glyph);
