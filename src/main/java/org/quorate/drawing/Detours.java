@@ -23,9 +23,9 @@ final class Detours {
     /// so many links are looked at
     private static final int MOST_LINKS = 120;
     /// so many crossings are searched in all
-    private static final int MOST_CROSSINGS = 60_000;
+    private static final int MOST_CROSSINGS = 20_000;
     /// how far a way may lead beyond its ends, in pixels
-    private static final double AROUND = 60;
+    private static final double AROUND = 32;
     /// before a bend, in pixels
     private static final double STRAIGHT = 8;
     /// the same with the head of an arrow
@@ -107,6 +107,9 @@ final class Detours {
             } else {
                 lines.add(box.bounds());
                 writing(box).forEach(walls::add);
+                if (view.spare() && box.kind() == Kind.HOST) {
+                    walls.add(StandingTags.row(box, view));
+                }
             }
         }
         others.stream().flatMap(other -> parts(other.route())).filter(area::overlaps).forEach(lines::add);

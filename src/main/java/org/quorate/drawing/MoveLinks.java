@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.model.Diagram.Point;
@@ -38,7 +39,11 @@ final class MoveLinks {
 
     private Link link(Standings.Move move, Placed from, Placed to, List<Link> others) {
         Optional<Double> row = toRow ? Optional.of(StandingTags.row(to, view).centerY()) : Optional.empty();
-        List<Point> route = detours.arrow(from, to, row, others).orElseGet(() -> new Routes(seen).beside(from, to, others.size()));
+        Routes routes = new Routes(seen);
+        // what is walled in by its neighbours leaves from its machine
+        List<Point> route = Stream.of(from, routes.outer(from)).distinct().filter(start -> !start.bounds().contains(to.bounds()))
+                .flatMap(start -> detours.arrow(start, to, row, others).stream()).findFirst()
+                .orElseGet(() -> routes.beside(from, to, others.size()));
         return new Link(move.from().part((move.from().part() + " to " + move.to()).strip()), LinkKind.MOVE, move.name() + " moves", Set.of(move.from(), move.to()),
                 new Statement.Consequence(Optional.empty()), route,
                 Link.End.SQUARE, Link.End.TRIANGLE, "");

@@ -92,10 +92,18 @@ record PowerLinks(Scene scene, Directory directory, ZoomedArrangement seen, Rout
         // outside of the frame of a selected machine, as far as the gap below it allows
         double below =
                 box.bottom() + Math.min((8 + 4 * wire.number) * view.unit(), gap * (wire.number + 2) / (wire.host.supplies().size() + 2));
+        List<Point> route =
+                new ArrayList<>(List.of(new Point(supplyX(wire), box.bottom()), new Point(supplyX(wire), below), new Point(lane, below)));
         double end = Math.floor(source.centerY());
-        return List.of(new Point(supplyX(wire), wire.machine.bounds().bottom()), new Point(supplyX(wire), below), new Point(lane, below),
-                new Point(lane, end),
-                new Point(source.x(), end));
+        Rect direct = new Rect(lane, end, source.x() - lane - 1, 0);
+        if (seen.beside(wire.source).stream().map(Placed::bounds).noneMatch(direct::overlaps)) {
+            route.addAll(List.of(new Point(lane, end), new Point(source.x(), end)));
+        } else {
+            // units share a row: below those that stand before it
+            double under = source.bottom() + 3 * view.unit();
+            route.addAll(List.of(new Point(lane, under), new Point(source.centerX(), under), new Point(source.centerX(), source.bottom())));
+        }
+        return route;
     }
 
     private Link link(Wire wire, List<Point> route) {

@@ -47,7 +47,7 @@ class LinkWaysTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THREE, "two-node-qdevice", "stretched-two-site", "every kind"})
+    @ValueSource(strings = {THREE, "two-node-qdevice", "stretched-two-site", "scale-out-16-64-64", "every kind"})
     void aLinkCrossesNoBoxButThoseAroundItsEnds(String sample) {
         Drawing drawing = drawing(sample);
         List<LinkSet> sets = new ArrayList<>();
@@ -76,6 +76,23 @@ class LinkWaysTest {
         assertThat(route).hasSizeLessThanOrEqualTo(4);
         assertThat(Link.length(route.get(route.size() - 2), route.getLast()) / view.unit()).as("head and shaft").isGreaterThan(16.9);
         assertThat(crossed(arrow, seen)).isEmpty();
+    }
+
+    @Test
+    void noArrowPassesBehindWhatIsSaidOfAFullHost() {
+        Drawing drawing = drawing("scale-out-16-64-64");
+        View view = View.at(0.34).withSpare(true);
+        ZoomedArrangement seen = drawing.scene().seen(view);
+        Placed from = seen.show(host(drawing, "node06")).orElseThrow();
+        List<Standings.Move> moves = new ArrayList<>();
+        for (String to : List.of("node07", "node08", "node09", "node10")) {
+            moves.add(new Standings.Move("guest", seen.children(from).get(moves.size()).id(),
+                    seen.show(host(drawing, to)).orElseThrow().id()));
+        }
+        assertThat(new MoveLinks(seen, view, true).after(List.of(), moves)).hasSize(4).allSatisfy(arrow -> {
+            assertThat(Detours.parts(arrow.route())).noneMatch(StandingTags.row(from, view)::overlaps);
+            assertThat(crossed(arrow, seen)).isEmpty();
+        });
     }
 
     @Test
