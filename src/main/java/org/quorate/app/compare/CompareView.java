@@ -199,10 +199,22 @@ final class CompareView extends BorderPane implements Lens {
     private void use(Look wanted) {
         if (wanted != look) {
             look = wanted;
-            canvases.getChildren().setAll(look == Look.BESIDE ? List.of(one, other) : List.of(one));
+            canvases.getChildren()
+                    .setAll(look == Look.BESIDE ? List.of(captioned(Look.BEFORE, one), captioned(Look.NOW, other)) : List.of(one));
             draw();
             one.fitNext();
         }
+    }
+
+    private static VBox captioned(Look what, ComparedCanvas canvas) {
+        Label caption = Labels.of(what.title, "strong", "compare-caption");
+        caption.setMaxWidth(Double.MAX_VALUE);
+        VBox half = new VBox(caption, canvas);
+        half.setMinWidth(0);
+        half.setPrefWidth(1);
+        VBox.setVgrow(canvas, Priority.ALWAYS);
+        HBox.setHgrow(half, Priority.ALWAYS);
+        return half;
     }
 
     /// The designs are being read and compared.

@@ -12,9 +12,11 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.RowConstraints;
 import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedButton;
 import org.quorate.app.control.Icons;
 import org.quorate.app.control.Labels;
+import org.quorate.app.words.Titles;
 import org.quorate.diff.Survival;
 import org.quorate.drawing.Difference;
 import org.quorate.export.change.ObjectChange;
@@ -25,9 +27,10 @@ import org.quorate.export.change.ValueChange;
 /// @param decisions empty: nothing is decided about differences
 record LineView(Optional<Decisions> decisions) {
 
-    private static final int LONGEST = 300;
-    /// shares of the width: object, name of the value, value
-    private static final double[] COLUMNS = {34, 28, 38};
+    /// letters of a value and its name
+    private static final int ONE_LINE = 32;
+    /// shares of the width: object, value
+    private static final double[] COLUMNS = {36, 64};
 
     Region of(Line line) {
         return switch (line) {
@@ -73,15 +76,12 @@ record LineView(Optional<Decisions> decisions) {
         RowConstraints top = new RowConstraints();
         top.setValignment(VPos.TOP);
         row.getRowConstraints().add(top);
-        Label title = Labels.wrapped(changed.first() ? change.title() : "", "strong");
+        Label title = Labels.wrapped(changed.first() ? Titles.brief(change.title()) : "", "strong");
         HBox object = new HBox(changed.first() ? sign(sign(change)) : blank(), grown(title));
         changed.at().ifPresent(line -> object.getChildren().addFirst(Labels.of(String.valueOf(line), "difference-line", "mono", "muted")));
         object.getStyleClass().add("difference-object");
         row.add(object, 0, 0);
-        changed.value().ifPresent(value -> {
-            row.add(Labels.wrapped(value.name(), "muted"), 1, 0);
-            row.add(values(change, value), 2, 0);
-        });
+        changed.value().ifPresent(value -> row.add(values(change, value), 1, 0));
         decisions.filter(_ -> changed.first()).ifPresent(open -> row.add(decision(change, open), 0, 1, COLUMNS.length, 1));
         row.getStyleClass().add("difference-change");
         return row;
@@ -112,16 +112,11 @@ record LineView(Optional<Decisions> decisions) {
         return choice;
     }
 
-    private static Label values(ObjectChange change, ValueChange value) {
-        String old = value.before().map(LineView::shortened).orElse("");
-        String now = value.after().map(LineView::shortened).orElse("");
-        boolean both = value.before().isPresent() && value.after().isPresent();
-        return Labels.wrapped(both ? old + " → " + now : value.after().isPresent() ? now : change.kind() == ObjectChange.Kind.REMOVED ? old
-                : old + " → none", "mono");
-    }
-
-    private static String shortened(String text) {
-        return text.length() > LONGEST ? text.substring(0, LONGEST) + "…" : text;
+    /// A short value stands beside its name, a long one below it.
+    private static Region values(ObjectChange change, ValueChange value) {
+        Label name = Labels.wrapped(value.name(), "muted");
+        Label words = Labels.wrapped(ValueWords.of(change, value), "mono");
+        return value.name().length() + words.getText().length() <= ONE_LINE ? new HBox(8, name, words) : new VBox(name, words);
     }
 
     private static Label grown(Label label) {

@@ -1,6 +1,7 @@
 package org.quorate.app.compare;
 
 import atlantafx.base.controls.Spacer;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import org.quorate.app.preview.Highlight;
 import org.quorate.app.preview.PreviewPanel;
 import org.quorate.app.preview.ScriptView;
 import org.quorate.app.preview.Unsafe;
+import org.quorate.app.words.Titles;
 import org.quorate.diff.Hazard;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ValueChange;
@@ -35,7 +37,8 @@ import org.quorate.text.Names;
 /// The script that leads from the earlier design to the later one, below what hands must do.
 final class ScriptPane extends VBox {
 
-    private static final int SAID = 4;
+    /// letters of a line above the script, which needs the room; work for hands has two
+    private static final int LINE = 120;
 
     private final Dialogs dialogs;
     private final Consumer<PreviewPanel.Save> save;
@@ -82,6 +85,8 @@ final class ScriptPane extends VBox {
         label.setId(id);
         label.getStyleClass().addAll("export-state", style);
         label.setMaxWidth(Double.MAX_VALUE);
+        label.setWrapText(true);
+        label.setMinHeight(USE_PREF_SIZE);
         label.setVisible(false);
         label.setManaged(false);
         return label;
@@ -109,7 +114,7 @@ final class ScriptPane extends VBox {
                 compared.comparison().changes().stream().filter(change -> change.part() == ObjectChange.Part.MACHINE_ROOM).toList();
         Set<Optional<ElementId>> said = room.stream().map(ObjectChange::element).collect(Collectors.toSet());
         Stream<LeftOut> rest = compared.script().leftOut().stream().filter(left -> !said.contains(left.element()));
-        return Stream.concat(room.stream().map(ScriptPane::hands), rest.map(LeftOut::message)).toList();
+        return Stream.concat(room.stream().map(ScriptPane::hands).map(Titles::brief), rest.map(LeftOut::message)).toList();
     }
 
     private static String hands(ObjectChange change) {
@@ -123,15 +128,27 @@ final class ScriptPane extends VBox {
     }
 
     /// @param all what the tooltip says
-    private static void tell(Label label, String title, List<String> sentences, List<String> all) {
+    private void tell(Label label, String title, List<String> sentences, List<String> all) {
         label.setVisible(!sentences.isEmpty());
         label.setManaged(!sentences.isEmpty());
-        label.setText(title + sentences.stream().limit(SAID).map(each -> each.replaceFirst("\\.$", "")).collect(Collectors.joining("; "))
-                + (sentences.size() > SAID ? "; and " + (sentences.size() - SAID) + " more" : ""));
+        label.setText(title + said(sentences, (label == hands ? 2 * LINE : LINE) - title.length()));
         Tooltip tooltip = new Tooltip(String.join("\n", all));
         tooltip.setWrapText(true);
         tooltip.setMaxWidth(700);
         label.setTooltip(tooltip);
+    }
+
+    /// As many whole sentences as there is room for, one at least; the others are counted.
+    static String said(List<String> sentences, int letters) {
+        List<String> said = new ArrayList<>();
+        int left = letters;
+        for (String sentence : sentences) {
+            left -= sentence.length() + 2;
+            if (left >= 0 || said.isEmpty()) {
+                said.add(sentence.replaceFirst("\\.$", ""));
+            }
+        }
+        return String.join("; ", said) + (said.size() < sentences.size() ? "; and " + (sentences.size() - said.size()) + " more" : "");
     }
 
     void mark(Optional<ObjectChange> change) {

@@ -19,6 +19,7 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Meaning;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.task.Tasks;
+import org.quorate.app.words.Titles;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.quorum.QuorumTable;
 
@@ -104,7 +105,7 @@ public final class QuorumPanel implements Panel {
     }
 
     private HBox loss(QuorumTable.Row loss) {
-        Hyperlink name = new Hyperlink(loss.lost());
+        Hyperlink name = new Hyperlink(Titles.brief(loss.lost()));
         name.setMnemonicParsing(false);
         loss.element().ifPresent(element -> name.setOnAction(event -> go.accept(element)));
         return row(loss, name);

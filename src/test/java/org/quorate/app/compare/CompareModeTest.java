@@ -163,4 +163,13 @@ class CompareModeTest {
     private static String script(TestWindow window) {
         return window.lookup("#compare-script").queryAs(CodeArea.class).getText();
     }
+
+    @Test
+    void sideBySideEachSideSaysWhichItIs(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
+        window.fire("#compare-beside");
+        assertThat(window.labels(".compare-caption")).containsExactly("Before", "Now");
+        window.fire("#compare-over");
+        assertThat(window.labels(".compare-caption")).isEmpty();
+    }
 }
