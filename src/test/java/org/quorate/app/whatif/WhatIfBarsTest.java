@@ -14,7 +14,9 @@ import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
@@ -31,6 +33,7 @@ import org.quorate.app.theme.Themes;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.app.whatif.timeline.TimelineBar;
 import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.TimelineStep;
 import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.template.Templates;
 import org.testfx.api.FxRobot;
@@ -218,5 +221,32 @@ class WhatIfBarsTest {
         play(robot, List.of());
         Frames.after(() -> heights[1] = bar.prefHeight(bar.getWidth()));
         assertThat(heights[0]).isEqualTo(heights[1]);
+    }
+
+    @Test
+    void lanesWithoutRoomScrollAndNoneIsCut(FxRobot robot) throws UnclearEventException {
+        play(robot, List.of(List.of("rack-b"), List.of("rack-a")));
+        ScrollPane scroll = robot.lookup("#timeline-lanes .scroll-pane").queryAs(ScrollPane.class);
+        assertThat(scroll.getContent().getLayoutBounds().getHeight()).isGreaterThan(scroll.getHeight());
+        assertThat(scroll.getHeight() % 21).isZero();
+    }
+
+    @Test
+    void aNarrowTimelineGivesTheSentenceItsWholeWidth(FxRobot robot) throws Exception {
+        Frames.after(() -> stage.setWidth(860));
+        Label words = robot.lookup("#timeline-words").queryAs(Label.class);
+        Frames.until(() -> words.localToScene(0, 0).getX() < 30);
+        Frames.after(() -> stage.setWidth(1200));
+        Frames.until(() -> words.localToScene(0, 0).getX() > 200);
+    }
+
+    @Test
+    void noButtonOffersWhatIsCovered(FxRobot robot) {
+        TimelineBar timeline = robot.lookup("#timeline").queryAs(TimelineBar.class);
+        Frames.after(() -> {
+            playthrough.cover(Optional.of(TimelineStep.Kind.DETECTION));
+            timeline.cover(Optional.of(new Region()));
+        });
+        assertThat(List.of("#timeline-play", "#timeline-step", "#timeline-last")).allMatch(id -> robot.lookup(id).query().isDisabled());
     }
 }

@@ -80,6 +80,12 @@ final class LanePane extends Region {
         return rows.size() * LaneRow.HEIGHT;
     }
 
+    /// What has no room scrolls.
+    @Override
+    protected double computeMinHeight(double width) {
+        return computePrefHeight(width);
+    }
+
     @Override
     protected void layoutChildren() {
         TimeAxis scale = axis;
@@ -95,7 +101,7 @@ final class LanePane extends Region {
             stand(borderLines.get(i), left + scale.x(borders.get(i)), 1, height);
         }
         for (int i = 0; i < rows.size(); i++) {
-            rows.get(i).place(i * LaneRow.HEIGHT, left, scale);
+            rows.get(i).place(i * LaneRow.HEIGHT, left, scale, getWidth());
         }
         playhead.setVisible(!rows.isEmpty());
         stand(playhead, left + scale.x(time) - 1, 2, height);

@@ -105,7 +105,8 @@ final class LaneRow {
         }
     }
 
-    void place(double y, double left, TimeAxis axis) {
+    /// @param right where words must end
+    void place(double y, double left, TimeAxis axis, double right) {
         boolean full = name.prefWidth(-1) + NAME_GAP <= left;
         name.setVisible(full);
         shortName.setVisible(!full);
@@ -122,7 +123,7 @@ final class LaneRow {
             bars.get(i).resizeRelocate(left + from, y + (HEIGHT - BAR) / 2, to - from, BAR);
             spans.add(new WordPlaces.Span(from, to, words.get(i).prefWidth(-1)));
         }
-        place(WordPlaces.of(spans, axis.width()), y, left);
+        place(WordPlaces.of(spans, right - left), y, left);
     }
 
     private void place(List<WordPlaces.Place> places, double y, double left) {

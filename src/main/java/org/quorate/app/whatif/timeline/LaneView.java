@@ -36,6 +36,7 @@ final class LaneView extends Region {
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         scroll.setFocusTraversable(false);
         getChildren().addAll(axisPane, scroll);
+        scroll.heightProperty().subscribe(() -> reveal(lanes.row(playthrough.now())));
         axisPane.addEventHandler(MouseEvent.MOUSE_PRESSED, event -> seek(event.getX()));
         axisPane.addEventHandler(MouseEvent.MOUSE_DRAGGED, event -> seek(event.getX()));
         lanes.addEventHandler(MouseEvent.MOUSE_CLICKED, event -> seek(event.getX()));
@@ -90,6 +91,8 @@ final class LaneView extends Region {
         axisPane.use(axis, left);
         lanes.use(axis, left);
         axisPane.resizeRelocate(0, 0, getWidth(), AxisPane.HEIGHT);
-        scroll.resizeRelocate(0, AxisPane.HEIGHT, getWidth(), Math.max(0, getHeight() - AxisPane.HEIGHT));
+        double room = Math.max(0, getHeight() - AxisPane.HEIGHT);
+        // no lane is cut through its words
+        scroll.resizeRelocate(0, AxisPane.HEIGHT, getWidth(), lanes.prefHeight(-1) > room ? room - room % LaneRow.HEIGHT : room);
     }
 }

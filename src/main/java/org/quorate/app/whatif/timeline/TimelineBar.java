@@ -6,6 +6,9 @@ import java.util.Optional;
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
+import javafx.application.Platform;
+import javafx.css.PseudoClass;
+import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
@@ -13,6 +16,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -26,11 +30,18 @@ public final class TimelineBar extends VBox {
 
     private static final Duration PACE = Duration.seconds(1.5);
 
+    /// below this width the sentence has a row of its own
+    private static final double WIDE = 1000;
+
     private final Playthrough playthrough;
     private final Label time = new Label();
     private final Label words = new Label();
     private final Label detail = new Label();
     private final Button play = Buttons.icon("timeline-play", "mdi2p-play", "Play or pause", this::playOrPause);
+    private final Button step = Buttons.icon("timeline-step", "mdi2s-step-forward", "Step", () -> step(1));
+    private final Button last = Buttons.icon("timeline-last", "mdi2s-skip-forward", "Last", this::end);
+    private final VBox told = new VBox(words, detail);
+    private final StackPane ownRow = new StackPane();
     private final LaneView lanes;
     private final HBox body = new HBox();
     private final Timeline clock = new Timeline(new KeyFrame(PACE, _ -> tick()));
@@ -50,22 +61,34 @@ public final class TimelineBar extends VBox {
         play.getStyleClass().remove("flat");
         play.getStyleClass().add("accent");
         clock.setCycleCount(Animation.INDEFINITE);
-        VBox told = new VBox(words, detail);
+        ownRow.setAlignment(Pos.CENTER_LEFT);
         told.getStyleClass().add("timeline-told");
         HBox.setHgrow(told, Priority.ALWAYS);
         HBox head = new HBox(Buttons.icon("timeline-first", "mdi2s-skip-backward", "First", () -> playthrough.look(0)),
-                Buttons.icon("timeline-back", "mdi2s-step-backward", "Step back", () -> step(-1)), play,
-                Buttons.icon("timeline-step", "mdi2s-step-forward", "Step", () -> step(1)),
-                Buttons.icon("timeline-last", "mdi2s-skip-forward", "Last", this::end), time, told);
+                Buttons.icon("timeline-back", "mdi2s-step-backward", "Step back", () -> step(-1)), play, step, last, time, told);
         head.getStyleClass().add("timeline-head");
         HBox.setHgrow(lanes, Priority.ALWAYS);
         body.getChildren().add(lanes);
         VBox.setVgrow(body, Priority.ALWAYS);
         getChildren().addAll(head, body);
+        widthProperty().map(width -> width.doubleValue() > 0 && width.doubleValue() < WIDE).subscribe((_, narrow) -> Platform.runLater(() -> arrange(narrow)));
         addEventFilter(KeyEvent.KEY_PRESSED, this::key);
         clock.statusProperty().subscribe(status -> play.setGraphic(new FontIcon(status == Animation.Status.RUNNING ? "mdi2p-pause" : "mdi2p-play")));
         playthrough.listen(this::show);
         show();
+    }
+
+    private void arrange(boolean narrow) {
+        pseudoClassStateChanged(PseudoClass.getPseudoClass("narrow"), narrow);
+        getChildren().remove(ownRow);
+        if (narrow) {
+            Region twoLines = new Region();
+            twoLines.getStyleClass().add("timeline-two-lines");
+            ownRow.getChildren().setAll(twoLines, words);
+            getChildren().add(1, ownRow);
+        } else if (!told.getChildren().contains(words)) {
+            told.getChildren().addFirst(words);
+        }
     }
 
     /// Puts something where the steps would be that are kept from view: behind the others, or in the place of all.
@@ -137,14 +160,23 @@ public final class TimelineBar extends VBox {
         } else {
             Playthrough.Moment moment = playthrough.moments().get(playthrough.now());
             time.setText(StandingsReading.clock(moment.time()));
-            words.setText(moment.step().text());
+            words.setText(sentence(moment.step().text()));
             detail.setText(detail(moment));
         }
         words.setTooltip(new Tooltip(words.getText()));
         lanes.setAccessibleText("%s %s %s".formatted(time.getText(), words.getText(), detail.getText()));
         lanes.setVisible(body.getChildren().size() == 1 || playthrough.moments().size() > 1);
+        boolean kept = body.getChildren().size() > 1 && playthrough.isAtEnd();
+        step.setDisable(kept);
+        last.setDisable(kept);
+        play.setDisable(!lanes.isVisible());
         lanes.setManaged(lanes.isVisible());
         lanes.show();
+    }
+
+    /// With a capital letter where it begins with an article: a name stays as it is written.
+    private static String sentence(String text) {
+        return text.replaceFirst("^the ", "The ");
     }
 
     private String detail(Playthrough.Moment moment) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /// Where the words of a lane's bars stand: in the bar; where it is too short, right of it and of the bars that follow at once, or else
-/// left of it. They keep the order of their bars, are never cut and never overlap: words without room are left out.
+/// left of it; a short bar before long ones has its word at the left. They keep the order of their bars, are never cut and never overlap: words without room are left out.
 final class WordPlaces {
 
     private static final double PADDING = 6;
@@ -67,6 +67,12 @@ final class WordPlaces {
         if (outside.isEmpty()) {
             return end;
         }
+        int first = outside.getFirst();
+        double x = bars.get(run.getFirst()).from() - PADDING - bars.get(first).word();
+        if (run.size() > 1 && outside.equals(List.of(run.getFirst())) && x >= since + PADDING) {
+            places.set(first, new Place(Side.BESIDE, x));
+            return end;
+        }
         List<Integer> rest = run.subList(run.indexOf(outside.getFirst()), run.size());
         double all = rest.stream().mapToDouble(i -> bars.get(i).word() + GAP).sum();
         if (rest.size() > outside.size() && end + PADDING + all - GAP + PADDING <= until) {
@@ -75,8 +81,6 @@ final class WordPlaces {
         // those behind which no word stands in its bar
         List<Integer> last = outside.stream().filter(i -> run.stream().noneMatch(other -> other > i && bars.get(other).fits())).toList();
         double free = right(last, end, until);
-        int first = outside.getFirst();
-        double x = bars.get(run.getFirst()).from() - PADDING - bars.get(first).word();
         if (places.get(first).side() == Side.NOWHERE && x >= since + PADDING) {
             places.set(first, new Place(Side.BESIDE, x));
         }

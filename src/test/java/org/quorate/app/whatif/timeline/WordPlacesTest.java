@@ -25,6 +25,7 @@ class WordPlacesTest {
                 Arguments.of("as many as there is room for", List.of(bar(0, 20, 80), bar(20, 22, 500)), List.of("BESIDE", "NOWHERE")),
                 Arguments.of("in order: none stays in its bar when one before it does not", List.of(bar(0, 20, 80), bar(20, 120, 50)), List.of("BESIDE", "BESIDE")),
                 Arguments.of("left of it when there is no room behind", List.of(bar(200, 220, 80), bar(220, 398, 50)), List.of("BESIDE", "IN")),
+                Arguments.of("left of a short bar before a long one", List.of(bar(100, 120, 80), bar(120, 220, 50)), List.of("BESIDE", "IN")),
                 Arguments.of("not behind a bar that comes later", List.of(bar(0, 20, 80), bar(60, 200, 50)), List.of("NOWHERE", "IN")),
                 Arguments.of("left of the last one", List.of(bar(350, 395, 80)), List.of("BESIDE")),
                 Arguments.of("nowhere without room", List.of(bar(40, 360, 500)), List.of("NOWHERE")),
