@@ -97,9 +97,9 @@ final class GuardedScript {
     private void forming(Setup setup) {
         FormingText forming = new FormingText(setup, spelling);
         text.lines("\nauth() {");
-        text.inside(forming.auth(List.of()));
+        text.inside(forming.auth(List.of()), plan.nodes());
         text.lines("}\n\nform() {");
-        text.inside(forming.cluster());
+        text.inside(forming.cluster(), plan.nodes());
         text.line("}");
     }
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 
 import org.quorate.analysis.Preparation;
 import org.quorate.finding.LeftOut;
+import org.quorate.model.ElementId;
 
 /// What a script has to do and know, before it is text.
 ///
@@ -60,7 +61,7 @@ record PcsPlan(String clusterName, List<Member> nodes, Optional<Setup> setup, Li
     }
 
     /// A cluster node.
-    record Member(String id, String name) {
+    record Member(String id, String name, ElementId element) {
     }
 
     /// A remote node's connection.

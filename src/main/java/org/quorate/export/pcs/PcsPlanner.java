@@ -170,7 +170,7 @@ final class PcsPlanner {
 
     private List<Member> members() {
         Map<ElementId, String> ids = NodeIds.of(topology);
-        return topology.all(ClusterNode.class).map(node -> new Member(ids.getOrDefault(node.id(), ""), node.name())).toList();
+        return topology.all(ClusterNode.class).map(node -> new Member(ids.getOrDefault(node.id(), ""), node.name(), node.id())).toList();
     }
 
     private List<Remote> remotes() {

@@ -74,8 +74,9 @@ final class PlainScript {
         FormingText forming = new FormingText(setup, spelling);
         text.lines("\nsetup() {");
         text.line(INDENTATION + "# Membership");
-        text.inside(forming.auth(plan.remotes().stream().flatMap(remote -> Stream.of(remote.name(), "addr=" + remote.address())).toList()));
-        text.inside(forming.cluster());
+        text.inside(forming.auth(plan.remotes().stream().flatMap(remote -> Stream.of(remote.name(), "addr=" + remote.address())).toList()),
+                plan.nodes());
+        text.inside(forming.cluster(), plan.nodes());
         forming.watchdogTimeout().ifPresent(command -> text.inside(List.of(command)));
         text.parts(parts(true).stream().filter(part -> part.title().equals(PcsPlanner.REMOTE_NODES)).toList(),
                 new Spelling("pcs", "", "# %s", true, plan.secrets(), version), INDENTATION);

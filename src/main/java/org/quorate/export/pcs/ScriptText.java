@@ -58,6 +58,15 @@ final class ScriptText {
         commands.forEach(line -> line(INDENTATION + line));
     }
 
+    /// Commands that come from the nodes which they name.
+    void inside(List<String> commands, List<PcsPlan.Member> nodes) {
+        for (String command : commands) {
+            line(INDENTATION + command);
+            List<String> words = List.of(command.split(" "));
+            from(lines.size(), nodes.stream().filter(node -> words.contains(node.name())).map(PcsPlan.Member::element).toList());
+        }
+    }
+
     /// Parts with their headings.
     void parts(List<Part> parts, Spelling spelling, String indentation) {
         String last = "";
