@@ -99,7 +99,7 @@ public enum Command {
     INSERT_STORAGE(INSERT, 0, "", "Shared storage", "mdi2h-harddisk"),
     INSERT_CLUSTER_NODE(INSERT, 1, "", "Cluster node", "mdi2s-server"),
     INSERT_REMOTE_NODE(INSERT, 1, "", "Remote node", "mdi2s-server-network"),
-    INSERT_HOST(INSERT, 1, "", "Host", "mdi2s-server-off"),
+    INSERT_HOST(INSERT, 1, "", "Host", "mdi2s-server-outline"),
     INSERT_VM(INSERT, 1, "", "Virtual machine", "mdi2m-monitor"),
     INSERT_SERVICE(INSERT, 2, "", "Service", "mdi2c-cog-outline"),
     INSERT_FENCE_DEVICE(INSERT, 2, "", "Fence device", "mdi2s-shield-outline"),

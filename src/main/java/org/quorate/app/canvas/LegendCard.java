@@ -34,7 +34,7 @@ final class LegendCard extends HBox {
     private final Label remark = new Label();
     private final VBox heading = new VBox(2);
     private final VBox signs = new VBox(8);
-    private final FlowPane entries = new FlowPane(20, 4);
+    private final FlowPane entries = new FlowPane(28, 4);
     private final FlowPane zooms = new FlowPane(4, 4);
     private @Nullable Legend shown;
     private @Nullable Colours painted;
@@ -118,7 +118,7 @@ final class LegendCard extends HBox {
         painter.paint(entry.sample());
         Label text = new Label(entry.text());
         text.setMinWidth(USE_PREF_SIZE);
-        HBox row = new HBox(8, sample, text);
+        HBox row = new HBox(3, sample, text);
         row.setAlignment(javafx.geometry.Pos.CENTER_LEFT);
         return row;
     }

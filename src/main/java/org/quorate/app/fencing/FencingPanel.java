@@ -37,7 +37,7 @@ import org.quorate.model.ElementId;
 public final class FencingPanel implements Panel {
 
     private final Consumer<ElementId> go;
-    private final GridPane table = new GridPane(8, 4);
+    private final GridPane table = new GridPane(8, 5);
     private final VBox foot = new VBox();
     private final Label empty = new Label("No cluster or remote nodes yet.");
     private final StackPane content = new StackPane();
@@ -112,17 +112,27 @@ public final class FencingPanel implements Panel {
         return legend;
     }
 
-    private void add(FencingMatrix.ByDevice row, int tries) {
+    /// Begins a row with the line above it.
+    private int row(int tries) {
         int at = table.getRowCount();
+        Region line = new Region();
+        line.getStyleClass().add("matrix-line");
+        line.setMouseTransparent(true);
+        table.add(line, 0, at, tries + 2, 1);
+        return at;
+    }
+
+    private void add(FencingMatrix.ByDevice row, int tries) {
+        int at = row(tries);
         table.add(target(row.node()), 0, at);
         for (int i = 0; i < row.ways().size(); i++) {
-            table.add(cell(row.node(), row.ways().get(i)), i + 1, at);
+            table.add(cell(row.node(), row.ways().get(i), i + 1), i + 1, at);
         }
         table.add(verdict(row.verdict(), row.ways().isEmpty() ? "nothing fences it" : ""), tries + 1, at);
     }
 
     private void addGuests(List<FencingMatrix.WithHost> guests, int tries) {
-        int at = table.getRowCount();
+        int at = row(tries);
         String names = guests.size() == 1 ? guests.getFirst().node().name() : guests.getFirst().node().name() + " to " + guests.getLast().node().name();
         Label target = new Label(names, Kinds.icon(Kind.GUEST, 16));
         target.setTooltip(new Tooltip(guests.stream().map(guest -> guest.node().name()).collect(Collectors.joining(", "))));
@@ -145,10 +155,10 @@ public final class FencingPanel implements Panel {
         return target;
     }
 
-    /// Devices of one try that must all succeed are joined by "+".
-    private static Region cell(Node node, FencingMatrix.Way way) {
+    /// Devices of one try that must all succeed are joined by "+". A level is named where its number is not that of the try.
+    private static Region cell(Node node, FencingMatrix.Way way, int number) {
         String devices = way.cells().stream().map(FencingMatrix.Cell::device).collect(Collectors.joining(" + "));
-        Label name = new Label(way.level().map(level -> level.index() + ": ").orElse("") + devices, icon(way.verdict()));
+        Label name = new Label(way.level().filter(level -> !level.index().equals(Integer.toString(number))).map(level -> "level " + level.index() + ": ").orElse("") + devices, icon(way.verdict()));
         name.setMinWidth(Region.USE_PREF_SIZE);
         HBox cell = new HBox(8, name);
         if (!way.verdict().isPossible()) {

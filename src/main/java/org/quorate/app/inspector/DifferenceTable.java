@@ -12,6 +12,7 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import org.quorate.app.control.Typing;
+import org.quorate.app.control.ValueField;
 import org.quorate.app.document.DesignSession;
 import org.quorate.compose.UnitAddresses;
 import org.quorate.model.Element;
@@ -74,7 +75,7 @@ final class DifferenceTable {
     }
 
     private TextField field(int column, int row) {
-        TextField field = new TextField();
+        TextField field = new ValueField();
         field.setPrefColumnCount(8);
         GridPane.setHgrow(field, Priority.ALWAYS);
         Typing.endsWith(field, () -> put(column, row, List.of(field.getText())));

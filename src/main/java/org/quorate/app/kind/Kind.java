@@ -14,7 +14,7 @@ public enum Kind {
     NETWORK(Term.NETWORK, "mdi2l-lan", "cluster-net"),
     SWITCH(Term.SWITCH, "mdi2s-switch", "cluster-net"),
     STORAGE(Term.STORAGE, "mdi2h-harddisk", "storage-k"),
-    HOST(Term.HOST, "mdi2s-server-off", "opaque"),
+    HOST(Term.HOST, "mdi2s-server-outline", "opaque"),
     HYPERVISOR(Term.HYPERVISOR, "mdi2s-server", "opaque"),
     CLUSTER_HOST(Term.CLUSTER_NODE, "mdi2s-server", "member"),
     REMOTE_HOST(Term.REMOTE_NODE, "mdi2s-server-network", "remote"),

@@ -41,7 +41,6 @@ import org.quorate.app.kind.Kinds;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.words.Summary;
 import org.quorate.finding.Severity;
-import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Topology;
 import org.quorate.rules.CheckResult;
@@ -278,6 +277,9 @@ public final class OutlinePanel implements Panel {
 
     private final class LineCell extends TreeCell<Outline.Line> {
 
+        /// a summary that is cut to less says nothing
+        private static final double TELLING = 110;
+
         /// what its content says; most edits change none of the lines in sight, and new nodes are dear to style
         private List<Object> shown = List.of();
 
@@ -291,6 +293,7 @@ public final class OutlinePanel implements Panel {
             title.setMinWidth(Region.USE_PREF_SIZE);
             Label words = new Label(summary);
             words.getStyleClass().add("muted");
+            words.widthProperty().subscribe(width -> words.setVisible(width.doubleValue() >= Math.min(TELLING, words.prefWidth(-1))));
             HBox line = new HBox(4, kind.map(each -> Kinds.icon(each, 16)).orElseGet(() -> new FontIcon("mdi2t-tune")));
             severity.ifPresent(each -> line.getChildren().add(Severities.icon(each, 14)));
             line.getStyleClass().add("outline-line");

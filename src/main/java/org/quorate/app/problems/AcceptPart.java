@@ -15,6 +15,7 @@ import javafx.scene.layout.VBox;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.ChoiceWords;
 import org.quorate.app.control.Labels;
+import org.quorate.app.control.ValueField;
 import org.quorate.finding.Finding;
 import org.quorate.model.Settings;
 import org.quorate.rules.Waiving;
@@ -24,8 +25,8 @@ final class AcceptPart extends VBox {
 
     private static final int MONTHS = 3;
 
-    private final TextField reason = new TextField();
-    private final TextField by = new TextField();
+    private final TextField reason = new ValueField();
+    private final TextField by = new ValueField();
     private final ComboBox<Optional<LocalDate>> until = new ComboBox<>();
     private final Label missing = Labels.of("needs a reason first", "muted");
     private final Button all;

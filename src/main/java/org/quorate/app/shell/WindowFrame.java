@@ -192,14 +192,14 @@ public final class WindowFrame extends BorderPane {
         }
     }
 
-    /// Makes the panels below the canvas higher where they are lower than wanted; the canvas keeps half. With 0 they are as high as before,
+    /// Makes the panels below the canvas higher where they are lower than wanted; the canvas keeps a quarter. With 0 they are as high as before,
     /// unless the user has set their height since.
     public void makeRoomBelow(double height) {
         double present = lowerLine.sizeProperty().get();
         if (present != grown) {
             ungrown = present;
         }
-        lowerLine.set(height == 0 ? ungrown : Math.max(present, Math.min(height + TabDock.STRIP, getHeight() / 2)));
+        lowerLine.set(height == 0 ? ungrown : Math.max(present, Math.min(height + TabDock.STRIP, getHeight() * 3 / 4)));
         grown = lowerLine.sizeProperty().get();
     }
 

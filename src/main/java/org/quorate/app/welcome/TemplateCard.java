@@ -8,8 +8,10 @@ import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Spinner;
+import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Labels;
@@ -21,7 +23,9 @@ import org.quorate.template.Parameter;
 import org.quorate.template.Template;
 
 /// A template with its numbers; the picture follows them.
-final class TemplateCard extends HBox {
+final class TemplateCard extends BorderPane {
+
+    private static final double NARROW = 320;
 
     private final Template template;
     private final MiniatureView picture;
@@ -43,9 +47,20 @@ final class TemplateCard extends HBox {
         VBox.setVgrow(foot, Priority.ALWAYS);
         foot.setAlignment(Pos.BOTTOM_RIGHT);
         words.getChildren().add(foot);
-        HBox.setHgrow(words, Priority.ALWAYS);
-        getChildren().addAll(picture, words);
+        setCenter(words);
+        setLeft(picture);
         draw();
+    }
+
+    /// Puts the picture above the words, or left of them.
+    void setNarrow(boolean narrow) {
+        if (narrow != (getTop() != null)) {
+            getChildren().remove(picture);
+            // tiles are as high as their words are at this width
+            ((Region) getCenter()).setPrefWidth(narrow ? NARROW : USE_COMPUTED_SIZE);
+            setTop(narrow ? picture : null);
+            setLeft(narrow ? null : picture);
+        }
     }
 
     private HBox row(Parameter parameter) {

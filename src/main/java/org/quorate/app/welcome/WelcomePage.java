@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.beans.value.ObservableValue;
+import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -40,7 +41,9 @@ public final class WelcomePage extends ScrollPane {
     private static final double LEFT = 340;
     /// the least width of a card, with its gap
     private static final double RECENT_CARD = 290;
-    private static final double TEMPLATE_CARD = 480;
+    private static final double TEMPLATE_CARD = 340;
+    /// the least width at which its picture stands beside its words
+    private static final double WIDE_CARD = 500;
     /// below it everything stands in one column
     private static final double TWO_COLUMNS = 900;
     private static final String ON_A_NODE = "cibadmin -Q > cib.xml\ncp /etc/corosync/corosync.conf .";
@@ -52,6 +55,7 @@ public final class WelcomePage extends ScrollPane {
     private final Choices choices;
     private final VBox left;
     private final VBox right = new VBox();
+    private final HBox footer;
     private final TilePane recentCards = tiles();
     private final TilePane templateCards = tiles();
     private final HBox recentHead = recentHead();
@@ -70,6 +74,7 @@ public final class WelcomePage extends ScrollPane {
         this.recent = recent;
         this.portraits = portraits;
         this.theme = theme;
+        footer = footer(actions);
         this.choices = choices;
         setId("welcome");
         getStyleClass().add("welcome");
@@ -94,6 +99,7 @@ public final class WelcomePage extends ScrollPane {
         right.widthProperty().subscribe(width -> {
             columns(recentCards, width.doubleValue(), RECENT_CARD, RECENT);
             columns(templateCards, width.doubleValue(), TEMPLATE_CARD, 2);
+            templateCards.getChildren().forEach(card -> ((TemplateCard) card).setNarrow(templateCards.getPrefTileWidth() < WIDE_CARD));
         });
         refresh();
     }
@@ -114,7 +120,7 @@ public final class WelcomePage extends ScrollPane {
         Label remark = Labels.of("no errors and no warnings in any of them; set the numbers, and the picture follows", "muted");
         HBox head = new HBox(24, Labels.of("Begin with a cluster that works", "welcome-section"), remark);
         head.setAlignment(Pos.BASELINE_LEFT);
-        right.getChildren().addAll(head, templateCards, footer());
+        right.getChildren().addAll(head, templateCards, footer);
     }
 
     private Node card(Path file) {
@@ -181,7 +187,7 @@ public final class WelcomePage extends ScrollPane {
         return head;
     }
 
-    private HBox footer() {
+    private static HBox footer(Actions actions) {
         HBox footer = new HBox(8, Labels.of("Works without a cluster and without a network.", "muted"), new Spacer());
         Map<Command, String> themes = new LinkedHashMap<>();
         themes.put(Command.THEME_LIGHT, "Light");
@@ -190,6 +196,7 @@ public final class WelcomePage extends ScrollPane {
         themes.forEach((command, word) -> {
             Hyperlink link = new Hyperlink(word);
             link.setOnAction(_ -> actions.run(command));
+            actions.get(command).onProperty().subscribe(on -> link.pseudoClassStateChanged(PseudoClass.getPseudoClass("chosen"), on));
             footer.getChildren().add(link);
         });
         footer.getStyleClass().add("welcome-footer");

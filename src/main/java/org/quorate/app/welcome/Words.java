@@ -26,6 +26,6 @@ final class Words {
     /// What a count counts, in few words: the description without its remark, where that is short.
     static String count(Parameter parameter) {
         String words = parameter.description().split(",")[0];
-        return words.length() <= 20 ? words : parameter.name();
+        return words.length() <= (words.equals(parameter.description()) ? 26 : 20) ? words : parameter.name();
     }
 }

@@ -14,6 +14,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.Spinner;
+import javafx.scene.layout.Region;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -117,5 +118,16 @@ class WelcomePageTest {
         Frames.after(button(robot, "Remove")::fire);
         assertThat(recent).isEmpty();
         assertThat(robot.lookup("#clear-recent").tryQuery()).isEmpty();
+    }
+
+    @Test
+    void twoTemplatesShareARowOnASmallScreen(FxRobot robot) {
+        Region first = robot.lookup("#template-two-node-qdevice").queryAs(Region.class);
+        Region second = robot.lookup("#template-three-node-remotes-guests").queryAs(Region.class);
+        Frames.after(() -> first.getScene().getWindow().setWidth(1280));
+        Frames.pass();
+        assertThat(second.getLayoutY()).isEqualTo(first.getLayoutY());
+        assertThat(second.getHeight()).isGreaterThanOrEqualTo(second.prefHeight(second.getWidth()));
+        assertThat(robot.lookup("cluster nodes at each site").tryQuery()).isPresent();
     }
 }

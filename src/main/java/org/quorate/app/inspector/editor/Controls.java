@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
@@ -151,6 +152,7 @@ public final class Controls {
     private static <T> ComboBox<T> box(ComboBox<T> box, java.util.function.Function<T, String> word) {
         box.setMaxWidth(Double.MAX_VALUE);
         box.setConverter(new ChoiceWords<>(word));
+        box.valueProperty().subscribe(value -> box.pseudoClassStateChanged(PseudoClass.getPseudoClass("unset"), value == null || value.equals(Optional.empty())));
         return box;
     }
 

@@ -26,6 +26,7 @@ import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.control.Typing;
+import org.quorate.app.control.ValueField;
 import org.quorate.model.Topology;
 
 /// A text field. What is typed is judged at once and becomes the value on Enter or when the field loses the focus; Esc
@@ -90,7 +91,7 @@ public final class TextEditor<T> implements Editor<T> {
     /// @param suggestions what the arrow beside the field offers
     public static <T> EditorType<T> line(Codec<T> codec, String prompt, Function<Topology, List<String>> suggestions, boolean suggesting) {
         return (context, changed) -> {
-            TextField field = new TextField();
+            TextField field = new ValueField();
             HBox.setHgrow(field, Priority.ALWAYS);
             HBox line = new HBox(field);
             line.getStyleClass().add("field-line");

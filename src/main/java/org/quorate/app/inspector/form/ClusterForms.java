@@ -74,7 +74,7 @@ final class ClusterForms {
                         Field.of("platform", "Platform", Editors.optionalText("not known")).help("architecture, system and Pacemaker; written alike where nodes have the same"), ID),
                 section("Corosync",
                         Field.of("addresses", "Address on each link", Editors.texts("address")).help("in the order of corosync's links; address or name"),
-                        Field.of("deviations", "Its own file differs in", Editors.texts("difference")).help("options that an import has found otherwise in this node's corosync.conf"),
+                        Field.of("deviations", "Differences in its corosync.conf", Editors.texts("difference")).help("options that an import has found otherwise in this node's corosync.conf"),
                         Field.of("votes", "Votes", Editors.optional(Codec.number(0, 255, ""), "1 (default)")).help("how much the node counts for quorum"),
                         Field.of("corosync", "Other options", CorosyncOptions.of("nodelist.node")).help("of the node's entry in corosync.conf")),
                 section("Cluster attributes", Field.of("attributes", "", SetForms.sets("standby", "maintenance"))),

@@ -78,7 +78,7 @@ final class DesignForms {
 
     private static Form<Intentions> intentions() {
         return new Form<>(Intentions.class, List.of(section("What is asked of it",
-                Field.of("survive", "Survives", Editors.optional(Codec.number(0, 1000, "nodes"), "not stated")),
+                Field.of("survive", "Nodes that may fail", Editors.optional(Codec.number(0, 1000, ""), "not stated")),
                 Field.of("failOver", "Fails over in", Editors.optional(Quantities.SECONDS, "not stated")),
                 Field.of("liveMigration", "", Controls.flag("Machines move without stopping")),
                 Field.of("siteFailOver", "", Controls.flag("Survives the loss of a site unattended")))));

@@ -72,6 +72,11 @@ public final class AgentEditor implements Editor<AgentName> {
     }
 
     @Override
+    public boolean isWide() {
+        return true;
+    }
+
+    @Override
     public void show(AgentName value) {
         if (value.equals(AgentName.OF_TEMPLATE)) {
             line.showNothing("that of the template");

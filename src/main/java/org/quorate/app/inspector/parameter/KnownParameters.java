@@ -130,7 +130,8 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
         for (String title : titles.titles()) {
             List<Parameter> here = shown.stream().filter(parameter -> titles.of().apply(parameter).equals(title)).toList();
             FormRows fields = new FormRows();
-            here.forEach(parameter -> fields.add(ParameterWords.of(parameter.name()), parameter.name() + "\n" + ParameterEditor.meaning(parameter),
+            here.forEach(parameter -> fields.add(ParameterWords.of(parameter.name()) + (parameter.isSecret() ? ": the name of its secret" : ""),
+                    parameter.name() + "\n" + ParameterEditor.meaning(parameter),
                     editor(parameter, kept), isShort(parameter) ? FormRows.Size.SHORT : FormRows.Size.USUAL));
             if (title.isEmpty()) {
                 sections.add(fields);

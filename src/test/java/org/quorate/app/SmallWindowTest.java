@@ -1,0 +1,113 @@
+package org.quorate.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import javafx.scene.text.Text;
+import org.fxmisc.richtext.CodeArea;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Primitive;
+
+/// What the panels show on a screen of 1280 by 720.
+@ExtendWith(WindowExtension.class)
+class SmallWindowTest {
+
+    private double width;
+    private double height;
+
+    @BeforeEach
+    void shrink(TestWindow window) {
+        width = window.stage().getWidth();
+        height = window.stage().getHeight();
+        resize(window, 1280, 720);
+    }
+
+    @AfterEach
+    void restore(TestWindow window) {
+        resize(window, width, height);
+    }
+
+    private static void resize(TestWindow window, double width, double height) {
+        Frames.after(() -> {
+            window.stage().setWidth(width);
+            window.stage().setHeight(height);
+        });
+        Frames.pass();
+    }
+
+    private static double bottom(Node node) {
+        return node.localToScene(node.getLayoutBounds()).getMaxY();
+    }
+
+    @Test
+    void aLongValueEndsInAnEllipsisUntilItIsEdited(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        Frames.pass();
+        String title = window.design().info().title();
+        TextField field = window.lookup(".inspector .text-field").queryAllAs(TextField.class).stream()
+                .filter(each -> each.getText().equals(title)).findFirst().orElseThrow();
+        assertThat(((Text) field.lookup(".shortened-value .text")).getText()).startsWith(title.substring(0, 5)).endsWith("…");
+        assertThat(field.getTooltip().getText()).isEqualTo(title);
+        Frames.after(field::requestFocus);
+        Frames.pass();
+        assertThat(field.lookup(".shortened-value").isVisible()).isFalse();
+    }
+
+    @Test
+    void defaultsAndSecretsLookUnlikeValues(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.select(window.design().topology().named(Primitive.class, "fence-node1").orElseThrow().id());
+        window.settle();
+        Frames.pass();
+        assertThat(window.labels(".field-label")).contains("Password: the name of its secret");
+        assertThat(window.lookup(".known-parameters .text-field").queryAllAs(TextField.class)).anyMatch(field -> field.getLength() == 0)
+                .allMatch(field -> field.getFont().getName().contains("Italic") == (field.getLength() == 0));
+        assertThat(window.lookup(".outline-line .muted").queryAllAs(Label.class)).as("no stub of a summary")
+                .filteredOn(label -> label.getText().startsWith("stonith:")).isNotEmpty().noneMatch(Label::isVisible);
+    }
+
+    @Test
+    void anOpenedFindingShowsItsButtons(TestWindow window) throws Exception {
+        window.open(Path.of("samples/review-me/cib.xml"));
+        Frames.until(() -> window.finds("QUO-22"));
+        window.settle();
+        window.openPanel("problems");
+        Frames.after(() -> window.lookup("#problems").queryListView().getSelectionModel().selectFirst());
+        window.tap(KeyCode.RIGHT);
+        window.settle();
+        Frames.pass();
+        assertThat(bottom(window.lookup("#apply-remedy").query())).isLessThan(bottom(window.lookup("#problems").query()));
+        window.tap(KeyCode.LEFT);
+    }
+
+    @Test
+    void theScriptMarksTheLinesOfAClusterNode(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.openPanel("export");
+        window.settle();
+        CodeArea script = window.lookup("#script").queryAs(CodeArea.class);
+        Frames.until(() -> script.getText().contains("cluster setup"));
+        window.select(window.design().topology().named(ClusterNode.class, "node2").orElseThrow().machine().orElseThrow());
+        assertThat(script.getParagraphs()).filteredOn(line -> line.getParagraphStyle().contains("marked"))
+                .extracting(line -> line.getText().strip()).anyMatch(line -> line.startsWith("node2 addr="))
+                .noneMatch(line -> line.startsWith("node1 "));
+        assertThat(((Text) script.lookup(".paragraph-text .text")).getFont().getFamily()).isEqualTo("JetBrains Mono");
+    }
+
+    @Test
+    void theMatrixHasLinesAndSaysNoNumberTwice(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.openPanel("fencing");
+        window.settle();
+        assertThat(window.lookup(".matrix-line").queryAll()).hasSize(6);
+        assertThat(window.labels(".matrix-cell .label")).contains("fence-node1", "watchdog");
+    }
+}
