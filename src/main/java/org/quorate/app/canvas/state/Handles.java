@@ -41,7 +41,9 @@ public final class Handles {
         public Rect square(Viewport viewport) {
             Rect frame = viewport.screen(bounds).grown(gap(viewport));
             double x = frame.centerX() + across * frame.width() / 2;
-            double y = frame.centerY() + down * frame.height() / 2;
+            // from afar a name stands right above
+            double inward = use == Use.CORNER && viewport.zoom() < AFAR ? use.px / 2 : 0;
+            double y = frame.centerY() + down * (frame.height() / 2 - inward);
             return new Rect(Math.round(x - use.px / 2), Math.round(y - use.px / 2), use.px, use.px);
         }
     }
