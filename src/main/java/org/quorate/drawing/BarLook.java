@@ -3,7 +3,10 @@ package org.quorate.drawing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
@@ -19,6 +22,8 @@ import org.quorate.model.Switch;
 final class BarLook implements Look {
 
     private static final double SPLIT = 8;
+    /// beside the name of a power distribution unit, in pixels
+    private static final double LEAST_ROOM = 3.5;
 
     private final Scene scene;
     private final Directory directory;
@@ -109,11 +114,23 @@ final class BarLook implements Look {
         return !pen.view().isFull() && pen.height() < Pixels.LINE - 2;
     }
 
-    /// The width of the widest name in the same rack: all there look alike.
-    private double widest(Placed placed, Font font, Pen pen) {
+    /// The names in the same rack: all there look alike.
+    private List<String> names(Placed placed) {
         return scene.seen(View.at(1)).beside(placed).stream().filter(other -> other.kind() == Box.Kind.PDU)
-                .flatMap(other -> other.id().element().flatMap(scene.topology()::find).map(Element::name).stream())
-                .mapToDouble(name -> pen.textWidth(name, font)).max().orElse(0);
+                .flatMap(other -> other.id().element().flatMap(scene.topology()::find).map(Element::name).stream()).toList();
+    }
+
+    /// What is left beside the widest of some names and its bar.
+    private static double room(Stream<String> names, Font font, Pen pen) {
+        return pen.right() - 3 - names.mapToDouble(name -> pen.textWidth(name, font)).max().orElse(0);
+    }
+
+    /// Without the words with which all begin: "…a1" of pdu-a1 and pdu-a2.
+    private static UnaryOperator<String> shortening(List<String> names) {
+        String first = names.isEmpty() ? "" : names.getFirst();
+        int common = IntStream.range(1, first.length()).filter(end -> !Character.isLetterOrDigit(first.charAt(end - 1))
+                && names.stream().allMatch(name -> name.length() > end && name.regionMatches(0, first, 0, end))).max().orElse(0);
+        return name -> common == 0 || !name.regionMatches(0, first, 0, common) ? name : "…" + name.substring(common);
     }
 
     private void pdu(Pdu pdu, Placed placed, Pen pen) {
@@ -129,8 +146,10 @@ final class BarLook implements Look {
             return;
         }
         Font font = Font.text(10, Weight.MEDIUM);
-        double room = pen.right() - 3 - widest(placed, font, pen);
-        if (room < 3.5) {
+        List<String> names = names(placed);
+        UnaryOperator<String> written = room(names.stream(), font, pen) < LEAST_ROOM ? shortening(names) : UnaryOperator.identity();
+        double room = room(names.stream().map(written), font, pen);
+        if (room < LEAST_ROOM) {
             pen.fill(1, 1, pen.width() - 2, pen.height() - 2, color);
             if (pen.right() >= 10) {
                 pen.textMiddle(pen.right() / 2, pen.height() / 2 + 3.8, Directory.letter(feed), Font.text(10.5, Weight.BOLD), Token.HOST);
@@ -138,10 +157,10 @@ final class BarLook implements Look {
         } else if (room < 20) {
             double bar = room < 6 ? 2 : 3;
             pen.bar(bar, color);
-            pen.text(Math.min(6, (bar + 1 + room) / 2), pen.height() / 2 + 3.7, pdu.name(), font, Token.INK, pen.right());
+            pen.text(Math.min(6, (bar + 1 + room) / 2), pen.height() / 2 + 3.7, written.apply(pdu.name()), font, Token.INK, pen.right());
         } else {
             pen.block(0, 0, 16, pen.height(), color, Directory.letter(feed), 10.5, Token.HOST);
-            pen.text(20, pen.height() / 2 + 3.7, pdu.name(), font, Token.INK, pen.right() - 2);
+            pen.text(20, pen.height() / 2 + 3.7, written.apply(pdu.name()), font, Token.INK, pen.right() - 2);
         }
     }
 

@@ -21,6 +21,7 @@ import org.quorate.finding.Severity;
 import org.quorate.layout.Box;
 import org.quorate.layout.Containment;
 import org.quorate.layout.Packing;
+import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -165,9 +166,12 @@ class LegibilityTest {
     void aPowerUnitWithoutRoomForItsNameIsNoBlankBox() {
         Drawing drawing = drawing("three-node-remotes-guests");
         View view = View.at(0.32);
-        assertThat(drawing.scene().seen(view).boxes()).filteredOn(placed -> placed.kind() == Box.Kind.PDU).hasSize(6).allSatisfy(pdu ->
-                assertThat(drawing.group(pdu, view).shapes()).anyMatch(shape -> shape instanceof Shape.Fill(Rect rect, Ink ink)
-                        && ink != Token.SERVICE && rect.width() > 0.9 * pdu.bounds().width()));
+        List<Placed> units = drawing.scene().seen(view).boxes().stream().filter(placed -> placed.kind() == Box.Kind.PDU).toList();
+        assertThat(units.stream().flatMap(pdu -> drawing.group(pdu, view).shapes().stream()).filter(Shape.Text.class::isInstance)
+                .map(shape -> ((Shape.Text) shape).text())).containsExactly("…a1", "…a2", "…b1", "…b2", "…c1", "…c2");
+        Placed narrow = Inside.at(units.getFirst(), new Rect(0, 0, 22 / 0.32, 14 / 0.32));
+        assertThat(drawing.group(narrow, view).shapes()).anyMatch(shape -> shape instanceof Shape.Fill(Rect rect, Ink ink)
+                && ink == Token.POWER_A && rect.width() > 0.9 * narrow.bounds().width());
     }
 
     @Test

@@ -12,6 +12,6 @@ class HandlesTest {
         Viewport afar = new Viewport(0.36, 0, 0, 800, 600);
         Rect host = new Rect(100, 100, 240, 180);
         Rect corner = new Handles.Handle(Handles.Use.CORNER, -1, -1, host).square(afar);
-        assertThat(corner.y()).isEqualTo(Math.round(afar.screen(host).y() - Handles.gap(afar)));
+        assertThat(corner.y()).isEqualTo((double) Math.round(afar.screen(host).y() - Handles.gap(afar)));
     }
 }
