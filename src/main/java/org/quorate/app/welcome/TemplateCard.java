@@ -72,7 +72,7 @@ final class TemplateCard extends BorderPane {
             counts.put(parameter.name(), value);
             draw();
         });
-        HBox row = new HBox(Labels.of(Words.count(parameter)), new Spacer(), spinner);
+        HBox row = new HBox(Labels.wrapped(Words.count(parameter)), new Spacer(), spinner);
         row.setAlignment(Pos.CENTER_LEFT);
         return row;
     }
