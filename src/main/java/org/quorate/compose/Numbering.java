@@ -9,6 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
@@ -19,6 +22,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.NvSet;
 import org.quorate.model.Port;
 import org.quorate.model.Primitive;
+import org.quorate.model.Topology;
 import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
 
@@ -34,11 +38,15 @@ public final class Numbering {
     ///
     /// @param title    whose they are
     /// @param first    the first one as it is, or as it is likely to be
-    /// @param present  those that there are
     /// @param elements those that have one each
+    /// @param read     the one that an element has
     /// @param write    gives an element another one
-    public record Row(String title, String first, List<String> present, List<? extends Element> elements,
+    public record Row(String title, String first, List<? extends Element> elements, Function<Element, Optional<String>> read,
             BiFunction<Element, String, Element> write) {
+
+        private Stream<String> present() {
+            return elements.stream().flatMap(each -> read.apply(each).stream());
+        }
     }
 
     public Numbering(Design design, Facts facts) {
@@ -49,14 +57,16 @@ public final class Numbering {
         for (int link = 0; link < links; link++) {
             int number = link;
             add(links == 1 ? "Cluster nodes" : "Cluster nodes, link " + link, nodes,
-                    node -> node.addresses().stream().skip(number).findFirst(),
+                    node -> ((ClusterNode) node).addresses().stream().skip(number).findFirst(),
                     ON_LINK.get(Math.min(link, ON_LINK.size() - 1)), (node, address) -> onLink((ClusterNode) node, number, address));
         }
-        add("Remote nodes", draft.all(Primitive.class).filter(Primitive::isRemoteConnection).toList(), remote -> remote.parameter("server"),
+        add("Remote nodes", draft.all(Primitive.class).filter(Primitive::isRemoteConnection).toList(),
+                remote -> ((Primitive) remote).parameter("server"),
                 "10.0.0.61",
                 (remote, address) -> ((Primitive) remote)
                         .withInstanceAttributes(with(((Primitive) remote).instanceAttributes(), "server", address)));
-        add("Guest nodes", draft.all(Primitive.class).filter(vm -> vm.guestNode().isPresent()).toList(), vm -> vm.meta("remote-addr"),
+        add("Guest nodes", draft.all(Primitive.class).filter(vm -> vm.guestNode().isPresent()).toList(),
+                vm -> ((Primitive) vm).meta("remote-addr"),
                 "10.0.0.101",
                 (vm, address) -> ((Primitive) vm).withMetaAttributes(with(((Primitive) vm).metaAttributes(), "remote-addr", address)));
     }
@@ -65,11 +75,11 @@ public final class Numbering {
         return draft.cluster().corosync();
     }
 
-    private <E extends Element> void add(String title, List<E> elements, Function<E, Optional<String>> read, String likely,
+    private void add(String title, List<? extends Element> elements, Function<Element, Optional<String>> read, String likely,
             BiFunction<Element, String, Element> write) {
         if (!elements.isEmpty()) {
-            List<String> present = elements.stream().flatMap(each -> read.apply(each).stream()).toList();
-            rows.add(new Row(title, present.isEmpty() ? likely : present.getFirst(), present, elements, write));
+            String first = elements.stream().flatMap(each -> read.apply(each).stream()).findFirst().orElse(likely);
+            rows.add(new Row(title, first, elements, read, write));
         }
     }
 
@@ -97,13 +107,34 @@ public final class Numbering {
     /// @param firsts the first address of each row
     /// @throws IllegalArgumentException when an address leads to no others
     public Edit edit(List<String> firsts) {
+        return edit(firsts, _ -> false);
+    }
+
+    /// The same for somebody who may have typed addresses by hand: in a row whose first address stays as it is, only those get one that
+    /// have none, and a row without a first address is left alone.
+    public Edit sparingEdit(List<String> firsts) {
+        return edit(firsts, i -> firsts.get(i).isBlank() || firsts.get(i).strip().equals(rows.get(i).first()));
+    }
+
+    /// The addresses that an edit replaces: `node2 10.0.0.47 by 10.0.5.12`
+    public List<String> replaced(Edit edit, Design design) {
+        Topology after = edit.apply(design).topology();
+        return rows.stream().flatMap(row -> row.elements().stream().flatMap(element -> row.read().apply(element)
+                .flatMap(old -> after.find(element.id()).flatMap(row.read()).filter(now -> !now.equals(old))
+                        .map(now -> "%s %s by %s".formatted(element.name(), old, now))).stream())).toList();
+    }
+
+    /// @param kept by its place, whether a row keeps the addresses that it has
+    private Edit edit(List<String> firsts, IntPredicate kept) {
         Set<String> used = new HashSet<>(Addresses.used(draft.topology()));
-        rows.forEach(row -> row.present().forEach(used::remove));
+        IntStream.range(0, rows.size()).filter(kept.negate()).forEach(i -> rows.get(i).present().forEach(used::remove));
         Map<ElementId, Element> changed = new LinkedHashMap<>();
         for (int i = 0; i < rows.size(); i++) {
             AddressRow next = new AddressRow(firsts.get(i).strip(), used);
             for (Element element : rows.get(i).elements()) {
-                changed.put(element.id(), rows.get(i).write().apply(changed.getOrDefault(element.id(), element), next.next()));
+                if (!kept.test(i) || !firsts.get(i).isBlank() && rows.get(i).read().apply(element).isEmpty()) {
+                    changed.put(element.id(), rows.get(i).write().apply(changed.getOrDefault(element.id(), element), next.next()));
+                }
             }
         }
         List<Machine> machines = changed.values().stream().filter(ClusterNode.class::isInstance).map(ClusterNode.class::cast)

@@ -47,6 +47,24 @@ class NumberingTest {
     }
 
     @Test
+    void a_row_that_is_left_as_it_is_or_emptied_keeps_what_was_typed_by_hand() {
+        Design numbered = numbering.edit(List.of("10.0.0.11", "10.0.0.61", "10.0.0.101")).apply(room);
+        Design typed = Edit.put("", get(numbered, ClusterNode.class, "node2").withAddresses(List.of("10.0.0.47"))).apply(numbered);
+        Numbering again = new Numbering(typed, facts(typed));
+        assertThat(again.sparingEdit(List.of("10.0.0.11", "", "10.0.0.101")).apply(typed)).isEqualTo(typed);
+        assertThat(again.replaced(again.sparingEdit(List.of("10.0.0.11", "10.0.0.47", "")), typed))
+                .containsExactly("remote1 10.0.0.61 by 10.0.0.48");
+    }
+
+    @Test
+    void a_row_that_is_left_as_it_is_gets_what_it_lacks() {
+        Design numbered = numbering.edit(List.of("10.0.0.11", "10.0.0.61", "10.0.0.101")).apply(room);
+        Design lacking = Edit.put("", get(numbered, ClusterNode.class, "node2").withAddresses(List.of())).apply(numbered);
+        Design after = new Numbering(lacking, facts(lacking)).sparingEdit(List.of("10.0.0.11", "", "")).apply(lacking);
+        assertThat(get(after, ClusterNode.class, "node2").addresses()).containsExactly("10.0.0.12");
+    }
+
+    @Test
     void what_is_no_address_is_refused() {
         assertThatThrownBy(() -> numbering.edit(List.of("", "10.0.0.61", "10.0.0.101")))
                 .hasMessage("An address such as 10.0.0.11 is expected, not nothing.");

@@ -93,8 +93,12 @@ public final class Wizards {
         Map<String, String> questions = new LinkedHashMap<>();
         numbering.rows().forEach(row -> questions.put("%s (%d)".formatted(row.title(), row.elements().size()), row.first()));
         ask("Number the addresses of all nodes",
-                "Type the first address of each row; the others count up. Addresses that something else has are left out.",
-                "Number", questions, List.of(), answers -> "", numbering::edit);
+                "Type the first address of a row, and the others count up, without those that something else has. "
+                        + "A row that you leave as it is keeps its addresses, and gets those that it lacks.",
+                "Number", questions, List.of(), answers -> {
+                    List<String> replaced = numbering.replaced(numbering.sparingEdit(answers), session.design());
+                    return replaced.isEmpty() ? "No address is replaced." : "Replaced: " + Names.listed(replaced, 2) + ".";
+                }, numbering::sparingEdit);
     }
 
     /// Asks until the answers make sense.
