@@ -276,7 +276,7 @@ public final class DesignerWindow {
             lesson.check();
         });
         work.actions().bind(Command.APPLY_FIX, Handler.when(panels.problems()::hasRemedy, panels.problems()::remedy));
-        new WindowCommands(stage, program, work.actions(), dialogs).bind(frame, panels, finder);
+        new WindowCommands(stage, program, work.actions(), dialogs).bind(frame, panels, finder, notices);
         canvas.bind(work.actions());
         canvas.duplicatesBy(edits::duplicate);
         work.actions().bind(Command.RENAME, Handler.when(() -> !work.selection().isEmpty(), () -> work.selection().primary().ifPresent(this::rename)));

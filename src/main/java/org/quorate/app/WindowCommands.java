@@ -15,6 +15,7 @@ import org.quorate.app.action.Handler;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.finder.Finder;
 import org.quorate.app.settings.Preferences;
+import org.quorate.app.shell.Notices;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.shell.WindowFrame;
 import org.quorate.app.theme.Theme;
@@ -35,14 +36,14 @@ final class WindowCommands {
         this.dialogs = dialogs;
     }
 
-    void bind(WindowFrame frame, Panels panels, Finder finder) {
+    void bind(WindowFrame frame, Panels panels, Finder finder, Notices notices) {
         Map<Command, Panel> byCommand = new EnumMap<>(Map.of(Command.PANEL_PALETTE, panels.palette(), Command.PANEL_OUTLINE, panels.outline(),
                 Command.PANEL_INSPECTOR, panels.inspector(), Command.PANEL_PROBLEMS, panels.problems(), Command.PANEL_EXPORT, panels.preview(),
                 Command.PANEL_FENCING, panels.fencing(), Command.PANEL_QUORUM, panels.quorum(), Command.PANEL_HISTORY, panels.history()));
         byCommand.putAll(Map.of(Command.PANEL_STATUS, panels.status(), Command.PANEL_STACK, panels.stack()));
         byCommand.forEach((command, panel) -> actions.bind(command, () -> frame.open(panel)));
-        actions.bind(Command.NEXT_PANEL, () -> frame.walk(1));
-        actions.bind(Command.PREVIOUS_PANEL, () -> frame.walk(-1));
+        actions.bind(Command.NEXT_PANEL, () -> frame.walk(1, notices.questions()));
+        actions.bind(Command.PREVIOUS_PANEL, () -> frame.walk(-1, notices.questions()));
         actions.bind(Command.EXPORT, () -> {
             frame.open(panels.preview());
             panels.preview().saveIfWhole();

@@ -1,8 +1,11 @@
 package org.quorate.app.shell;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javafx.animation.PauseTransition;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -59,6 +62,11 @@ public final class Notices {
             run.run();
         })));
         bars.getChildren().add(bar);
+    }
+
+    /// The bars and notes that wait for an answer, each with its buttons.
+    public List<Node> questions() {
+        return Stream.concat(bars.getChildren().stream(), notes.getChildren().stream().filter(note -> note.getStyleClass().contains("asking"))).toList();
     }
 
     public void close(String id) {

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import javafx.beans.binding.DoubleBinding;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.event.ActionEvent;
 import javafx.geometry.Side;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
@@ -213,16 +214,25 @@ public final class WindowFrame extends BorderPane {
 
     /// Gives the keyboard to the next region.
     ///
-    /// @param step 1 or -1
-    public void walk(int step) {
-        List<Node> stops = Stream.concat(Stream.of(side, canvas, right, lower, sideLine, rightLine, lowerLine), Optional.ofNullable(getLeft()).stream())
+    /// @param step      1 or -1
+    /// @param questions come after the canvas
+    public void walk(int step, List<Node> questions) {
+        List<Node> stops = Stream.<Stream<? extends Node>>of(Stream.of(side, canvas), questions.stream(), Stream.of(right, lower, sideLine, rightLine, lowerLine),
+                        Optional.ofNullable(getLeft()).stream()).<Node>flatMap(each -> each)
                 .filter(stop -> stop.getScene() != null).toList();
         Node owner = getScene().getFocusOwner();
         int at = 0;
         for (int i = 0; i < stops.size(); i++) {
             at = isWithin(owner, stops.get(i)) ? i : at;
         }
-        enter(stops.get(Math.floorMod(at + step, stops.size())));
+        Node next = stops.get(Math.floorMod(at + step, stops.size()));
+        if (questions.contains(next)) {
+            // it goes with its answer
+            next.addEventFilter(ActionEvent.ACTION, _ -> canvas.requestFocus());
+            Optional.ofNullable(next.lookup(".button")).ifPresent(Node::requestFocus);
+        } else {
+            enter(next);
+        }
     }
 
     private void enter(Node stop) {

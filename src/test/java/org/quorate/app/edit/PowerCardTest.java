@@ -3,8 +3,11 @@ package org.quorate.app.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
+import javafx.scene.Node;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
@@ -21,6 +24,18 @@ class PowerCardTest {
     private static Edit move(String host, String rack) {
         return Edit.of("Move",
                 design -> Changes.element(design, ElementId.of(host), Host.class, each -> each.withPlace(Optional.of(ElementId.of(rack)))));
+    }
+
+    @Test
+    void theKeyboardReachesItFromTheCanvas(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.commit(move("node3", "rack-b"));
+        Node canvas = window.lookup("#canvas").query();
+        Frames.after(canvas::requestFocus);
+        window.tap(KeyCode.F6);
+        window.tap(KeyCode.SPACE);
+        assertThat(window.session().undoLabel()).contains("Take power from pdu-b1 and pdu-b2");
+        assertThat(canvas.getScene().getFocusOwner()).isSameAs(canvas);
     }
 
     @Test
