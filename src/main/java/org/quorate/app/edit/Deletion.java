@@ -124,8 +124,10 @@ record Deletion(List<ElementId> chosen, Set<ElementId> all, Design design) {
     }
 
     /// `node3, fence-node3 and location-web-node3-100`: what was chosen first, constraints and levels last, as many as a line holds.
-    String named() {
-        List<String> names = design.topology().elements().stream().filter(element -> all.contains(element.id()))
+    ///
+    /// @param after may lack more than this: what a short form of the file had made for it
+    String named(Design after) {
+        List<String> names = design.topology().elements().stream().filter(element -> !after.topology().elements().contains(element.id()))
                 .sorted(Comparator.comparing((Element element) -> !chosen.contains(element.id()))
                         .thenComparing(element -> element instanceof Constraint || element instanceof FencingLevel))
                 .map(Element::name).distinct().toList();

@@ -251,8 +251,8 @@ public final class EditCommands {
         List<String> left = session.design().scenarios().stream().map(Scenario::name).toList();
         List<String> scenarios = deletion.design().scenarios().stream().map(Scenario::name).filter(name -> !left.contains(name))
                 .map(name -> "“" + name + "”").toList();
-        if (deletion.all().size() > 1 || !scenarios.isEmpty()) {
-            notices.say(DELETED, deletion.named() + " deleted" + (scenarios.isEmpty() ? "."
+        if (deletion.design().topology().elements().size() - session.design().topology().elements().size() > 1 || !scenarios.isEmpty()) {
+            notices.say(DELETED, deletion.named(session.design()) + " deleted" + (scenarios.isEmpty() ? "."
                             : ", and " + Count.of(scenarios.size(), "scenario") + " that cannot be played any more: " + Names.listed(scenarios, 3) + "."),
                     Map.of("Undo", done::takeBack));
         }

@@ -2,6 +2,8 @@ package org.quorate.app.edit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -96,8 +98,21 @@ class DeletingTest {
     @Test
     void theNoteNamesWhatWentAsFarAsALineHasRoom() {
         Design design = Designs.cluster().hosts(30).fence("ipmi3", "fence_ipmilan", "node3").design();
-        assertThat(Deletion.of(design, List.of(Designs.id("node3"))).named()).isEqualTo("node3 and ipmi3");
-        assertThat(Deletion.of(design, design.topology().all(Host.class).map(Host::id).toList()).named()).startsWith("host1, host2, ")
+        assertThat(named(Deletion.of(design, List.of(Designs.id("node3"))))).isEqualTo("node3 and ipmi3");
+        assertThat(named(Deletion.of(design, design.topology().all(Host.class).map(Host::id).toList()))).startsWith("host1, host2, ")
                 .endsWith(" more").hasSizeLessThanOrEqualTo(80);
+    }
+
+    private static String named(Deletion deletion) {
+        return deletion.named(deletion.edit().apply(deletion.design()));
+    }
+
+    @Test
+    void itNamesWhatAShortFormHadMadeForANode(TestWindow window) throws Exception {
+        window.open(Files.copy(Path.of("samples/three-nodes-by-hand.yaml"), window.home().resolve("by-hand.yaml")));
+        window.settle();
+        window.select(window.design().topology().named(Host.class, "node2").orElseThrow().id());
+        window.run(Command.DELETE);
+        assertThat(window.labels(".note .label")).singleElement().asString().contains("fence-pdu-a2", "fence-pdu-b2");
     }
 }
