@@ -97,7 +97,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
 
     public static Legend fencing() {
         return new Legend("Fencing", "who switches off whom, and whether it works", List.of(
-                chip(Verdict.Kind.WORKS, "works, whatever single thing fails"),
+                chip(Verdict.Kind.WORKS, "works as long as the device lives"),
                 chip(Verdict.Kind.CONDITIONAL, "works only if something else lives"),
                 chip(Verdict.Kind.UNKNOWN, "not known: the design does not say enough"), chip(Verdict.Kind.IMPOSSIBLE, "cannot work"),
                 line(LinkKind.FENCING, false, "devices of what is selected, in the order of tries"),

@@ -34,8 +34,9 @@ final class Conclusion {
         if (!snapshot.isSettled() || lost.isEmpty() && back.isEmpty()) {
             return Optional.empty();
         }
-        String again =
-                "%s %s again at %s".formatted(named(back), Count.form(back.size(), "runs", "run"), clock(snapshot, outcome.settled()));
+        long started = outcome.timeline().stream().filter(step -> STARTS.contains(step.kind())).mapToLong(TimelineStep::typical).max()
+                .orElse(outcome.settled());
+        String again = "%s %s again at %s".formatted(named(back), Count.form(back.size(), "runs", "run"), clock(snapshot, started));
         List<String> lines = new ArrayList<>();
         if (!lost.isEmpty() && !back.isEmpty()) {
             lines.add(again + ".");

@@ -77,6 +77,12 @@ class ConsequencesTest {
     }
 
     @Test
+    void whatRunsAgainDoesSoWhenItHasStartedAndNotWhenAllIsOver() throws UnclearEventException {
+        assertThat(rows(template("three-node-remotes-guests"), END, "rack-a").getFirst()).isInstanceOfSatisfying(Verdict.class,
+                end -> assertThat(end.lines()).contains("vm-guest2 and web-2 run again at 1:41."));
+    }
+
+    @Test
     void theEndSaysWhatRunsAgainAndWhatItWaitedFor() throws UnclearEventException {
         Design design = template("scale-out-16-64-64");
         assertThat(rows(design, END, "rack-b").getFirst()).isInstanceOfSatisfying(Verdict.class, end -> {
