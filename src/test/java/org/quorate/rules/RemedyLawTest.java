@@ -25,6 +25,7 @@ import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
+import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.template.Templates;
 
@@ -97,6 +98,13 @@ class RemedyLawTest {
         Design moved = Remedy.change("", sample.topology().named(FencingLevel.class, "fl-node2-3").orElseThrow().id(), FencingLevel.class,
                 level -> level.withIndex("10")).apply(sample);
         assertThat(RemedyLaw.broken(moved, CrmSimulate.find(60))).isEmpty();
+    }
+
+    @Test
+    void aControllerGetsNoAddressOutsideItsNetwork() {
+        Design sample = Templates.named("stretched-two-site").orElseThrow().create(Map.of("nodes", 1, "services", 1));
+        Primitive device = sample.topology().named(Primitive.class, "fence-node2").orElseThrow();
+        assertThat(RemedyLaw.broken(ResourceRemedy.setParameter(device, "ip", "192.0.2.99").apply(sample), Optional.empty())).isEmpty();
     }
 
     @Property(tries = 20, seed = "10", shrinking = ShrinkingMode.OFF)

@@ -3,6 +3,7 @@ package org.quorate.rules.fencing.devices;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
@@ -11,6 +12,8 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.analysis.Verdict.Cause;
 import org.quorate.model.Host;
+import org.quorate.model.ManagementController;
+import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.edit.Edit;
@@ -48,7 +51,7 @@ final class Fen50ReachesItsTarget implements Rule {
                 : ofOutlets(problem, facts, device, node, host, others, alike);
     }
 
-    /// An address that is nobody's may be the right one, and the drawing wrong.
+    /// An address that is nobody's, and in the controller's network, may be the right one, and the drawing wrong.
     private static Problem ofController(Problem problem, Facts facts, FenceDevice device, Node node, Host host, List<FenceDevice> others,
             List<FenceDevice> alike) {
         if (!alike.isEmpty()) {
@@ -60,10 +63,18 @@ final class Fen50ReachesItsTarget implements Rule {
             Problem corrected = own.map(problem::fix).orElse(problem);
             return others.isEmpty() ? corrected : corrected.choice(FenceRemedy.removeTarget(device, node.name()));
         }
+        if (isOutsideItsNetwork(facts, host, device.address().orElseThrow())) {
+            return own.map(problem::fix).orElse(problem);
+        }
         return own.map(edit -> problem.choice(edit).choice(Remedy.change(
                 "Give the management controller of %s the address %s".formatted(host.name(), device.address().orElseThrow()), host.id(),
                 Host.class, each -> each.withController(each.controller().map(controller -> controller.withAddress(device.address()))))))
                 .orElse(problem);
+    }
+
+    private static boolean isOutsideItsNetwork(Facts facts, Host host, String address) {
+        return host.controller().flatMap(ManagementController::port).flatMap(port -> facts.topology().find(port.network(), Network.class))
+                .flatMap(Network::subnet).flatMap(subnet -> Addresses.isIn(address, subnet)).equals(Optional.of(false));
     }
 
     /// A device on another PDU does not cut what this one was to cut.
