@@ -12,6 +12,9 @@ import org.quorate.layout.Sizes;
 /// Its shape says the severity, too.
 final class Badge {
 
+    /// where the sign of a cell ends, in pixels
+    static final double LEAD = 9;
+
     private Badge() {
     }
 
@@ -57,14 +60,14 @@ final class Badge {
         return !view.isFull() && placed.kind() == Kind.FENCE_DEVICE && placed.bounds().width() < 78 * view.unit();
     }
 
-    /// Where a cell has room for a sign: over its bar and the gap before it.
+    /// Where a cell has room for a sign: inside of its border, over its bar.
     static Rect lead(Placed cell, View view) {
         Rect box = cell.bounds();
-        return new Rect(box.x() - 3 * view.unit(), box.y(), 9 * view.unit(), box.height());
+        return new Rect(box.x() + view.unit(), box.y() + view.unit(), (LEAD - 1) * view.unit(), box.height() - 2 * view.unit());
     }
 
     private static boolean isSum(Placed placed) {
-        return placed.kind() == Kind.RACK || placed.isClosed() && placed.kind() == Kind.SITE;
+        return placed.kind() == Kind.RACK || placed.kind() == Kind.FENCE_STRIP || placed.isClosed() && placed.kind() == Kind.SITE;
     }
 
     private static double size(Placed placed, View view) {

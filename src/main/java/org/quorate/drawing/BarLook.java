@@ -1,8 +1,11 @@
 package org.quorate.drawing;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,10 +26,11 @@ final class BarLook implements Look {
 
     private static final double SPLIT = 8;
     /// beside the name of a power distribution unit, in pixels
-    private static final double LEAST_ROOM = 3.5;
+    private static final double LEAST_ROOM = 3.05;
 
     private final Scene scene;
     private final Directory directory;
+    private final Map<Integer, String> widest = new ConcurrentHashMap<>();
 
     BarLook(Scene scene, Directory directory) {
         this.scene = scene;
@@ -120,6 +124,12 @@ final class BarLook implements Look {
                 .flatMap(other -> other.id().element().flatMap(scene.topology()::find).map(Element::name).stream()).toList();
     }
 
+    /// The widest name with as many letters in any rack, so that racks which are alike look alike.
+    private String widest(String name, Font font, Pen pen) {
+        return widest.computeIfAbsent(name.length(), length -> scene.topology().all(Pdu.class).map(Pdu::name)
+                .filter(other -> other.length() == length).max(Comparator.comparingDouble(other -> pen.textWidth(other, font))).orElse(name));
+    }
+
     /// What is left beside the widest of some names and its bar.
     private static double room(Stream<String> names, Font font, Pen pen) {
         return pen.right() - 3 - names.mapToDouble(name -> pen.textWidth(name, font)).max().orElse(0);
@@ -147,7 +157,7 @@ final class BarLook implements Look {
         }
         Font font = Font.text(10, Weight.MEDIUM);
         List<String> names = names(placed);
-        UnaryOperator<String> written = room(names.stream(), font, pen) < LEAST_ROOM ? shortening(names) : UnaryOperator.identity();
+        UnaryOperator<String> written = room(names.stream().map(name -> widest(name, font, pen)), font, pen) < LEAST_ROOM ? shortening(names) : UnaryOperator.identity();
         double room = room(names.stream().map(written), font, pen);
         if (room < LEAST_ROOM) {
             pen.fill(1, 1, pen.width() - 2, pen.height() - 2, color);

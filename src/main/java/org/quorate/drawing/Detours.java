@@ -30,6 +30,8 @@ final class Detours {
     private static final double STRAIGHT = 8;
     /// the same with the head of an arrow
     private static final double ARROW = STRAIGHT + 9;
+    /// a diamond and the gap after it
+    private static final double DIAMOND = 12;
 
     private final ZoomedArrangement seen;
     private final View view;
@@ -68,8 +70,20 @@ final class Detours {
         }
         boolean inward = LinkLook.isInward(link.kind());
         List<Door> starts = inward ? sides(from.bounds(), from.bounds().centerY(), true, STRAIGHT) : port(from.bounds(), route);
-        return way(from, starts, to, sides(to.bounds(), to.bounds().centerY(), true, inward ? ARROW : 2),
+        List<Door> ends = sides(to.bounds(), to.bounds().centerY(), true, inward ? ARROW : 2);
+        return way(from, starts, to, link.end() == Link.End.DIAMOND ? roomy(ends, to, around) : ends,
                 all.stream().filter(other -> other != link).toList());
+    }
+
+    /// The doors at which a diamond touches no other box; all where there is none.
+    private List<Door> roomy(List<Door> doors, Placed to, Set<BoxId> around) {
+        List<Door> roomy = doors.stream().filter(door -> {
+            Point at = door.at();
+            Rect head = part(at, new Point(at.x() + Math.signum(door.porch().x() - at.x()) * DIAMOND * view.unit(),
+                    at.y() + Math.signum(door.porch().y() - at.y()) * DIAMOND * view.unit()));
+            return seen.in(head).stream().noneMatch(box -> !box.equals(to) && isWall(box, around) && box.bounds().overlaps(head));
+        }).toList();
+        return roomy.isEmpty() ? doors : roomy;
     }
 
     /// Where a line leaves its machine; from a chip in the lowest row, below that.

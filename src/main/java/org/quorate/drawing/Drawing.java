@@ -133,8 +133,9 @@ public final class Drawing {
     /// @param sign what texts leave free for a sign that is put there, in pixels
     Group group(Placed placed, View view, double sign) {
         double found = worst(placed, view).map(worst -> Badge.room(placed, view, worst.getValue())).orElse(0.0);
-        double mark = Math.max(Math.max(found, sign), standing.room(placed, view));
-        Pen pen = new Pen(view, measure, placed.bounds(), mark);
+        double signs = Math.max(sign, standing.room(placed, view));
+        Pen pen = Badge.isCell(placed, view) ? new Pen(view, measure, placed.bounds(), signs, found)
+                : new Pen(view, measure, placed.bounds(), 0, Math.max(found, signs));
         look(placed.kind()).ifPresent(look -> look.draw(traces.now(placed), pen));
         Group group = new Group(placed.id(), captions.of(placed), Captions.layer(placed.kind()), placed.bounds().grown(OUTREACH), pen.shapes());
         return lights.on(traces.framed(placed, prospect.isUndisturbed() ? group : standing.of(placed, group, view), view), placed.bounds());
@@ -179,7 +180,7 @@ public final class Drawing {
     }
 
     private Optional<Map.Entry<Severity, Integer>> worst(Placed placed, View view) {
-        return placed.kind() == Box.Kind.RACK && !view.isFull() ? scene.worstInside(placed.box()) : scene.worst(placed.id());
+        return placed.kind() == Box.Kind.RACK && !view.isFull() || strips.isOne(placed, view) ? scene.worstInside(placed.box()) : scene.worst(placed.id());
     }
 
     /// The links of a view: drops of the cluster network always, others as asked for.

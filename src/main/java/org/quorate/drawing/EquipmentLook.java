@@ -135,7 +135,14 @@ final class EquipmentLook implements Look {
             boolean stopped = device.meta("target-role").filter("Stopped"::equalsIgnoreCase).isPresent();
             pen.whole(left, 33, stopped ? "disabled" : device.agent().type(), Font.text(10, Weight.REGULAR), Token.MUTED, pen.right() - 4);
         } else if (pen.height() >= Pixels.LINE - 2) {
-            pen.text(7, pen.height() / 2 + 3.7, names.shortened(placed, device.name()), Font.text(10, Weight.MEDIUM), Token.INK, pen.right() - 2);
+            String name = names.shortened(placed, device.name());
+            Font font = Font.text(10, Weight.MEDIUM);
+            double left = Math.max(7, pen.left() + 2);
+            double baseline = pen.height() / 2 + 3.7;
+            if (pen.text(left, baseline, name, font, Token.INK, pen.right() - 2) == left && pen.left() > 0 && name.length() > 3) {
+                // beside a sign, its end still tells it from its neighbours
+                pen.whole(left, baseline, "…" + name.substring(name.length() - 3), font, Token.INK, pen.right() - 2);
+            }
         }
     }
 }

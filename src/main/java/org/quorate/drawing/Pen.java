@@ -20,19 +20,22 @@ final class Pen {
     private final TextMeasure measure;
     private final Rect box;
     private final double unit;
+    private final double lead;
     private final double reserved;
     private final List<Shape> shapes = new ArrayList<>();
 
     Pen(View view, TextMeasure measure, Rect box) {
-        this(view, measure, box, 0);
+        this(view, measure, box, 0, 0);
     }
 
+    /// @param lead     how much texts leave free at the left edge
     /// @param reserved how much texts leave free at the right edge
-    Pen(View view, TextMeasure measure, Rect box, double reserved) {
+    Pen(View view, TextMeasure measure, Rect box, double lead, double reserved) {
         this.view = view;
         this.measure = measure;
         this.box = box;
         this.unit = view.unit();
+        this.lead = lead;
         this.reserved = reserved;
     }
 
@@ -42,6 +45,11 @@ final class Pen {
 
     double width() {
         return box.width() / unit;
+    }
+
+    /// Where texts may begin.
+    double left() {
+        return lead;
     }
 
     /// Where texts end.

@@ -46,7 +46,12 @@ final class StandingLook {
                 hatch(pen, placed);
                 pen.strongFrame(Token.ERROR);
             }
-            case MOVED -> pen.frame(0, 0, pen.width(), pen.height(), Token.DIM, 1);
+            case MOVED -> {
+                // from afar the row of a service stands so close below the name of its machine that a frame would cut that
+                if (placed.kind() != Box.Kind.SERVICE || view.level() != Level.NAMES) {
+                    pen.frame(0, 0, pen.width(), pen.height(), Token.DIM, 1);
+                }
+            }
             case STARTING, RECOVERED -> pen.brackets(Token.RECOVER, Math.min(14, pen.height() / 2), 3);
             case UNQUORATE -> pen.fill(0, 0, pen.width(), pen.px(6), Token.ERROR);
             case CUT_OFF, RESTING -> pen.strongFrame(Token.WARNING);
@@ -99,7 +104,7 @@ final class StandingLook {
     /// What texts leave free for the sign of a state, in pixels.
     double room(Placed placed, View view) {
         boolean told = !prospect.isUndisturbed() && (prospect.now().of(placed.id()).isPresent() || prospect.wouldBe(placed.id()).isPresent());
-        return told && StandingTags.isSign(placed, view) && !Badge.isCell(placed, view) ? StandingTags.SIGN + 2 : 0;
+        return !told || !StandingTags.isSign(placed, view) ? 0 : Badge.isCell(placed, view) ? Badge.LEAD : StandingTags.SIGN + 2;
     }
 
     /// The tag that says the state, and on a machine the one that says what has come to it; outlined: what would be so.

@@ -21,12 +21,31 @@ final class StripLook implements Look {
     @Override
     public void draw(Placed placed, Pen pen) {
         if (placed.kind() == Box.Kind.TRAY) {
-            heading("Not placed", "what the cluster would not start on any node", Icon.REFUSED, Token.ERROR, pen.view().isFull() ? 13 : 10, pen);
+            heading(notPlaced(placed, pen), "what the cluster would not start on any node", Icon.REFUSED, Token.ERROR, pen.view().isFull() ? 13 : 10, pen);
         } else if (placed.id().part().startsWith("together")) {
             frame(placed, pen);
         } else if (scene.arrangement().find(placed.parent()).filter(parent -> parent.kind() == Box.Kind.FENCE_STRIP).isEmpty()) {
             band(placed, pen);
         }
+    }
+
+    /// Where its tiles have no room, the heading says what they are.
+    private String notPlaced(Placed tray, Pen pen) {
+        List<Box> all = tray.box().children();
+        if (all.isEmpty() || !scene.seen(pen.view()).children(tray).isEmpty()) {
+            return "Not placed";
+        }
+        return all.getFirst().id().element().filter(_ -> all.size() == 1).flatMap(scene.topology()::find)
+                .map(element -> "Not placed: " + element.name())
+                .filter(words -> 2 + pen.textWidth(words, Font.text(10.5, Weight.SEMI_BOLD)) <= pen.width())
+                .orElse("Not placed: " + all.size());
+    }
+
+    /// Whether a band of fence devices is drawn as one box, which stands for them all.
+    boolean isOne(Placed band, View view) {
+        return band.kind() == Box.Kind.FENCE_STRIP && view.level() == Level.NAMES && band.bounds().height() / view.unit() >= Pixels.ROOMY
+                && scene.arrangement().find(band.parent()).filter(parent -> parent.kind() == Box.Kind.FENCE_STRIP).isEmpty()
+                && scene.seen(view).children(band).isEmpty();
     }
 
     /// The heading of fence devices stands below them: above, links have the room.
@@ -35,7 +54,7 @@ final class StripLook implements Look {
         if (pen.view().isFull()) {
             boolean framed = band.box().all().anyMatch(box -> box.id().part().startsWith("together"));
             heading("Fence devices", "shut out a node that is lost" + (framed ? "; all in a frame with + must succeed" : ""), Icon.FENCE_DEVICE, Token.FENCE, pen.height() - 5, pen);
-        } else if (pen.view().level() == Level.NAMES && pen.height() >= Pixels.ROOMY && scene.seen(pen.view()).children(band).isEmpty()) {
+        } else if (isOne(band, pen.view())) {
             asOne(count, pen);
         } else if (pen.view().level() != Level.MAP && pen.height() >= 12) {
             if (pen.view().level() == Level.SQUARES) {

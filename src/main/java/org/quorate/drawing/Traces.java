@@ -85,9 +85,9 @@ record Traces(Map<BoxId, Difference> signs, Optional<Drawing> earlier, Map<BoxId
         return new Group(group.id(), group.name() + ", " + sign.word(), group.layer(), group.bounds(), pen.shapes());
     }
 
-    /// What texts leave free for the sign, in pixels; the names of fence devices need all of their low cells.
+    /// What texts leave free for the sign, in pixels.
     double room(Placed placed, View view) {
-        return Badge.isCell(placed, view) || !signs.containsKey(placed.id()) ? 0 : Badge.room(placed, view, 1);
+        return !signs.containsKey(placed.id()) ? 0 : Badge.isCell(placed, view) ? Badge.LEAD : Badge.room(placed, view, 1);
     }
 
     /// @param inset free at the right of the sign, in pixels

@@ -2,6 +2,7 @@ package org.quorate.drawing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -12,12 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.EveryKind;
 import org.quorate.analysis.Facts;
+import org.quorate.designfile.DesignFile;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Containment;
 import org.quorate.layout.Packing;
 import org.quorate.layout.Placed;
+import org.quorate.layout.Rect;
 import org.quorate.model.Bundle;
 import org.quorate.model.ColocationSetConstraint;
 import org.quorate.model.Components;
@@ -98,5 +101,18 @@ class ConfigurationDrawingTest {
 
     private static List<String> withIcon(List<Group> groups, Icon icon) {
         return groups.stream().filter(group -> group.shapes().stream().anyMatch(shape -> shape instanceof Shape.Glyph glyph && glyph.icon() == icon)).map(Group::name).toList();
+    }
+
+    @Test
+    void aDiamondTouchesOneServiceAlone() throws Exception {
+        Drawing drawing = drawing(DesignFile.read(Path.of("docs/screenshots/configuration.yaml")).design());
+        View view = View.at(1);
+        assertThat(drawing.lines(view, new LinkSet(Set.of(), EnumSet.of(LinkKind.COLOCATION)))).filteredOn(link -> link.end() == Link.End.DIAMOND)
+                .isNotEmpty().allSatisfy(link -> {
+                    Rect head = new Rect(link.route().getLast().x(), link.route().getLast().y(), 0, 0).grown(9);
+                    assertThat(drawing.scene().seen(view).boxes()).as(link.caption())
+                            .filteredOn(box -> box.kind() == Box.Kind.SERVICE || box.kind() == Box.Kind.GROUP)
+                            .filteredOn(box -> box.bounds().overlaps(head)).allMatch(box -> link.ends().contains(box.id()));
+                });
     }
 }

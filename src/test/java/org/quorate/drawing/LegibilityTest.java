@@ -208,4 +208,35 @@ class LegibilityTest {
         assertThat(shapes).filteredOn(shape -> shape instanceof Shape.Frame frame && frame.rect().width() == 54).hasSize(1);
         assertThat(shapes).noneMatch(shape -> shape instanceof Shape.Fill fill && fill.rect().width() == 54);
     }
+
+    private static List<String> texts(Stream<Group> groups) {
+        return groups.flatMap(group -> group.shapes().stream()).filter(Shape.Text.class::isInstance)
+                .map(shape -> ((Shape.Text) shape).text()).toList();
+    }
+
+    @Test
+    void powerUnitsOfEqualRacksAreAllShortenedOrNone() {
+        Drawing drawing = drawing("three-node-remotes-guests");
+        IntStream.range(330, 400).mapToObj(step -> View.at(step / 1000.0))
+                .forEach(view -> assertThat(texts(drawing.scene().seen(view).boxes()
+                        .stream().filter(placed -> placed.kind() == Box.Kind.PDU).map(pdu -> drawing.group(pdu, view))).stream()
+                        .map(text -> text.startsWith("…")).distinct()).as("at " + view.zoom()).hasSize(1));
+    }
+
+    @Test
+    void whatIsLeftOutFromAfarIsStillSpokenOf() {
+        Design design = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of());
+        Scene plain = Scene.of(design);
+        List<Finding> findings = plain.arrangement().boxes().stream().filter(placed -> placed.kind() == Box.Kind.FENCE_DEVICE).limit(2)
+                .map(device -> new Finding("A", Severity.ERROR, "", device.id().element().stream().toList(), List.of(), List.of()))
+                .toList();
+        Drawing drawing = new Drawing(new Scene(design, plain.facts(), plain.arrangement(), findings), FONTS);
+        assertThat(drawing.list(View.at(0.3), LinkSet.NONE).groups()).anyMatch(group -> group.name().equals("2 errors"));
+
+        Placed service = plain.arrangement().boxes().stream().filter(placed -> placed.kind() == Box.Kind.SERVICE).findFirst().orElseThrow();
+        Box tray = new Box(org.quorate.layout.BoxId.ROOT.part("low tray"), Box.Kind.TRAY, List.of(service.box()), 0, false);
+        assertThat(texts(
+                Stream.of(drawing.group(new Placed(tray, new Rect(0, 0, 800, 60), org.quorate.layout.BoxId.ROOT, false), View.at(0.3)))))
+                .contains("Not placed: " + design.topology().find(service.id().element().orElseThrow()).orElseThrow().name());
+    }
 }

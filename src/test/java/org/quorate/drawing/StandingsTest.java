@@ -337,4 +337,14 @@ class StandingsTest {
         assertThat(drawn(at(play("rack-a"), 0), "host:node1", 1).shapes()).filteredOn(Shape.Fill.class::isInstance)
                 .noneMatch(shape -> Palette.HIGH_CONTRAST.color(shape.ink()).equals(Palette.HIGH_CONTRAST.color(Token.INK)));
     }
+
+    @Test
+    void signsStandInsideOfFenceDevicesAndNoFrameCutsAGuest() throws UnclearEventException {
+        DisplayList list = settled("rack-a", 0.43);
+        assertThat(Legibility.faults(list, FONTS)).noneMatch(fault -> fault.contains("guest2") || fault.contains("pdu-a1"));
+        List<Rect> cells = list.groups().stream().filter(group -> group.name().startsWith("fence device")).flatMap(group -> group.shapes().stream().limit(1))
+                .filter(Shape.Fill.class::isInstance).map(ground -> ((Shape.Fill) ground).rect()).toList();
+        assertThat(list.groups()).filteredOn(group -> group.name().equals("cannot work")).hasSize(4)
+                .allMatch(sign -> cells.stream().anyMatch(cell -> cell.contains(sign.bounds())));
+    }
 }

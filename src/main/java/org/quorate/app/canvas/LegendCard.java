@@ -118,7 +118,7 @@ final class LegendCard extends HBox {
         painter.paint(entry.sample());
         Label text = new Label(entry.text());
         text.setMinWidth(USE_PREF_SIZE);
-        HBox row = new HBox(3, sample, text);
+        HBox row = new HBox(8, sample, text);
         row.setAlignment(javafx.geometry.Pos.CENTER_LEFT);
         return row;
     }

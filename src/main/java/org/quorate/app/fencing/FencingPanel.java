@@ -3,7 +3,6 @@ package org.quorate.app.fencing;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Button;
@@ -187,14 +186,13 @@ public final class FencingPanel implements Panel {
         return cell;
     }
 
-    /// Where the reason has no room, what stands before it does: `not known`, `only if`. The result and a click tell the rest.
+    /// Where the reason has no room, the sign stands alone. The result and a click tell the rest.
     private static Label condition(String text) {
         Label label = Labels.of(text, "condition");
         label.setMinWidth(0);
         label.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(label, Priority.ALWAYS);
-        label.widthProperty().subscribe((_, width) -> label.setText(Stream.of(text, text.replaceFirst(":.*", "…"))
-                .filter(words -> width(words, label) <= width.doubleValue()).findFirst().orElse("")));
+        label.widthProperty().subscribe((_, width) -> label.setText(width(text, label) <= width.doubleValue() ? text : ""));
         return label;
     }
 

@@ -155,6 +155,8 @@ class CanvasViewTest {
         run(Command.FIT);
         run(Command.OVERLAY_FENCING);
         Bounds legend = node(robot, "#canvas-legend").getBoundsInParent();
+        assertThat(node(robot, "#canvas-legend").lookupAll("Canvas")).isNotEmpty()
+                .allMatch(sample -> ((javafx.scene.layout.HBox) sample.getParent()).getSpacing() >= 8);
         assertThat(node(robot, "#canvas-legend").isVisible()).isTrue();
         assertThat(bounds(id(Site.class, "hall-1")).getMaxY()).isLessThanOrEqualTo(legend.getMinY());
         robot.clickOn("#canvas-legend-close");

@@ -46,7 +46,7 @@ class FencingPanelTest {
         Frames.pass();
         assertThat(window.lookup(".matrix .text").queryAll()).filteredOn(Text.class::isInstance).extracting(text -> ((Text) text).getText())
                 .anyMatch(text -> text.startsWith("not known: what powers")).anyMatch(text -> text.startsWith("cannot: "))
-                .noneMatch(text -> text.endsWith("...") || text.equals("cannot…"));
+                .noneMatch(text -> text.endsWith("...") || text.endsWith("…"));
     }
 
     @Test
