@@ -202,7 +202,7 @@ public final class OutlinePanel implements Panel {
     private void showCells() {
         for (Node node : tree.lookupAll(".tree-cell")) {
             if (node instanceof LineCell cell && !cell.isEmpty()) {
-                cell.updateItem(cell.getItem(), false);
+                cell.show(cell.getItem(), false);
             }
         }
     }
@@ -312,8 +312,12 @@ public final class OutlinePanel implements Panel {
         @Override
         protected void updateItem(Outline.@Nullable Line line, boolean empty) {
             super.updateItem(line, empty);
-            setText(!empty && line instanceof Outline.Heading(String title) ? title : null);
             setPrefWidth(0);
+            show(line, empty);
+        }
+
+        private void show(Outline.@Nullable Line line, boolean empty) {
+            setText(!empty && line instanceof Outline.Heading(String title) ? title : null);
             if (empty || line == null || line instanceof Outline.Heading
                     || line instanceof Outline.Item(ElementId id) && !session.design().topology().elements().contains(id)) {
                 shown = List.of();

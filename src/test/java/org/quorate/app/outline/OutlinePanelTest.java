@@ -3,8 +3,10 @@ package org.quorate.app.outline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.control.TextField;
 import javafx.scene.control.TreeItem;
 import javafx.scene.control.TreeView;
@@ -28,6 +30,19 @@ import org.quorate.model.edit.Edit;
 /// The tree of the design, in step with the selection.
 @ExtendWith(WindowExtension.class)
 class OutlinePanelTest {
+
+    @Test
+    void anEditThatChangesNoLineLaysOutNeitherItNorTheInspector(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.run(Command.PANEL_OUTLINE);
+        window.settle();
+        Host host = window.design().topology().named(Host.class, "node2").orElseThrow();
+        List<Parent> panels = List.of(window.lookup("#outline .sheet").queryParent(), window.lookup(".inspector").queryParent());
+        Frames.after(() -> {
+            window.session().commit(Edit.put("Edit", host.withWatchdog(Optional.of("/dev/watchdog1"))));
+            assertThat(panels).noneMatch(Parent::isNeedsLayout);
+        });
+    }
 
     @Test
     void treeAndSelectionFollowEachOther(TestWindow window) throws Exception {

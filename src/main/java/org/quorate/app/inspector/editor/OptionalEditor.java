@@ -3,6 +3,7 @@ package org.quorate.app.inspector.editor;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -39,9 +40,16 @@ public final class OptionalEditor<T> implements WideEditor<Optional<T>> {
     public void showAll(List<Optional<T>> values) {
         if (values.stream().allMatch(Optional::isPresent)) {
             inner.showAll(values.stream().flatMap(Optional::stream).toList());
-            node.getChildren().setAll(inner.node(), remove);
+            hold(inner.node(), remove);
         } else {
-            node.getChildren().setAll(add);
+            hold(add);
+        }
+    }
+
+    /// The same nodes again would have the whole form laid out and painted, at each edit of anything.
+    private void hold(Node... shown) {
+        if (!node.getChildren().equals(List.of(shown))) {
+            node.getChildren().setAll(shown);
         }
     }
 
