@@ -2,11 +2,14 @@ package org.quorate.designfile;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Node.Mapping;
 import org.quorate.designfile.yaml.Node.Scalar;
 import org.quorate.designfile.yaml.Node.Sequence;
+import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Info;
 import org.quorate.model.Intentions;
@@ -21,6 +24,7 @@ import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
+import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 
 /// What a design file says of a thing in the machine room or of the design itself, for people who compare: `supplies` is
@@ -33,6 +37,16 @@ public final class ElementEntries {
     /// By their keys, in the order of the file. The name is among them.
     public static Map<String, String> of(PhysicalElement element) {
         return entries(node(element));
+    }
+
+    /// The same with the names of the things that it refers to. The file has their ids, which stay when they are renamed.
+    public static Map<String, String> named(PhysicalElement element, Topology topology) {
+        Map<String, String> entries = of(element);
+        UnaryOperator<String> name = text -> Optional.of(text).filter(ElementId::isValid).map(ElementId::of)
+                .flatMap(id -> topology.find(id, PhysicalElement.class)).map(PhysicalElement::name).orElse(text);
+        ((Mapping) node(element)).entries().stream().filter(entry -> !entry.name().equals("name") && !entry.name().equals("id"))
+                .forEach(entry -> entries.put(entry.name(), text(entry.value(), false, name)));
+        return entries;
     }
 
     public static Map<String, String> of(Info info) {
@@ -57,7 +71,7 @@ public final class ElementEntries {
 
     private static Map<String, String> entries(Node node) {
         Map<String, String> entries = new LinkedHashMap<>();
-        ((Mapping) node).entries().forEach(entry -> entries.put(entry.name(), text(entry.value(), false)));
+        ((Mapping) node).entries().forEach(entry -> entries.put(entry.name(), text(entry.value(), false, UnaryOperator.identity())));
         return entries;
     }
 
@@ -76,14 +90,14 @@ public final class ElementEntries {
         };
     }
 
-    private static String text(Node node, boolean within) {
+    private static String text(Node node, boolean within, UnaryOperator<String> name) {
         return switch (node) {
-            case Scalar scalar -> scalar.text();
+            case Scalar scalar -> name.apply(scalar.text());
             case Sequence sequence -> {
-                String items = sequence.items().stream().map(item -> text(item, true)).collect(Collectors.joining(", "));
+                String items = sequence.items().stream().map(item -> text(item, true, name)).collect(Collectors.joining(", "));
                 yield within ? "[" + items + "]" : items;
             }
-            case Mapping mapping -> mapping.entries().stream().map(entry -> entry.name() + ": " + text(entry.value(), true))
+            case Mapping mapping -> mapping.entries().stream().map(entry -> entry.name() + ": " + text(entry.value(), true, name))
                     .collect(Collectors.joining(", ", "{", "}"));
         };
     }

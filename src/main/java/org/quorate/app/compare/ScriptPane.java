@@ -117,13 +117,18 @@ final class ScriptPane extends VBox {
         return Stream.concat(room.stream().map(ScriptPane::hands).map(Titles::brief), rest.map(LeftOut::message)).toList();
     }
 
-    private static String hands(ObjectChange change) {
+    static String hands(ObjectChange change) {
         return switch (change.kind()) {
             case ADDED -> change.title() + " is new";
             case REMOVED -> change.title() + " goes";
-            case CHANGED -> LineView.place(change).flatMap(ValueChange::after).map(place -> change.title() + " moves to " + place)
-                    .orElseGet(() -> change.title() + " changes in "
-                            + Names.listed(change.values().stream().map(ValueChange::name).toList()));
+            case CHANGED -> {
+                Optional<ValueChange> move = LineView.place(change).filter(place -> place.after().isPresent());
+                List<String> rest =
+                        change.values().stream().filter(value -> !move.equals(Optional.of(value))).map(ValueChange::name).toList();
+                yield change.title() + Stream.concat(move.flatMap(ValueChange::after).map(place -> " moves to " + place).stream(),
+                        rest.isEmpty() ? Stream.empty() : Stream.of(" changes in " + Names.listed(rest)))
+                        .collect(Collectors.joining(" and"));
+            }
         };
     }
 

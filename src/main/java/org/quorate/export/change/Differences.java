@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.NodeIds;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.outline.CibOutline;
@@ -33,7 +34,14 @@ public final class Differences {
     }
 
     /// What an object is called and has, in one of the designs.
-    private record Thing(String title, Optional<ElementId> element, Map<String, String> values) {
+    ///
+    /// @param values by which it is compared
+    /// @param said   the same as they are told
+    private record Thing(String title, Optional<ElementId> element, Map<String, String> values, Map<String, String> said) {
+
+        Thing(String title, Optional<ElementId> element, Map<String, String> values) {
+            this(title, element, values, values);
+        }
 
         ObjectChange changed(Part part, Kind kind, List<ValueChange> changes) {
             return new ObjectChange(part, kind, title, element, changes.stream().map(ValueChange::masked).toList());
@@ -72,7 +80,8 @@ public final class Differences {
         for (String key : keys) {
             Thing old = before.get(key);
             Thing now = after.get(key);
-            List<ValueChange> values = ValueChange.between(old == null ? Map.of() : old.values(), now == null ? Map.of() : now.values());
+            List<ValueChange> values = ValueChange.between(old == null ? Map.of() : old.values(), now == null ? Map.of() : now.values())
+                    .stream().map(value -> new ValueChange(value.name(), said(old, value), said(now, value))).toList();
             if (now == null && old != null) {
                 found.add(old.changed(part, Kind.REMOVED, values));
             } else if (now != null && (old == null || !values.isEmpty())) {
@@ -81,10 +90,15 @@ public final class Differences {
         }
     }
 
+    private static Optional<String> said(@Nullable Thing thing, ValueChange value) {
+        return Optional.ofNullable(thing).map(each -> each.said().get(value.name()));
+    }
+
     private static Map<String, Thing> room(Topology topology) {
         Map<String, Thing> things = new LinkedHashMap<>();
         topology.all(PhysicalElement.class).forEach(element -> things.put(element.id().value(),
-                new Thing(Term.of(element).one() + " " + element.name(), Optional.of(element.id()), ElementEntries.of(element))));
+                new Thing(Term.of(element).one() + " " + element.name(), Optional.of(element.id()), ElementEntries.of(element),
+                        ElementEntries.named(element, topology))));
         return things;
     }
 
