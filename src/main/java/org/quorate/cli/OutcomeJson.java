@@ -80,6 +80,9 @@ final class OutcomeJson implements SimulateCommand.OutcomeReport {
         texts(json, "warningReasons", outcome.warnings().stream().map(Warning::word).toList());
         timeline(json, outcome);
         json.writeStringField("engine", outcome.engine());
+        if (outcome.loopsEstimated()) {
+            json.writeBooleanField("loopsEstimated", true);
+        }
     }
 
     private static void partitions(JsonGenerator json, Outcome outcome) throws IOException {

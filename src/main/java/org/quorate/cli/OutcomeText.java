@@ -56,7 +56,7 @@ final class OutcomeText implements SimulateCommand.OutcomeReport {
         nodes.forEach((node, runs) -> line(out, "runs", "%s: %s".formatted(node, runs.isEmpty() ? "nothing" : String.join(", ", runs))));
         alike(outcome, Turn.IDLE).forEach(fates -> line(out, "stopped",
                 fates.stream().map(Outcome.Fate::instance).collect(Collectors.joining(", ")) + because(fates)));
-        line(out, "engine", outcome.engine());
+        line(out, "engine", outcome.placedBy());
     }
 
     private static void partitions(Outcome outcome, PrintStream out) {
@@ -80,7 +80,7 @@ final class OutcomeText implements SimulateCommand.OutcomeReport {
         outcome.warnings().forEach(warning -> line(out, "warning", warning.text()));
         outcome.timeline().forEach(step -> line(out, time(step), step.text() + (step.origin().isEmpty() ? "" : " [" + step.origin() + "]")));
         outcome.lateness(intentions).ifPresent(text -> line(out, "too slow", text));
-        line(out, "engine", outcome.engine());
+        line(out, "engine", outcome.placedBy());
     }
 
     /// those that have the same reason, and leave the same node where it is named

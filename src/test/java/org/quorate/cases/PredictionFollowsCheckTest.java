@@ -166,6 +166,9 @@ class PredictionFollowsCheckTest {
         assertThat(lost.out()).contains("wait for each other to start").doesNotContain("moved");
         assertThat(List.of(resting, lost)).allSatisfy(answer -> assertThat(answer.lines("engine")).singleElement().asString()
                 .matches(engine.equals("builtin") ? "builtin .estimate." : "crm_simulate \\S+ .ordering loops by Quorate's estimate."));
+        String json = Answer.typing(cib, "simulate", "-", "--now", "--fail", "n1", "--engine", engine, "--format", "json").out();
+        assertThat(json).containsPattern("\"engine\" ?: \"(builtin .estimate.|crm_simulate \\S+)\"");
+        assertThat(json.matches("(?s).*\"loopsEstimated\" ?: true.*")).isEqualTo(engine.equals("crm_simulate"));
     }
 
     @Test

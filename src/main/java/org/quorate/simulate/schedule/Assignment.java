@@ -9,20 +9,22 @@ import org.jspecify.annotations.Nullable;
 
 /// Where every resource instance goes, named as `crm_simulate` names them.
 ///
-/// @param engine who says so: `builtin (estimate)`, or `crm_simulate` with its version, and with what of it is not that tool's
+/// @param engine who says so: `builtin (estimate)`, or `crm_simulate` with its version
 /// @param places by instance, in the order of the configuration
 /// @param fenced nodes that are fenced on the way
-public record Assignment(String engine, Map<String, Placed> places, List<String> fenced) {
+/// @param loopsEstimated whether the built-in engine has overruled another one about what waits in a circle of orders
+public record Assignment(String engine, Map<String, Placed> places, List<String> fenced, boolean loopsEstimated) {
 
     /// the built-in engine's name
     public static final String BUILT_IN = "builtin (estimate)";
 
-    /// follows the name of another engine where the built-in one has overruled it
-    private static final String OWN_LOOPS = " (ordering loops by Quorate's estimate)";
-
     public Assignment {
         places = Collections.unmodifiableMap(new LinkedHashMap<>(places));
         fenced = List.copyOf(fenced);
+    }
+
+    public Assignment(String engine, Map<String, Placed> places, List<String> fenced) {
+        this(engine, places, fenced, false);
     }
 
     public @Nullable Placed place(String instance) {
@@ -34,11 +36,11 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
         Map<String, Placed> promoted = new LinkedHashMap<>(places);
         promoted.replaceAll((instance, placed) -> placed.runs() && later.places.entrySet().stream().anyMatch(other -> other.getValue().role() == Role.PROMOTED
                 && other.getValue().runsOn().equals(placed.runsOn()) && resource(other.getKey()).equals(resource(instance))) ? placed.promoted() : placed);
-        return new Assignment(engineWith(later), promoted, fenced);
+        return new Assignment(engine, promoted, fenced, loopsEstimated || later.loopsEstimated);
     }
 
     /// With the reasons of another engine for what neither of them starts: crm_simulate gives none. What cannot stop stays as that one has it, since
-    /// crm_simulate plans such stops all the same. The engine's name then says so.
+    /// crm_simulate plans such stops all the same.
     public Assignment explainedBy(Assignment other) {
         boolean deadlocked = other.places.values().stream().anyMatch(placed -> placed.reason().filter(Reason.DEADLOCK::equals).isPresent());
         Map<String, Placed> explained = new LinkedHashMap<>(places);
@@ -49,7 +51,7 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
             return stays || waits || isIdle(placed) && isIdle(known) ? known : placed;
         });
         boolean loops = deadlocked || other.places.values().stream().anyMatch(placed -> placed.reason().equals(Optional.of(Reason.CIRCLE)));
-        return new Assignment(loops ? engine + OWN_LOOPS : engine, explained, fenced);
+        return new Assignment(engine, explained, fenced, loops);
     }
 
     private static boolean isIdle(Placed placed) {
@@ -62,11 +64,7 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
         places.forEach((instance, placed) -> placed.runsOn().ifPresent(node -> nodes.put(instance, node)));
         Map<String, Placed> settled = new LinkedHashMap<>(CloneNumbers.kept(later.places, nodes));
         settled.replaceAll((instance, placed) -> placed.from(places.getOrDefault(instance, placed).before()));
-        return new Assignment(engineWith(later), settled, fenced);
-    }
-
-    private String engineWith(Assignment later) {
-        return later.engine.endsWith(OWN_LOOPS) ? later.engine : engine;
+        return new Assignment(engine, settled, fenced, loopsEstimated || later.loopsEstimated);
     }
 
     /// The resource that an instance is of: its name without the number.

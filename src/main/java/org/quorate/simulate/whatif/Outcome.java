@@ -22,9 +22,10 @@ import org.quorate.simulate.quorum.Reason;
 /// @param warnings   what is uncertain or dangerous about it
 /// @param timeline   in the order of the typical times
 /// @param engine     who placed the resources
+/// @param loopsEstimated whether the built-in engine has overruled that one about what waits in a circle of orders
 /// @param after      how the cluster stands then
 public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcome> partitions, List<Fencing> fenced, List<Fate> fates, List<Warning> warnings,
-                      List<TimelineStep> timeline, String engine, ClusterCondition after) {
+                      List<TimelineStep> timeline, String engine, boolean loopsEstimated, ClusterCondition after) {
 
     public Outcome {
         events = List.copyOf(events);
@@ -34,6 +35,11 @@ public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcom
         fates = List.copyOf(fates);
         warnings = List.copyOf(warnings);
         timeline = List.copyOf(timeline);
+    }
+
+    /// The engine's name for people, with what of the answer is not that engine's.
+    public String placedBy() {
+        return loopsEstimated ? engine + " (ordering loops by Quorate's estimate)" : engine;
     }
 
     /// A sentence, if nodes are fenced and the cluster comes to rest later than the design asks for.

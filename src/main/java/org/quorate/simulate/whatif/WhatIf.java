@@ -198,7 +198,7 @@ public final class WhatIf {
         }
         Outcome real = follow(before, Stream.concat(events.stream(), failures.stream()).toList());
         return new Outcome(events, real.dead(), real.partitions(), real.fenced(), real.fates(), real.warnings(), real.timeline(), real.engine(),
-                real.after());
+                real.loopsEstimated(), real.after());
     }
 
     private Outcome follow(ClusterCondition before, List<Event> events) {
@@ -235,7 +235,7 @@ public final class WhatIf {
             warnings.add(new Warning.StopBlocked(blocked, facts.fencing().isEnabled()));
         }
         return new Outcome(events, dead(judged.outage()), partitions, fenced, fates, warnings, timeline, assignment.engine(),
-                after(changed, judged, left, assignment, fates, unstoppable));
+                assignment.loopsEstimated(), after(changed, judged, left, assignment, fates, unstoppable));
     }
 
     private ClusterCondition after(ClusterCondition changed, Judged judged, Set<String> left, Assignment assignment, List<Outcome.Fate> fates,

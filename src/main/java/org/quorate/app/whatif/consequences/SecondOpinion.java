@@ -91,7 +91,7 @@ public final class SecondOpinion {
     }
 
     private static Verdict compared(Outcome ours, Outcome theirs) {
-        String name = theirs.engine();
+        String name = theirs.placedBy();
         List<String> different = new ArrayList<>();
         for (Outcome.Fate fate : ours.fates()) {
             String here = place(Optional.of(fate));
