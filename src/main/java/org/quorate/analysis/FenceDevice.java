@@ -91,6 +91,11 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
 
     /// The address by which the agent reaches the device.
     public Optional<String> address() {
+        return addressOf(primitive);
+    }
+
+    /// The same as a primitive itself states it.
+    public static Optional<String> addressOf(Primitive primitive) {
         return primitive.parameter("ip").or(() -> primitive.parameter("ipaddr")).or(() -> primitive.parameter("ipaddress"));
     }
 

@@ -14,7 +14,10 @@ import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
 import org.quorate.model.NvSet;
 import org.quorate.model.Pdu;
+import org.quorate.model.PhysicalElement;
 import org.quorate.model.Primitive;
+import org.quorate.model.Template;
+import org.quorate.model.Topology;
 import org.quorate.model.Value;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
@@ -34,6 +37,9 @@ public final class UnitAddresses {
     }
 
     private static Design carried(Design before, Design after) {
+        if (!mayDiffer(before.topology(), after.topology())) {
+            return after;
+        }
         Facts now = Facts.of(after.topology());
         Map<ElementId, List<Pair>> pairs = pairs(Facts.of(before.topology())).collect(Collectors.groupingBy(Pair::unit));
         Map<ElementId, String> wanted = pairs.entrySet().stream()
@@ -50,6 +56,23 @@ public final class UnitAddresses {
             }
         }
         return design;
+    }
+
+    /// Whether a unit or a device may have another address. Most edits change none, and need no facts.
+    static boolean mayDiffer(Topology before, Topology after) {
+        return borrows(before) || borrows(after) || !stated(before).equals(stated(after));
+    }
+
+    private static List<Optional<String>> stated(Topology topology) {
+        return Stream.concat(topology.all(PhysicalElement.class).map(UnitAddresses::addressOf),
+                topology.fenceDevices().map(FenceDevice::addressOf)).toList();
+    }
+
+    /// Whether a device may have its address from a template or by a reference.
+    private static boolean borrows(Topology topology) {
+        return topology.all(Template.class).anyMatch(template -> template.agent().standard().equals("stonith"))
+                || topology.fenceDevices().flatMap(device -> device.instanceAttributes().stream()).anyMatch(
+                        set -> set.reference().isPresent() || set.pairs().stream().anyMatch(pair -> pair.value() instanceof Value.Shared));
     }
 
     private static Stream<Pair> pairs(Facts facts) {

@@ -12,6 +12,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
+import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Pdu;
 import org.quorate.model.Primitive;
@@ -63,6 +64,27 @@ class UnitAddressesTest {
         assertThat(get(byDevice, Pdu.class, "pdu-a").address()).contains("10.0.8.5");
         assertThat(get(byDevice, Primitive.class, "p2").parameter("ipaddr")).contains("10.0.8.5");
         assertThat(edited(design, get(byDevice, Pdu.class, "pdu-a"))).isEqualTo(byDevice);
+    }
+
+    @Test
+    void anEditOfSomethingElseIsNotLookedInto() {
+        Design delayed = second("10.0.9.2").param("fence-node2", "pcmk_delay_base", "5s").param("web", "ip", "10.0.0.9").design();
+        assertThat(UnitAddresses.mayDiffer(room.topology(), delayed.topology())).isFalse();
+        assertThat(UnitAddresses.mayDiffer(room.topology(), second("10.0.9.3").design().topology())).isTrue();
+    }
+
+    @Test
+    void anAddressThatADeviceBorrowsIsFollowedToo() {
+        Primitive borrowing = get(room, Primitive.class, "fence-node1").withInstanceAttributes(
+                List.of(NvSet.of(Nv.of("pcmk_host_list", "node1")), NvSet.referringTo("lent")));
+        Design design = Edit.put("", List.of(borrowing, lending("10.0.9.1"))).apply(room);
+        assertThat(get(edited(design, lending("10.0.9.7")), Host.class, "node1").controller().flatMap(ManagementController::address))
+                .contains("10.0.9.7");
+    }
+
+    private Primitive lending(String address) {
+        return get(room, Primitive.class, "web")
+                .withInstanceAttributes(List.of(NvSet.of(Nv.of("ip", address)).withId(Optional.of("lent"))));
     }
 
     private static Designs second(String address) {
