@@ -52,7 +52,11 @@ public final class Addresses {
 
     /// Whether a text is an address or can be the name of a host: `10.0.0.991` is neither.
     public static boolean isPossible(String text) {
-        String address = WITH_PREFIX.matcher(text.strip()).replaceFirst("");
+        return isHost(WITH_PREFIX.matcher(text.strip()).replaceFirst(""));
+    }
+
+    /// The same for a text that is used as it is: without blanks around it or the length of a network.
+    public static boolean isHost(String address) {
         return DIGITS.matcher(address).matches() ? QUAD.matcher(address).matches() && parsed(address).isPresent()
                 : parsed(address).isPresent() || NAME.matcher(address).matches();
     }

@@ -14,6 +14,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Names;
 import picocli.CommandLine.Command;
@@ -59,6 +60,7 @@ final class RenameCommand implements Callable<Integer> {
         Edit edit = DesignText.parse(file.name(), file.comments().text()).followingDevices().with(edit(file.design()));
         files.write(output == null ? input : output, file.with(edit.apply(file.design())));
         streams.err().println(Terminal.line(old + " is now called " + name + "."));
+        Assumed.said(edit.assumed()).map(Terminal::line).ifPresent(streams.err()::println);
         return ExitCode.FINE;
     }
 

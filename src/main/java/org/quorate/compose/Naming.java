@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Fencing;
 import org.quorate.model.ClusterElement;
@@ -21,6 +22,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Score;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.Renaming;
@@ -98,14 +100,14 @@ public final class Naming {
         Optional<Primitive> guest = design.topology().all(Primitive.class).filter(primitive -> asOne && primitive.guestNode().equals(Optional.of(old))
                 && primitive.machine().filter(together::contains).isPresent()).findFirst();
         Edit renamed = guest.map(primitive -> edit.then(Renaming.guestNode(primitive.id(), name)).then(following(primitive, old, name))).orElse(edit)
-                .then(hostOf(together.getFirst(), old, name));
+                .then(hostOf(design, together.getFirst(), name));
         return guest.isPresent() || isNode(design, together) ? fencing(design, old).map(each -> following(each, old, name)).reduce(renamed, Edit::then) : renamed;
     }
 
     /// A constraint whose name is made of what it speaks of stays so, where that name is free.
     private static Edit withConstraints(Edit renaming) {
-        return Edit.of(renaming.label(), before -> {
-            Design after = renaming.apply(before);
+        return renaming.completed((before, renamed) -> {
+            Design after = renamed;
             for (Constraint old : before.topology().all(Constraint.class).toList()) {
                 int form = madeNames(old).indexOf(old.name());
                 Optional<String> wanted = after.topology().find(old.id(), Constraint.class).filter(now -> form >= 0 && now.name().equals(old.name()))
@@ -129,11 +131,13 @@ public final class Naming {
         };
     }
 
-    /// A quorum device that is called after its host stays so, where a host can have the name.
-    private static Edit hostOf(ElementId id, String old, String name) {
-        return Edit.of("", design -> design.topology().find(id, QuorumDevice.class)
-                .filter(device -> device.host().equals(Optional.of(old)) && name.matches("[\\w.:-]+"))
-                .map(device -> Edit.put("", device.withNet(Changes.option(device.net(), "host", Optional.of(name)))).apply(design)).orElse(design));
+    /// A quorum device that is called after its host stays so, where a host can have the name. Whether one has it is not known.
+    private static Edit hostOf(Design design, ElementId id, String name) {
+        boolean follows = Addresses.isHost(name) && design.topology().find(id, QuorumDevice.class)
+                .filter(device -> !device.name().equals(name) && device.host().equals(Optional.of(device.name()))).isPresent();
+        return !follows ? Edit.of("", each -> each) : Edit.of("", each -> Changes.element(each, id, QuorumDevice.class,
+                device -> device.withNet(Changes.option(device.net(), "host", Optional.of(name)))))
+                .assuming(List.of(new Assumed("Host of the quorum device", name)));
     }
 
     /// the fence devices and levels that are for one node alone

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.MachineRole;
 import org.quorate.model.AgentName;
 import org.quorate.model.ClusterNode;
@@ -24,6 +25,7 @@ import org.quorate.model.PowerSupply;
 import org.quorate.model.Primitive;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 
 /// Hosts from the palette and what they are in the cluster. A new host is like the last one of its role (cores, memory,
@@ -44,8 +46,8 @@ final class NewMachine {
         }
         String name = fresh.next(draft.all(Host.class).map(Host::name), "host1");
         Optional<Element> place = onto.flatMap(draft::placeOf);
-        return Verdict.of(Offer.adding("Add host " + name, name + " becomes a host outside the cluster" + where(place),
-                List.of(newHost(name, place, MachineRole.OUTSIDE, List.of()))));
+        return Verdict.of(adding("Add host " + name, name + " becomes a host outside the cluster" + where(place),
+                newHost(name, place, MachineRole.OUTSIDE, List.of())));
     }
 
     Verdict clusterNode(Optional<Element> onto) {
@@ -60,8 +62,15 @@ final class NewMachine {
         String name = fresh.next(draft.all(ClusterNode.class).map(ClusterNode::name), "node1");
         List<String> addresses = addresses();
         Host host = newHost(name, place, MachineRole.MEMBER, addresses);
-        return Verdict.of(named(Offer.adding("Add cluster node " + name, name + " becomes a cluster node with 1 vote" + where(place),
-                List.of(host, node(name, host.id(), addresses)))));
+        return Verdict.of(named(adding("Add cluster node " + name, name + " becomes a cluster node with 1 vote" + where(place),
+                host, node(name, host.id(), addresses))));
+    }
+
+    /// The address of a new host's controller is a guess, and a wrong one fences another machine.
+    private static Offer adding(String label, String effect, Host host, Element... onIt) {
+        List<Assumed> assumed = host.controller().flatMap(ManagementController::address)
+                .map(address -> new Assumed("Management controller", host.name() + " at " + address)).stream().toList();
+        return new Offer(effect, Edit.put(label, Stream.concat(Stream.of(host), Stream.of(onIt)).toList()).assuming(assumed), List.of(host.id()));
     }
 
     /// A cluster without a name cannot be set up, so its first node gives it one.
@@ -83,8 +92,8 @@ final class NewMachine {
         }
         String name = fresh.next(draft.all(Primitive.class).filter(Primitive::isRemoteConnection).map(Primitive::name), "remote1");
         Host host = newHost(name, place, MachineRole.REMOTE, List.of());
-        return Verdict.of(Offer.adding("Add remote node " + name, name + " becomes a remote node" + where(place) + ": no vote",
-                List.of(host, connection(name, host.id()))));
+        return Verdict.of(adding("Add remote node " + name, name + " becomes a remote node" + where(place) + ": no vote",
+                host, connection(name, host.id())));
     }
 
     /// Refused unless the machine has no role in the cluster yet.

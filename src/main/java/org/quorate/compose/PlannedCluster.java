@@ -63,7 +63,7 @@ public final class PlannedCluster {
     }
 
     private void quorumDevice(String host) {
-        if (!host.matches("[\\w.:-]+")) {
+        if (!org.quorate.analysis.Addresses.isHost(host)) {
             throw new IllegalArgumentException("The quorum device needs the name or the address of its host.");
         }
         ElementId id = drop(PaletteItem.QUORUM_DEVICE, 1, List.of()).getFirst();

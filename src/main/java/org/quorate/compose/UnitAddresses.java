@@ -33,7 +33,7 @@ public final class UnitAddresses {
 
     /// The edit, and in the same step the new address for those that agreed with the old one.
     public static Edit keptTogether(Edit edit) {
-        return new Edit(edit.label(), edit.mergeKey(), before -> carried(before, edit.apply(before)));
+        return edit.completed(UnitAddresses::carried);
     }
 
     private static Design carried(Design before, Design after) {

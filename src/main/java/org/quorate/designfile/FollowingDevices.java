@@ -31,7 +31,7 @@ public final class FollowingDevices {
     /// An edit and what follows from it.
     public Edit with(Edit edit) {
         return fencing.isEmpty() ? edit
-                : new Edit(edit.label(), edit.mergeKey(), design -> after(fencing.get(), design, edit.apply(design)));
+                : edit.completed((before, edited) -> after(fencing.get(), before, edited));
     }
 
     private static Design after(HostFencing fencing, Design before, Design edited) {

@@ -43,6 +43,15 @@ class RenameCommandTest {
     }
 
     @Test
+    void aQuorumDevicesNewNameIsOnlyAssumedToBeItsHosts() throws IOException {
+        Files.writeString(file, TEXT + "  quorumDevices: [{name: qnetd1, net: {host: qnetd1}}]\n");
+        assertThat(CommandsTest.run("rename", file.toString(), "qnetd1", "judge").err())
+                .isEqualTo("qnetd1 is now called judge.\nHost of the quorum device assumed: judge.\n");
+        assertThat(CommandsTest.run("rename", file.toString(), "judge", "10.0.0.991").err()).doesNotContain("assumed");
+        assertThat(file).content().contains("host: judge");
+    }
+
+    @Test
     void anIdChoosesAmongThingsOfOneName() {
         assertThat(CommandsTest.run("rename", file.toString(), "--id", "resource.web", "www").code()).isZero();
         assertThat(file)

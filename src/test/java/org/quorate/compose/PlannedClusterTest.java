@@ -70,6 +70,15 @@ class PlannedClusterTest {
                 .withMessage("An address such as 10.0.0.11 is expected, not 10.0.300.1.");
     }
 
+    @ParameterizedTest
+    @CsvSource({"10.0.5.991", "10.0.5.1/24", "the judge"})
+    void aQuorumDeviceNeedsWhatCanBeAHost(String host) {
+        Plan.Machines none = new Plan.Machines(0, "10.0.0.61");
+        Plan plan = new Plan("shop", 2, 2, new Plan.Machines(2, "10.0.0.11"), Optional.empty(), none, none, Optional.empty(),
+                Optional.empty(), Optional.empty(), "admin", true, Optional.of(host));
+        assertThatIllegalArgumentException().isThrownBy(() -> PlannedCluster.of(plan)).withMessageStartingWith("The quorum device needs");
+    }
+
     @Test
     void aCopyOfAHostIsFencedByItsWatchdogToo() {
         Design design = planned(2, 3, 1, 2, Plan.Service.NGINX, "10.0.0.200");

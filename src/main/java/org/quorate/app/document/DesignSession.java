@@ -4,6 +4,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.util.Subscription;
@@ -11,6 +12,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Observed;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.Design;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.History;
 import org.quorate.simulate.Status;
@@ -25,6 +27,7 @@ public final class DesignSession {
     private final List<DesignListener> listeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> savedListeners = new CopyOnWriteArrayList<>();
     private UnaryOperator<Edit> consequences = UnaryOperator.identity();
+    private Consumer<String> sayAssumed = _ -> { };
     private History history;
     private Meaning meaning;
     private long revision;
@@ -66,7 +69,9 @@ public final class DesignSession {
     /// @return whether the edit changed something
     /// @throws IllegalStateException when called from a listener
     public boolean commit(Edit edit) {
-        return change(() -> history.commit(consequences.apply(edit), clock.instant()));
+        boolean changed = change(() -> history.commit(consequences.apply(edit), clock.instant()));
+        Assumed.said(edit.assumed()).filter(_ -> changed).ifPresent(sayAssumed);
+        return changed;
     }
 
     /// Takes back the last step; nothing happens when there is none.
@@ -87,6 +92,11 @@ public final class DesignSession {
     /// Says what each edit of the present design does besides, as part of the same step.
     public void completeEdits(UnaryOperator<Edit> completion) {
         consequences = completion;
+    }
+
+    /// Says who hears what an edit has assumed, in whole sentences.
+    public void sayAssumed(Consumer<String> say) {
+        sayAssumed = say;
     }
 
     /// Puts another design in the place of this one, with a history of its own.

@@ -2,7 +2,9 @@ package org.quorate.model.edit;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -11,7 +13,16 @@ import org.quorate.model.ElementId;
 ///
 /// @param label    what it does, as the undo menu says it: "Rename node1 to alpha"
 /// @param mergeKey edits with the same key that follow each other quickly become one step of the history
-public record Edit(String label, Optional<String> mergeKey, UnaryOperator<Design> change) {
+/// @param assumed  what it fills in without knowing it
+public record Edit(String label, Optional<String> mergeKey, UnaryOperator<Design> change, List<Assumed> assumed) {
+
+    public Edit {
+        assumed = List.copyOf(assumed);
+    }
+
+    public Edit(String label, Optional<String> mergeKey, UnaryOperator<Design> change) {
+        this(label, mergeKey, change, List.of());
+    }
 
     public static Edit of(String label, UnaryOperator<Design> change) {
         return new Edit(label, Optional.empty(), change);
@@ -38,12 +49,21 @@ public record Edit(String label, Optional<String> mergeKey, UnaryOperator<Design
     }
 
     public Edit merging(String key) {
-        return new Edit(label, Optional.of(key), change);
+        return new Edit(label, Optional.of(key), change, assumed);
+    }
+
+    public Edit assuming(List<Assumed> more) {
+        return new Edit(label, mergeKey, change, Stream.concat(assumed.stream(), more.stream()).toList());
+    }
+
+    /// The same edit, with what follows from the designs before and after it.
+    public Edit completed(BinaryOperator<Design> completion) {
+        return new Edit(label, mergeKey, before -> completion.apply(before, apply(before)), assumed);
     }
 
     /// Both, as one step.
     public Edit then(Edit next) {
-        return new Edit(label, mergeKey, design -> next.change.apply(change.apply(design)));
+        return new Edit(label, mergeKey, design -> next.change.apply(change.apply(design)), assumed).assuming(next.assumed);
     }
 
     public Design apply(Design design) {

@@ -1,0 +1,47 @@
+package org.quorate.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import javafx.scene.control.Label;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.Designs;
+import org.quorate.app.action.Command;
+import org.quorate.compose.Naming;
+import org.quorate.compose.UnitAddresses;
+import org.quorate.model.ElementId;
+import org.quorate.model.Network;
+import org.quorate.model.edit.Edit;
+
+@ExtendWith(WindowExtension.class)
+class AssumedTest {
+
+    /// Notes of earlier tests may still be shown.
+    private static List<String> said(TestWindow window, String about) {
+        return window.lookup((Label label) -> String.valueOf(label.getText()).contains(about)).queryAllAs(Label.class).stream()
+                .map(Label::getText).toList();
+    }
+
+    @Test
+    void onlyTheEditThatAssumesSaysSoAndOnce(TestWindow window) throws Exception {
+        window.commit(Edit.of("Add what is known", _ -> Designs.cluster().hosts(1).network("mgmt", Network.Purpose.MANAGEMENT)
+                .switches("sw", "mgmt").controller("host1", "10.0.7.1", "mgmt", "sw").design()));
+        assertThat(said(window, " at 10.0.7.")).isEmpty();
+        window.run(Command.INSERT_CLUSTER_NODE);
+        assertThat(said(window, " at 10.0.7."))
+                .containsExactly("Management controller assumed: node2 at 10.0.7.2. The inspector has the address.");
+        window.run(Command.UNDO);
+        window.run(Command.REDO);
+        assertThat(said(window, " at 10.0.7.")).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aQuorumDevicesNewNameIsOnlyAssumedToBeItsHosts(TestWindow window) throws Exception {
+        window.run(Command.INSERT_QUORUM_DEVICE);
+        ElementId device = window.design().topology().quorumDevice().orElseThrow().id();
+        window.commit(UnitAddresses.keptTogether(Naming.alone(window.design(), device, "judge").choices().getFirst().edit()));
+        assertThat(said(window, "assumed: judge"))
+                .containsExactly("Host of the quorum device assumed: judge. The inspector has the address.");
+    }
+}
