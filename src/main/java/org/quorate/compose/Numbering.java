@@ -117,8 +117,8 @@ public final class Numbering {
     }
 
     /// The addresses that an edit replaces: `node2 10.0.0.47 by 10.0.5.12`
-    public List<String> replaced(Edit edit, Design design) {
-        Topology after = edit.apply(design).topology();
+    public List<String> replaced(Edit edit) {
+        Topology after = edit.apply(draft.design()).topology();
         return rows.stream().flatMap(row -> row.elements().stream().flatMap(element -> row.read().apply(element)
                 .flatMap(old -> after.find(element.id()).flatMap(row.read()).filter(now -> !now.equals(old))
                         .map(now -> "%s %s by %s".formatted(element.name(), old, now))).stream())).toList();

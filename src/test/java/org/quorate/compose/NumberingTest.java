@@ -52,7 +52,7 @@ class NumberingTest {
         Design typed = Edit.put("", get(numbered, ClusterNode.class, "node2").withAddresses(List.of("10.0.0.47"))).apply(numbered);
         Numbering again = new Numbering(typed, facts(typed));
         assertThat(again.sparingEdit(List.of("10.0.0.11", "", "10.0.0.101")).apply(typed)).isEqualTo(typed);
-        assertThat(again.replaced(again.sparingEdit(List.of("10.0.0.11", "10.0.0.47", "")), typed))
+        assertThat(again.replaced(again.sparingEdit(List.of("10.0.0.11", "10.0.0.47", ""))))
                 .containsExactly("remote1 10.0.0.61 by 10.0.0.48");
     }
 

@@ -96,7 +96,7 @@ public final class Wizards {
                 "Type the first address of a row, and the others count up, without those that something else has. "
                         + "A row that you leave as it is keeps its addresses, and gets those that it lacks.",
                 "Number", questions, List.of(), answers -> {
-                    List<String> replaced = numbering.replaced(numbering.sparingEdit(answers), session.design());
+                    List<String> replaced = numbering.replaced(numbering.sparingEdit(answers));
                     return replaced.isEmpty() ? "No address is replaced." : "Replaced: " + Names.listed(replaced, 2) + ".";
                 }, numbering::sparingEdit);
     }
