@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.ColocationSetConstraint;
+import org.quorate.model.ConstraintNames;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -41,7 +42,7 @@ public final class Gathering {
     /// Each runs where the one before it runs.
     public Offer colocated() {
         Fresh fresh = draft.fresh();
-        String name = fresh.wanted("colocation-" + names("-") + "-INFINITY");
+        String name = fresh.wanted(ConstraintNames.colocation(names(), Score.INFINITY));
         Element constraint = resources.size() == 2
                 ? new ColocationConstraint(fresh.id(ColocationConstraint.class, name), name, resources.getLast().name(), Optional.empty(), resources.getFirst().name(),
                         Optional.empty(), Optional.of(Score.INFINITY), Optional.empty(), Optional.empty(), Foreign.NONE)
@@ -52,7 +53,7 @@ public final class Gathering {
     /// Each starts after the one before it, and stops before it.
     public Offer ordered() {
         Fresh fresh = draft.fresh();
-        String name = fresh.wanted("order-" + names("-") + "-mandatory");
+        String name = fresh.wanted(ConstraintNames.mandatoryOrder(names()));
         Element constraint = resources.size() == 2
                 ? new OrderConstraint(fresh.id(OrderConstraint.class, name), name, resources.getFirst().name(), Optional.empty(), resources.getLast().name(),
                         Optional.empty(), Optional.empty(), Optional.empty(), Foreign.NONE)
@@ -61,14 +62,18 @@ public final class Gathering {
     }
 
     public Offer tagged() {
-        return new NewConfiguration(draft).tagging(resources.stream().map(Resource::name).toList());
+        return new NewConfiguration(draft).tagging(names());
     }
 
     private List<ResourceSet> set() {
-        return List.of(ResourceSet.of(resources.stream().map(Resource::name).toList(), Map.of()));
+        return List.of(ResourceSet.of(names(), Map.of()));
+    }
+
+    private List<String> names() {
+        return resources.stream().map(Resource::name).toList();
     }
 
     private String names(String between) {
-        return String.join(between, resources.stream().map(Resource::name).toList());
+        return String.join(between, names());
     }
 }

@@ -8,6 +8,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Components;
+import org.quorate.model.ConstraintNames;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -89,7 +90,7 @@ public final class Linking {
 
     private static Offer order(Draft draft, Resource first, Resource then) {
         Fresh fresh = draft.fresh();
-        String name = fresh.wanted("order-" + first.name() + "-" + then.name() + "-mandatory");
+        String name = fresh.wanted(ConstraintNames.mandatoryOrder(List.of(first.name(), then.name())));
         return Offer.adding("Order " + first.name() + " before " + then.name(), then.name() + " starts after " + first.name(),
                 List.of(new OrderConstraint(fresh.id(OrderConstraint.class, name), name, first.name(), Optional.empty(), then.name(), Optional.empty(),
                         Optional.empty(), Optional.empty(), Foreign.NONE)));
@@ -98,7 +99,7 @@ public final class Linking {
     static Offer colocation(Draft draft, Resource resource, Resource with, Score score) {
         Fresh fresh = draft.fresh();
         boolean together = score.equals(Score.INFINITY);
-        String name = fresh.wanted("colocation-" + resource.name() + "-" + with.name() + "-" + score.text());
+        String name = fresh.wanted(ConstraintNames.colocation(List.of(resource.name(), with.name()), score));
         String effect = together ? resource.name() + " runs where " + with.name() + " runs" : resource.name() + " never runs where " + with.name() + " runs";
         if (together && draft.topology().elements().contains(resource.id()) && draft.facts().locations().areApart(resource, with)) {
             effect += " (it would stop: they have no node in common)";

@@ -10,6 +10,7 @@ import org.quorate.analysis.Preferences;
 import org.quorate.analysis.Resources;
 import org.quorate.model.CibRule;
 import org.quorate.model.Clone;
+import org.quorate.model.ConstraintNames;
 import org.quorate.model.ElementId;
 import org.quorate.model.Foreign;
 import org.quorate.model.LocationConstraint;
@@ -115,7 +116,7 @@ final class Location {
 
     /// The rule that keeps a resource on cluster nodes: without it the scheduler may start it on a remote node.
     LocationConstraint onClusterNodes() {
-        String name = fresh.wanted("location-" + resource);
+        String name = fresh.wanted(ConstraintNames.location(resource));
         return constraint(name, new ByRules(List.of(ON_CLUSTER_NODES)), Optional.empty());
     }
 
@@ -172,12 +173,7 @@ final class Location {
     }
 
     private String generatedName(OnNode place) {
-        return name(resource, place);
-    }
-
-    /// as pcs names it
-    static String name(String resource, OnNode place) {
-        return "location-" + resource + "-" + place.node() + "-" + place.score().text();
+        return ConstraintNames.location(resource, place);
     }
 
     private Stream<LocationConstraint> mine() {

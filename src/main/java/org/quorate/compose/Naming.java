@@ -9,19 +9,16 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Fencing;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.ClusterNode;
-import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Constraint;
+import org.quorate.model.ConstraintNames;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.LocationConstraint;
 import org.quorate.model.Machine;
-import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.RemoteNodeEntry;
-import org.quorate.model.Score;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
@@ -109,26 +106,13 @@ public final class Naming {
         return renaming.completed((before, renamed) -> {
             Design after = renamed;
             for (Constraint old : before.topology().all(Constraint.class).toList()) {
-                int form = madeNames(old).indexOf(old.name());
+                int form = ConstraintNames.of(old).indexOf(old.name());
                 Optional<String> wanted = after.topology().find(old.id(), Constraint.class).filter(now -> form >= 0 && now.name().equals(old.name()))
-                        .map(now -> madeNames(now).get(form)).filter(name -> !name.equals(old.name()));
+                        .map(now -> ConstraintNames.of(now).get(form)).filter(name -> !name.equals(old.name()));
                 after = wanted.isPresent() ? whereFree(old, wanted.get()).apply(after) : after;
             }
             return after;
         });
-    }
-
-    /// The names that drops, links, remedies and pcs give a constraint.
-    private static List<String> madeNames(Constraint constraint) {
-        return switch (constraint) {
-            case LocationConstraint location when location.subject() instanceof LocationConstraint.Named(String resource) ->
-                    location.place() instanceof LocationConstraint.OnNode on
-                            ? List.of(Location.name(resource, on), "location-" + resource + "-" + on.node())
-                            : List.of("location-" + resource, "location-" + resource + "-cluster-nodes");
-            case ColocationConstraint pair -> List.of("colocation-" + pair.resource() + "-" + pair.with() + "-" + pair.score().map(Score::text).orElse(""));
-            case OrderConstraint order -> List.of("order-" + order.first() + "-" + order.then() + "-mandatory");
-            default -> List.of();
-        };
     }
 
     /// A quorum device that is called after its host stays so, where a host can have the name. Whether one has it is not known.

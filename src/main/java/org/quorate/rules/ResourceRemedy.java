@@ -7,6 +7,7 @@ import org.quorate.model.CibRule;
 import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Constraint;
+import org.quorate.model.ConstraintNames;
 import org.quorate.model.Design;
 import org.quorate.model.Elements;
 import org.quorate.model.Foreign;
@@ -87,14 +88,14 @@ public final class ResourceRemedy {
     }
 
     private static Edit locate(String label, String resource, String node, Score score) {
-        return add(label, resource, "location-" + resource + "-" + node, new LocationConstraint.OnNode(node, score));
+        return add(label, resource, ConstraintNames.location(resource, node), new LocationConstraint.OnNode(node, score));
     }
 
     /// Keeps a resource off remote and guest nodes by a rule on `#kind`.
     public static Edit onlyOnClusterNodes(String resource) {
         CibRule notCluster = new CibRule(Optional.empty(), Optional.of("-INFINITY"), Optional.empty(), Optional.empty(), Optional.empty(),
                 List.of(CibRule.NodeExpression.of("#kind", "ne", "cluster")));
-        return add("Keep " + resource + " on cluster nodes", resource, "location-" + resource + "-cluster-nodes",
+        return add("Keep " + resource + " on cluster nodes", resource, ConstraintNames.onClusterNodes(resource),
                 new LocationConstraint.ByRules(List.of(notCluster)));
     }
 
@@ -118,7 +119,7 @@ public final class ResourceRemedy {
     public static Edit colocate(String label, String resource, String with, Score score) {
         return Edit.of(label, design -> {
             Elements elements = design.topology().elements();
-            String name = freeName(elements, "colocation-" + resource + "-" + with);
+            String name = freeName(elements, ConstraintNames.colocation(resource, with));
             return Edit.put(label, new ColocationConstraint(NaturalId.free(elements, ColocationConstraint.class, name), name, resource,
                     Optional.empty(), with, Optional.empty(), Optional.of(score), Optional.empty(), Optional.empty(),
                             Foreign.NONE)).apply(design);
@@ -130,7 +131,7 @@ public final class ResourceRemedy {
         String label = "Start %s after %s is promoted".formatted(resource, clone);
         return Edit.of(label, design -> {
             Elements elements = design.topology().elements();
-            String name = freeName(elements, "order-" + clone + "-" + resource);
+            String name = freeName(elements, ConstraintNames.order(clone, resource));
             OrderConstraint order = elements.of(OrderConstraint.class)
                     .filter(each -> each.first().equals(clone) && each.then().equals(resource)
                             && !each.firstAction().equals(Optional.of("stop")) && !each.firstAction().equals(Optional.of("demote"))).findFirst()
@@ -145,7 +146,7 @@ public final class ResourceRemedy {
         String label = "Run %s where %s is promoted".formatted(resource, clone);
         return Edit.of(label, design -> {
             Elements elements = design.topology().elements();
-            String name = freeName(elements, "colocation-" + resource + "-" + clone);
+            String name = freeName(elements, ConstraintNames.colocation(resource, clone));
             ColocationConstraint colocation = elements.of(ColocationConstraint.class)
                     .filter(each -> each.resource().equals(resource) && each.with().equals(clone) && each.nodeAttribute().isEmpty()).findFirst()
                     .orElseGet(() -> new ColocationConstraint(NaturalId.free(elements, ColocationConstraint.class, name), name, resource,

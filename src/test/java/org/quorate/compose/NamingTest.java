@@ -8,15 +8,19 @@ import static org.quorate.compose.Room.id;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.Constraint;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.LocationConstraint.OnNode;
 import org.quorate.model.Primitive;
+import org.quorate.model.Score;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.ResourceRemedy;
 
 class NamingTest {
 
@@ -78,6 +82,19 @@ class NamingTest {
         assertThat(best(design, Naming.alone(design, device, "judge")).topology().quorumDevice().orElseThrow().host()).contains("judge");
         Design described = best(design, Naming.alone(design, device, "the judge"));
         assertThat(best(described, Naming.alone(described, device, "judge")).topology().quorumDevice().orElseThrow().host()).contains("qnetd1");
+    }
+
+    @Test
+    void the_names_that_remedies_and_selections_gave_follow() {
+        Design design = Designs.cluster().nodes(2).resource("a").resource("b").resource("c").design();
+        design = ResourceRemedy.colocate("", "a", "b", Score.INFINITY).then(ResourceRemedy.startAfterPromotion("a", "c")).apply(design);
+        for (List<String> selected : List.of(List.of("a", "c"), List.of("a", "b", "c"))) {
+            Gathering gathering = Gathering.of(design, Room.facts(design), selected.stream().map(Room::id).toList()).orElseThrow();
+            design = gathering.colocated().edit().then(gathering.ordered().edit()).apply(design);
+        }
+        assertThat(best(design, Naming.of(design, id("a"), "z")).topology().all(Constraint.class)).extracting(Constraint::name)
+                .containsExactly("colocation-z-b", "order-c-z", "colocation-z-c-INFINITY", "order-z-c-mandatory", "colocation-z-b-c-INFINITY",
+                        "order-z-b-c-mandatory");
     }
 
     @Test
