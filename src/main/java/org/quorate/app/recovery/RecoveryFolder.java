@@ -1,8 +1,6 @@
 package org.quorate.app.recovery;
 
 import java.io.IOException;
-import java.io.Reader;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -13,21 +11,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.Stream;
 import org.quorate.app.files.FileState;
 import org.quorate.app.files.Run;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
+import org.quorate.designfile.RecoveryNote;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 
 /// The folder of side files: for each design with unsaved edits the design itself (`ID.yaml`, readable by anything that
-/// reads designs) and what it belongs to (`ID.properties`). Safe for one writer an id.
+/// reads designs) and what it belongs to ([RecoveryNote]). Safe for one writer an id.
 public final class RecoveryFolder {
 
     private static final String DESIGN = ".yaml";
-    private static final String ABOUT = ".properties";
 
     private final Path folder;
 
@@ -51,19 +48,16 @@ public final class RecoveryFolder {
         about.setProperty("text", read);
         about.setProperty("saved", saved);
         about.setProperty("written", now.toString());
-        original.ifPresent(file -> about.setProperty("original", file.toAbsolutePath().toString()));
         for (int i = 0; i < changes.size(); i++) {
             about.setProperty("change." + i, changes.get(i));
         }
-        StringWriter text = new StringWriter();
-        about.store(text, null);
-        replace(folder.resolve(id + ABOUT), text.toString());
+        replace(RecoveryNote.file(folder, id), new RecoveryNote(id, original, about).text());
         replace(folder.resolve(id + DESIGN), DesignText.print(design, Comments.NONE));
     }
 
     void delete(String id) throws IOException {
         Files.deleteIfExists(folder.resolve(id + DESIGN));
-        Files.deleteIfExists(folder.resolve(id + ABOUT));
+        Files.deleteIfExists(RecoveryNote.file(folder, id));
     }
 
     /// Removes what nobody wants any more.
@@ -89,23 +83,13 @@ public final class RecoveryFolder {
 
     /// @param running whether the program still runs that has written them
     private List<Leftover> all(boolean running) {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith(ABOUT)).flatMap(about -> read(about, running).stream())
-                    .sorted(java.util.Comparator.comparing(Leftover::written).reversed()).toList();
-        } catch (IOException unreadable) {
-            return List.of();
-        }
+        return RecoveryNote.in(folder).stream().flatMap(note -> read(note, running).stream())
+                .sorted(java.util.Comparator.comparing(Leftover::written).reversed()).toList();
     }
 
-    private Optional<Leftover> read(Path file, boolean running) {
-        String name = file.getFileName().toString();
-        String id = name.substring(0, name.length() - ABOUT.length());
-        Properties about = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            about.load(reader);
+    private Optional<Leftover> read(RecoveryNote note, boolean running) {
+        Properties about = note.about();
+        try {
             if (Run.read(about).isAlive() != running) {
                 return Optional.empty();
             }
@@ -113,8 +97,8 @@ public final class RecoveryFolder {
             for (int i = 0; about.containsKey("change." + i); i++) {
                 changes.add(about.getProperty("change." + i));
             }
-            return Optional.of(new Leftover(id, Optional.ofNullable(about.getProperty("original")).map(Path::of), FileState.read(about),
-                    Instant.parse(about.getProperty("written", "")), changes, DesignFile.read(folder.resolve(id + DESIGN)).design(),
+            return Optional.of(new Leftover(note.id(), note.original(), FileState.read(about),
+                    Instant.parse(about.getProperty("written", "")), changes, DesignFile.read(folder.resolve(note.id() + DESIGN)).design(),
                     about.getProperty("text", ""), about.getProperty("saved", "")));
         } catch (IOException | UnusableFileException | IllegalArgumentException | DateTimeException broken) {
             return Optional.empty();
