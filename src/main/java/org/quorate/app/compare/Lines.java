@@ -27,7 +27,6 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
     private static final String REST = "rest";
     private static final String MOVES = "moves";
     private static final int MOST_MOVES = 4;
-    private static final int MOST_VALUES = 8;
 
     /// By what they mean, the worst first; what means nothing by itself stands folded at the end.
     List<Line> byConsequence() {
@@ -44,7 +43,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         List<ObjectChange> paperwork = compared.comparison().paperwork();
         if (!paperwork.isEmpty()) {
             ObjectChange.Part part = ObjectChange.Part.DESIGN;
-            group(lines, "part " + part, part(part), icon(part), "unknown-icon", false, changed(paperwork, MOST_VALUES));
+            group(lines, "part " + part, part(part), icon(part), "unknown-icon", false, changed(paperwork));
         }
         survival(lines);
         return lines;
@@ -70,7 +69,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         for (ObjectChange.Part part : ObjectChange.Part.values()) {
             List<ObjectChange> changes = compared.comparison().all().stream().filter(change -> change.part() == part).toList();
             if (!changes.isEmpty()) {
-                group(lines, "part " + part, part(part), icon(part), "unknown-icon", false, changed(changes, MOST_VALUES));
+                group(lines, "part " + part, part(part), icon(part), "unknown-icon", false, changed(changes));
             }
         }
         return lines;
@@ -89,7 +88,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
     }
 
     private void inFile(List<Line> lines, String group, String title, List<ObjectChange> changes, FileLines file) {
-        List<Line.Changed> found = changes.stream().flatMap(change -> changed(List.of(change), MOST_VALUES).stream())
+        List<Line.Changed> found = changes.stream().flatMap(change -> changed(List.of(change)).stream())
                 .map(Line.Changed.class::cast)
                 .map(line -> new Line.Changed(group, line.change(), line.value(), true,
                         file.of(line.change(), line.value().filter(_ -> line.change().kind() == Kind.CHANGED))))
@@ -126,7 +125,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
                     inside.add(new Line.Said("", "before", consequence.before(), ""));
                     inside.add(new Line.Said("", "now", consequence.now(), style));
                 }
-                inside.addAll(changed(reasons.because().getOrDefault(consequence, List.of()), 3));
+                inside.addAll(changed(reasons.because().getOrDefault(consequence, List.of())));
                 group(lines, consequence.key(), consequence.headline(),
                         consequence.severity().map(Severities::code).orElse("mdi2c-check-circle"),
                         consequence.severity().map(Severities::style).orElse("ok-icon"), false, inside);
@@ -137,7 +136,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
     private void kept(List<Line> lines, Reasons reasons) {
         List<Line> inside = new ArrayList<>();
         reasons.kept().forEach((change, without) -> {
-            inside.addAll(changed(List.of(change), 1));
+            inside.addAll(changed(List.of(change)));
             inside.add(new Line.Said("", "without", without.now().isEmpty() ? without.headline() : without.now(), "muted"));
         });
         if (!inside.isEmpty()) {
@@ -166,7 +165,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         if (!rest.isEmpty()) {
             String text = compared.reasons().isEmpty() ? Count.of(rest.size(), "difference") + ", whose consequences are being sought"
                     : Count.of(rest.size(), "difference") + " without a consequence of " + (rest.size() == 1 ? "its" : "their") + " own";
-            group(lines, REST, text, "mdi2m-minus", "unknown-icon", compared.reasons().isPresent() && !lines.isEmpty(), changed(rest, 2));
+            group(lines, REST, text, "mdi2m-minus", "unknown-icon", compared.reasons().isPresent() && !lines.isEmpty(), changed(rest));
         }
     }
 
@@ -183,12 +182,12 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         }
     }
 
-    /// @param most values of each
-    private static List<Line> changed(List<ObjectChange> changes, int most) {
+    /// Of what changes every value, so that none hides another; of what comes or goes as a whole the first one.
+    private static List<Line> changed(List<ObjectChange> changes) {
         List<Line> lines = new ArrayList<>();
         for (ObjectChange change : changes) {
             List<ValueChange> values = change.values().stream().filter(value -> !isName(change, value))
-                    .limit(change.kind() == Kind.CHANGED ? most : Math.min(most, 1)).toList();
+                    .limit(change.kind() == Kind.CHANGED ? Long.MAX_VALUE : 1).toList();
             lines.add(new Line.Changed("", change, values.stream().findFirst(), true, Optional.empty()));
             values.stream().skip(1).forEach(value -> lines.add(new Line.Changed("", change, Optional.of(value), false, Optional.empty())));
         }

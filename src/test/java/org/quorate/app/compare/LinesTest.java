@@ -1,0 +1,62 @@
+package org.quorate.app.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
+import org.quorate.app.files.Opened;
+import org.quorate.diff.Consequence;
+import org.quorate.diff.Reasons;
+import org.quorate.export.change.ObjectChange;
+import org.quorate.model.Components;
+import org.quorate.model.Design;
+import org.quorate.model.Host;
+import org.quorate.model.Rack;
+import org.quorate.model.edit.Edit;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
+import org.quorate.template.Templates;
+
+/// No change of an object hides another one: each list has every value that differs, wherever it puts the object.
+class LinesTest {
+
+    @Test
+    void aHostThatMovesAndChanges() {
+        Design before = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Host host = before.topology().named(Host.class, "node3").orElseThrow();
+        Host moved = host.withPlace(before.topology().named(Rack.class, "rack-b").map(Rack::id))
+                .withController(host.controller().map(controller -> controller.withAddress(Optional.of("10.0.9.99"))));
+        listsEveryValue(before, Edit.put("", Components.with(moved, "supplies", List.of())).apply(before));
+    }
+
+    @Test
+    void aResourceWithManyNewValues() {
+        var cluster = Designs.cluster().nodes(3).links(1).fenceEach().resource("web");
+        Design before = cluster.design();
+        for (int number : IntStream.range(0, 12).toArray()) {
+            cluster = cluster.param("web", "option" + number, "on");
+        }
+        listsEveryValue(before, cluster.design());
+    }
+
+    private static void listsEveryValue(Design before, Design after) {
+        Compared compared = Compared.of(Opened.fresh(before, List.of()), Opened.fresh(after, List.of()), new Checker(Rules.standard()));
+        assertThat(compared.comparison().changes()).hasSize(1);
+        ObjectChange change = compared.comparison().changes().getFirst();
+        assertThat(change.values()).hasSizeGreaterThan(2);
+        List<Consequence> consequences = compared.comparison().consequences();
+        Stream<Reasons> places = Stream.concat(Stream.of(new Reasons(Map.of(), Map.of())), consequences.stream().flatMap(
+                each -> Stream.of(new Reasons(Map.of(each, List.of(change)), Map.of()), new Reasons(Map.of(), Map.of(change, each)))));
+        Stream.concat(Stream.of(compared), places.map(compared::with)).map(each -> new Lines(each, Set.of(), true))
+                .flatMap(lines -> Stream.of(lines.byConsequence(), lines.byObject(), lines.byFileLine()))
+                .forEach(list -> assertThat(
+                        list.stream().flatMap(line -> line instanceof Line.Changed changed ? changed.value().stream() : Stream.empty()))
+                        .containsExactlyInAnyOrderElementsOf(change.values()));
+    }
+}
