@@ -18,7 +18,8 @@ import org.quorate.model.edit.Edit;
 import org.quorate.text.Names;
 
 /// What was cut and has not been pasted goes only when the user says so. A note offers it once it has left the clipboard, a question
-/// before its design is left, and the recovery file has it meanwhile.
+/// before its design is left, and the recovery file has it meanwhile. A paste into another design does not count: that is a copy,
+/// without what referred to it, and may never be saved.
 final class Unpasted {
 
     private static final String NOTE = "unpasted";
@@ -116,7 +117,7 @@ final class Unpasted {
             Map<String, Runnable> answers = new LinkedHashMap<>();
             answers.put(PUT_BACK, () -> putBack(dropped));
             answers.put(LEAVE_OUT, () -> dropped.forEach(this::remove));
-            notices.offer(NOTE, "Cut, not pasted, and no longer on the clipboard: %s.".formatted(what(dropped)), answers);
+            notices.offer(NOTE, "Cut, not pasted into this design, and no longer on the clipboard: %s.".formatted(what(dropped)), answers);
         }
     }
 
@@ -131,7 +132,7 @@ final class Unpasted {
     }
 
     private static Edit edit(List<Cut> some) {
-        return Edit.of("Put back %s (cut and not pasted)".formatted(what(some)), now -> {
+        return Edit.of("Put back %s (cut; a paste into another design is only a copy)".formatted(what(some)), now -> {
             Design design = now;
             for (Cut cut : some.reversed()) {
                 design = cut.putBack(design);

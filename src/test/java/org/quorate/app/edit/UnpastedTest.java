@@ -41,7 +41,7 @@ class UnpastedTest {
         Design whole = cutRemote(window);
         window.select(ElementId.of("node3"));
         window.run(second);
-        assertThat(window.labels(NOTE)).containsExactly("Cut, not pasted, and no longer on the clipboard: remote1.");
+        assertThat(window.labels(NOTE)).containsExactly("Cut, not pasted into this design, and no longer on the clipboard: remote1.");
         window.fire("Put back");
         assertThat(window.labels(NOTE)).isEmpty();
         assertThat(window.design().topology().find(REMOTE)).isEqualTo(whole.topology().find(REMOTE));

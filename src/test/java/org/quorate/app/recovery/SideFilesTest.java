@@ -33,7 +33,7 @@ class SideFilesTest {
 
     private static final ElementId SPARE = ElementId.of("spare");
     private static final ElementId REMOTE = ElementId.of("remote1");
-    private static final String PUT_BACK = "Put back remote1 (cut and not pasted)";
+    private static final String PUT_BACK = "Put back remote1 (cut; a paste into another design is only a copy)";
 
     @Test
     void editsAreKeptUntilTheyAreSaved(TestWindow window) throws Exception {
