@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.quorate.app.action.Command;
 import org.quorate.app.compare.CompareMode;
 import org.quorate.app.compare.Version;
-import org.quorate.app.files.BothChanges;
 import org.quorate.app.files.FileCommands;
 import org.quorate.app.files.FileState;
+import org.quorate.app.files.MergeTrial;
 import org.quorate.app.files.Opened;
 import org.quorate.app.recovery.Autosave;
 import org.quorate.app.recovery.Leftover;
@@ -37,6 +37,8 @@ final class DiskNotices {
     private final FileCommands files;
     private final RecoveryFolder recovery;
     private final Autosave autosave;
+    /// the design of which the bar says that it does not go with the file
+    private Optional<Design> conflicting = Optional.empty();
 
     /// @param recovery has what other windows have not saved yet
     /// @param autosave of this window
@@ -48,11 +50,22 @@ final class DiskNotices {
         this.recovery = recovery;
         this.autosave = autosave;
         work.store().listen(() -> notices.close(CHANGED));
+        work.session().listen((_, _) -> renewConflict());
+    }
+
+    /// An edit or an undo may have ended it.
+    private void renewConflict() {
+        if (conflicting.filter(design -> design != work.session().design()).isPresent()) {
+            conflicting = Optional.empty();
+            if (work.store().isChangedOnDisk()) {
+                tellChanged();
+            }
+        }
     }
 
     /// @param replaces whether the file no longer holds the design that was saved
-    /// @param merges   whether the edits here and those in the file go together
-    private record Change(String words, boolean replaces, boolean merges) {
+    /// @param trial    whether the edits here and those in the file go together
+    private record Change(String words, boolean replaces, MergeTrial trial) {
     }
 
     /// The file holds something else than when it was read. The window may have the only copy then, so the design counts as unsaved.
@@ -60,18 +73,20 @@ final class DiskNotices {
         Optional<Design> saved = work.session().saved();
         Design mine = work.session().design();
         Optional<FileState> told = work.store().onDisk();
-        Supplier<Optional<BothChanges>> both = work.store().bothChanges();
+        Supplier<MergeTrial> trial = work.store().mergeTrial();
         work.store().path().ifPresent(file -> work.tasks().run("Reading " + work.store().name(),
                 _ -> {
                     Design other = Opened.read(file).design();
                     return new Change(
                             saved.map(was -> difference(was, mine, other)).orElse(" since these edits began; Compare shows in what"),
-                            !saved.equals(Optional.of(other)), both.get().isPresent());
+                            !saved.equals(Optional.of(other)), trial.get());
                 }, change -> {
                     if (change.replaces() && work.store().isChangedOnDisk()) {
                         work.session().markLost(true);
                     }
-                    ask(told, change.words(), change.merges());
+                    ask(told, change.words(), change.trial());
+                    conflicting = change.trial().obstacle().map(_ -> mine);
+                    renewConflict();
                 },
                 _ -> {
                     work.session().markLost(work.store().isChangedOnDisk());
@@ -99,37 +114,38 @@ final class DiskNotices {
 
     /// @param told       the file of which the bar speaks
     /// @param difference what has changed
-    private void ask(Optional<FileState> told, String difference, boolean merges) {
+    private void ask(Optional<FileState> told, String difference, MergeTrial trial) {
         Map<String, Runnable> answers = new LinkedHashMap<>();
         answers.put("Compare", () -> {
-            ask(told, difference, merges);
+            ask(told, difference, trial);
             compare.compareWithFile();
         });
-        if (merges) {
+        if (trial.both().isPresent()) {
             answers.put("Merge", () -> {
-                ask(told, difference, true);
-                files.mergeWithFile(() -> ask(told, difference, false));
+                ask(told, difference, trial);
+                files.mergeWithFile(this::tellChanged);
             });
         }
         answers.put("Reload", () -> {
-            ask(told, difference, merges);
+            ask(told, difference, trial);
             files.reload();
         });
-        show(told, difference, answers);
+        show(told, difference + "." + trial.obstacle().map(why -> " " + why).orElse(""), answers);
     }
 
     private void askUnreadable(Optional<FileState> told) {
-        show(told, ", and cannot be read as a design any more", Map.of("Show why", () -> {
+        show(told, ", and cannot be read as a design any more.", Map.of("Show why", () -> {
             askUnreadable(told);
             files.reload();
         }));
     }
 
-    private void show(Optional<FileState> told, String difference, Map<String, Runnable> others) {
+    /// @param rest of the bar's text
+    private void show(Optional<FileState> told, String rest, Map<String, Runnable> others) {
         if (work.store().isChangedOnDisk()) {
             Map<String, Runnable> answers = new LinkedHashMap<>(others);
             answers.put("Keep mine", () -> work.store().accept(told));
-            notices.ask(CHANGED, work.store().name() + " has changed on disk" + difference + ".", answers);
+            notices.ask(CHANGED, work.store().name() + " has changed on disk" + rest, answers);
         }
     }
 

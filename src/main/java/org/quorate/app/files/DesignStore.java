@@ -31,7 +31,7 @@ public final class DesignStore {
     private Optional<FileState> state = Optional.empty();
     private Optional<Found> found = Optional.empty();
     private final List<Merge> merges = new ArrayList<>();
-    private volatile Optional<Tried> apart = Optional.empty();
+    private volatile Optional<Apart> apart = Optional.empty();
     private Optional<FileState> unreadable = Optional.empty();
 
     /// What the window knows of its file.
@@ -45,6 +45,9 @@ public final class DesignStore {
     }
 
     private record Tried(Design mine, Optional<FileState> theirs) {
+    }
+
+    private record Apart(Tried tried, Optional<String> obstacle) {
     }
 
     public DesignStore(DesignSession session) {
@@ -172,21 +175,29 @@ public final class DesignStore {
     }
 
     /// Brings together the edits here and those in the file. It takes time, and any thread may ask what is returned.
-    public Supplier<Optional<BothChanges>> bothChanges() {
+    public Supplier<MergeTrial> mergeTrial() {
         Opened mine = present();
         Optional<Design> saved = session.saved();
         return () -> {
             Tried tried = new Tried(mine.design(), mine.path().flatMap(FileState::of));
-            Optional<BothChanges> both = saved.flatMap(base -> BothChanges.of(base, mine));
-            apart = Optional.of(tried).filter(_ -> both.isEmpty());
-            return both;
+            MergeTrial trial = saved.map(base -> MergeTrial.of(base, mine)).orElse(MergeTrial.NOTHING);
+            apart = Optional.of(new Apart(tried, trial.obstacle())).filter(_ -> trial.both().isEmpty());
+            return trial;
         };
     }
 
     /// Whether there are edits here, and nothing is known that keeps them from going with those in the file. It takes no time.
     boolean mayMerge() {
-        return session.saved().filter(base -> !base.equals(session.design())).isPresent() && !isUnreadable()
-                && !apart.equals(Optional.of(new Tried(session.design(), onDisk())));
+        return session.saved().filter(base -> !base.equals(session.design())).isPresent() && !isUnreadable() && apartNow().isEmpty();
+    }
+
+    /// What is known to keep them apart, as a sentence. It takes no time.
+    Optional<String> obstacle() {
+        return apartNow().flatMap(Apart::obstacle);
+    }
+
+    private Optional<Apart> apartNow() {
+        return apart.filter(known -> known.tried().equals(new Tried(session.design(), onDisk())));
     }
 
     /// Takes both as one step, and the file that they were made of for known.

@@ -165,18 +165,19 @@ public final class FileCommands {
     /// @param failed runs when the two do not go together
     public void mergeWithFile(Runnable failed) {
         Opened mine = store.present();
-        Supplier<Optional<BothChanges>> work = store.bothChanges();
-        tasks.run("Merging " + store.name(), progress -> work.get(), both -> {
+        Supplier<MergeTrial> work = store.mergeTrial();
+        tasks.run("Merging " + store.name(), progress -> work.get(), trial -> {
             if (!store.path().equals(mine.path()) || !store.isChangedOnDisk()) {
                 return;
             }
             if (session.design() != mine.design()) {
                 mergeWithFile(failed);
-            } else if (both.isPresent()) {
-                store.take(both.get());
+            } else if (trial.both().isPresent()) {
+                store.take(trial.both().get());
             } else {
                 failed.run();
-                dialogs.tell(store.name() + " cannot be merged.", "Your edits and the file do not go together, or you have none. Compare shows what differs.");
+                dialogs.tell(store.name() + " cannot be merged.",
+                        trial.obstacle().orElse("You have no edits, or the file cannot be read as a design.") + " Compare shows what differs.");
             }
         }, failure -> {
             failed.run();
@@ -326,7 +327,8 @@ public final class FileCommands {
         boolean merges = store.mayMerge();
         boolean reads = !store.isUnreadable();
         String verb = dialogs.choose(name + " has changed on disk since it was opened" + (reads ? "." : ", and cannot be read as a design any more."),
-                (merges ? "Merge: the window gets the changes of both, unless they conflict; look at them, then save.\n" : "")
+                (merges ? "Merge: the window gets the changes of both, unless they conflict; look at them, then save.\n"
+                        : store.obstacle().map(why -> why + "\n").orElse(""))
                 + "Keep mine: your design takes its place, and until the next save what is there now stays beside it as "
                 + name + ".bak." + (reads ? "\nReload: you see what is there now, and lose your changes." : ""),
                 Stream.of("Compare", "Merge", "Save as…", "Keep mine", "Reload", "Cancel").filter(each -> merges || !each.equals("Merge"))

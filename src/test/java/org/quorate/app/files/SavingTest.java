@@ -29,6 +29,7 @@ import org.quorate.export.cib.CibExporter;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
+import org.quorate.model.Rack;
 import org.quorate.model.edit.Edit;
 import org.quorate.template.Templates;
 
@@ -36,6 +37,7 @@ import org.quorate.template.Templates;
 @ExtendWith(WindowExtension.class)
 class SavingTest {
 
+    private static final String CONFLICT = "both have changed topology › racks › rack-a › name.";
     private static final ElementId SPARE = ElementId.of("spare");
 
     @Test
@@ -244,10 +246,35 @@ class SavingTest {
         window.dialogs().willAnswer("Merge");
         window.run(Command.SAVE);
         window.settle();
-        assertThat(window.dialogs().asked().getLast()).startsWith("three-node.yaml cannot be merged.");
+        assertThat(window.dialogs().asked().getLast()).startsWith("three-node.yaml cannot be merged.").contains(CONFLICT);
         assertThat(window.design()).isSameAs(mine);
         window.run(Command.SAVE);
-        assertThat(window.dialogs().asked().getLast()).contains("Keep mine").doesNotContain("Merge");
+        assertThat(window.dialogs().asked().getLast()).contains("Keep mine", CONFLICT).doesNotContain("Merge");
+    }
+
+    @Test
+    void theBarNamesAConflictForAsLongAsThereIsOne(TestWindow window) throws Exception {
+        Path file = window.open(TestWindow.threeNodes());
+        Design theirs = Edit.rename(ElementId.of("rack-a"), "west").apply(window.design());
+        window.commit(Edit.put("Add", Host.named(SPARE, "spare")));
+        window.commit(Edit.rename(ElementId.of("rack-a"), "east"));
+        DesignFile.write(file, theirs, Comments.NONE);
+        Frames.until(() -> hasBar(window));
+        assertThat(window.labels("#changed-on-disk .label")).singleElement().asString().endsWith(CONFLICT);
+        window.run(Command.UNDO);
+        Frames.until(() -> window.lookup("Merge").tryQuery().isPresent());
+        assertThat(window.labels("#changed-on-disk .label")).singleElement().asString().doesNotContain(CONFLICT);
+    }
+
+    @Test
+    void theBarSaysWhatOneHasRemovedAndTheOtherNeeds(TestWindow window) throws Exception {
+        Rack empty = new Rack(ElementId.of("rack-z"), "rack-z", Optional.empty());
+        Path file = window.open(Edit.put("", empty).apply(TestWindow.threeNodes()));
+        Design theirs = Edit.remove("", List.of(empty.id())).apply(window.design());
+        window.commit(Edit.put("Add", Host.named(SPARE, "spare").withPlace(Optional.of(empty.id()))));
+        DesignFile.write(file, theirs, Comments.NONE);
+        Frames.until(() -> hasBar(window));
+        assertThat(window.labels("#changed-on-disk .label")).singleElement().asString().contains("together they are no design", "rack-z");
     }
 
     @ParameterizedTest
