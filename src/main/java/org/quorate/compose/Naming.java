@@ -59,7 +59,12 @@ public final class Naming {
         Optional<Element> clash = design.topology().elements().stream()
                 .filter(other -> !together.contains(other.id()) && clashes(element, other, name)).findFirst();
         return clash.map(other -> Verdict.refused("There is another " + name)).orElseGet(() ->
-                Verdict.of(new Offer(element.name() + " is called " + name, withConstraints(edit(design, together, element.name(), name, asOne)), List.of(id))));
+                Verdict.of(new Offer(element.name() + " is called " + name,
+                        withDomainFiles(design, withConstraints(edit(design, together, element.name(), name, asOne))), List.of(id))));
+    }
+
+    private static Edit withDomainFiles(Design design, Edit renaming) {
+        return renaming.assuming(DomainFiles.kept(design, renaming.apply(design)));
     }
 
     /// the element, and what has its name because it is the same thing in the cluster

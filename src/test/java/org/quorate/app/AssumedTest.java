@@ -30,7 +30,7 @@ class AssumedTest {
         assertThat(said(window, " at 10.0.7.")).isEmpty();
         window.run(Command.INSERT_CLUSTER_NODE);
         assertThat(said(window, " at 10.0.7."))
-                .containsExactly("Management controller assumed: node2 at 10.0.7.2. The inspector has the address.");
+                .containsExactly("Management controller assumed: node2 at 10.0.7.2. You can change that in the inspector.");
         window.run(Command.UNDO);
         window.run(Command.REDO);
         assertThat(said(window, " at 10.0.7.")).doesNotHaveDuplicates();
@@ -42,6 +42,6 @@ class AssumedTest {
         ElementId device = window.design().topology().quorumDevice().orElseThrow().id();
         window.commit(UnitAddresses.keptTogether(Naming.alone(window.design(), device, "judge").choices().getFirst().edit()));
         assertThat(said(window, "assumed: judge"))
-                .containsExactly("Host of the quorum device assumed: judge. The inspector has the address.");
+                .containsExactly("Host of the quorum device assumed: judge. You can change that in the inspector.");
     }
 }

@@ -58,6 +58,12 @@ class RenameCommandTest {
                 .hasContent(TEXT.replace("primitive: web", "primitive: www, id: resource.web").replace("resource: web", "resource: www"));
     }
 
+    @Test
+    void aDefinitionThatKeepsTheOldNameIsTold() {
+        assertThat(CommandsTest.run("rename", "samples/three-node-remotes-guests.yaml", "guest1", "mail", "-o", "-").err())
+                .contains("Libvirt definition assumed: vm-mail still has /etc/libvirt/qemu/guest1.xml.");
+    }
+
     @ParameterizedTest
     @CsvSource({"nod7, lion, Did you mean node7?", "web, www, web and resource.web", "node7, node6, There is another node6",
             "node7, home, There is another home", "node7, a b, use letters"})

@@ -36,6 +36,11 @@ final class ElementEdits {
     ///
     /// @throws IllegalArgumentException if the new name cannot be given, or several would have it
     static <R extends Record> Edit of(Form<R> form, List<R> records, UnaryOperator<R> change, Design design) {
+        Edit edit = changing(form, records, change, design);
+        return edit.assuming(AgentChange.assumed(design, edit.apply(design)));
+    }
+
+    private static <R extends Record> Edit changing(Form<R> form, List<R> records, UnaryOperator<R> change, Design design) {
         if (records.size() == 1) {
             return of(form, (Element) records.getFirst(), (Element) change.apply(records.getFirst()), design);
         }
