@@ -103,6 +103,7 @@ public final class OverlayPainter {
     private void selection(CanvasModel model, boolean focused) {
         ZoomedArrangement seen = model.seen();
         boolean thick = colours.palette() == Palette.HIGH_CONTRAST;
+        model.links().ofSelection().forEach(link -> line(link, Token.ACCENT, 3));
         for (ElementId id : model.selection().ids()) {
             seen.show(id).map(Placed::bounds).map(this::screen).ifPresent(bounds -> frame(bounds.grown(Handles.gap(model.viewport())), Token.ACCENT, thick ? 3 : 2));
         }

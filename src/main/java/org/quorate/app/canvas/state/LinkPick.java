@@ -126,6 +126,12 @@ public final class LinkPick {
                 && link.states().element().equals(model.selection().primary()));
     }
 
+    /// The links of what is selected and is nothing but links, such as a constraint.
+    public List<Link> ofSelection() {
+        return drawn.stream().filter(link -> link.states() instanceof Statement.Whole(ElementId id) && model.selection().contains(id))
+                .toList();
+    }
+
     /// The selected link where it would be if it were let go now.
     public Optional<Link> shown() {
         return moving.or(this::selected);
