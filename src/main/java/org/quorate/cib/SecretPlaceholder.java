@@ -10,12 +10,28 @@ import org.quorate.model.Value;
 public final class SecretPlaceholder {
 
     private static final Pattern FORM = Pattern.compile("QUORATE-SECRET\\(([^()]*)\\)");
+    private static final Pattern MASKED = Pattern.compile("\\*{4,}");
 
     private SecretPlaceholder() {
     }
 
     public static String of(Value.Secret secret) {
         return "QUORATE-SECRET(" + secret.name() + ")";
+    }
+
+    /// Whether a value is how cibsecret marks one that it keeps outside of the CIB.
+    public static boolean isKeptOutside(String text) {
+        return text.startsWith("lrm://");
+    }
+
+    /// Whether a value is what crmsh and support archives write in the place of a password.
+    static boolean isMasked(String text) {
+        return MASKED.matcher(text).matches();
+    }
+
+    /// Whether a value stands in the place of a secret, in any of these ways.
+    public static boolean standsForSecret(String text) {
+        return isKeptOutside(text) || isMasked(text) || parse(text).isPresent();
     }
 
     public static Optional<Value.Secret> parse(String text) {

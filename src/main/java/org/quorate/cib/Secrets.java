@@ -4,18 +4,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.quorate.agents.SecretParameters;
 import org.quorate.model.ElementId;
 import org.quorate.model.Value;
 
 /// Replaces what should not be read by everyone by a name for it.
 final class Secrets {
-    /// how cibsecret marks a value that it keeps outside of the CIB
-    private static final String KEPT_OUTSIDE = "lrm://";
-
-    /// what crmsh and support archives write in the place of a password
-    private static final Pattern MASKED = Pattern.compile("\\*{4,}");
 
     private final boolean keep;
     private final Map<String, String> textByName = new LinkedHashMap<>();
@@ -31,10 +25,10 @@ final class Secrets {
         if (named.isPresent()) {
             return named.get();
         }
-        if (MASKED.matcher(text).matches()) {
+        if (SecretPlaceholder.isMasked(text)) {
             return new Value.Secret(nameFor(owner, parameter, text));
         }
-        boolean open = keep || text.isEmpty() || text.startsWith(KEPT_OUTSIDE) || !SecretParameters.isSecret(parameter, text);
+        boolean open = keep || text.isEmpty() || SecretPlaceholder.isKeptOutside(text) || !SecretParameters.isSecret(parameter, text);
         return open ? Value.of(text) : new Value.Secret(nameFor(owner, parameter, text));
     }
 

@@ -164,7 +164,8 @@ final class DesignFiles {
             return List.of(design(old.getFirst()).design(), design(now.getFirst()).design());
         }
         if (!oldIsDesign && !nowIsDesign) {
-            return Importer.comparable(imported(old), imported(ChangedSecrets.named(old, now)));
+            ChangedSecrets.Named named = ChangedSecrets.named(old, now);
+            return Importer.comparable(imported(named.before()), imported(named.after()));
         }
         Design design = design((oldIsDesign ? old : now).getFirst()).design();
         Design other = Importer.drifted(design, imported(oldIsDesign ? now : old));

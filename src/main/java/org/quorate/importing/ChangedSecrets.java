@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.agents.SecretParameters;
 import org.quorate.cib.SecretPlaceholder;
 import org.quorate.cib.XmlElement;
@@ -14,46 +15,39 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.ElementId;
 import org.quorate.model.Value;
 
-/// Two CIBs whose passwords differ: an import would give both the same name, and the difference would not be seen.
+/// The secrets of two CIBs that are compared. An import of each alone would give different passwords the same name, and would leave open
+/// what only a mark in one of them makes a secret.
 public final class ChangedSecrets {
 
-    private final Map<String, String> old = new HashMap<>();
+    private final MarkedSecrets marked;
+    /// the values of each secret parameter, by what has it and its name
+    private final Map<String, List<String>> old = new HashMap<>();
+    private final Map<String, List<String>> fresh = new HashMap<>();
 
-    private ChangedSecrets(XmlElement before) {
-        pairs(before, "").forEach(old::put);
+    /// The files of both, with a name in the place of each marked secret, and a new name for each secret that is another one than before.
+    public record Named(List<NamedText> before, List<NamedText> after) {
     }
 
-    /// The later files, with a new name in the place of each secret that is another one than before.
-    public static List<NamedText> named(List<NamedText> before, List<NamedText> after) throws UnusableFileException {
-        Optional<NamedText> cib = before.stream().filter(ChangedSecrets::isCib).findFirst();
-        List<NamedText> named = new ArrayList<>();
-        for (NamedText text : after) {
-            named.add(cib.isPresent() && isCib(text) ? new ChangedSecrets(parsed(cib.get())).in(text) : text);
+    private ChangedSecrets(MarkedSecrets marked) {
+        this.marked = marked;
+    }
+
+    public static Named named(List<NamedText> before, List<NamedText> after) throws UnusableFileException {
+        Map<NamedText, XmlElement> cibs = new HashMap<>();
+        for (NamedText text : Stream.concat(before.stream(), after.stream()).toList()) {
+            if (Form.of(text.text()) == Form.CIB) {
+                cibs.put(text, XmlText.parseWithStatus(text.name(), text.text()));
+            }
         }
-        return named;
+        ChangedSecrets secrets = new ChangedSecrets(new MarkedSecrets(List.copyOf(cibs.values())));
+        return new Named(secrets.in(before, cibs, secrets.old), secrets.in(after, cibs, secrets.fresh));
     }
 
-    private static boolean isCib(NamedText file) {
-        return Form.of(file.text()) == Form.CIB;
-    }
-
-    private static XmlElement parsed(NamedText text) throws UnusableFileException {
-        return XmlText.parse(text.text());
-    }
-
-    private NamedText in(NamedText after) throws UnusableFileException {
-        XmlElement cib = parsed(after);
-        XmlElement changed = renamed(cib, "");
-        return changed.equals(cib) ? after : new NamedText(after.name(), XmlText.of(changed));
-    }
-
-    /// the secrets of an element, by what has them and their names
-    private static Map<String, String> pairs(XmlElement element, String owner) {
-        Map<String, String> pairs = new HashMap<>();
-        String nearest = owner(element, owner);
-        secret(element).ifPresent(text -> pairs.put(key(element, nearest), text));
-        element.children().forEach(child -> pairs.putAll(pairs(child, nearest)));
-        return pairs;
+    /// @param met gets the values that the earlier files do not have
+    private List<NamedText> in(List<NamedText> files, Map<NamedText, XmlElement> cibs, Map<String, List<String>> met) {
+        return files.stream().map(file -> Optional.ofNullable(cibs.get(file))
+                .flatMap(cib -> Optional.of(renamed(cib, "", "", met)).filter(changed -> !changed.equals(cib)))
+                .map(changed -> new NamedText(file.name(), XmlText.of(changed))).orElse(file)).toList();
     }
 
     private static String owner(XmlElement element, String around) {
@@ -61,22 +55,34 @@ public final class ChangedSecrets {
                 : around;
     }
 
-    private static String key(XmlElement pair, String owner) {
-        return owner + "-" + pair.attribute("name").orElse("");
-    }
-
-    private static Optional<String> secret(XmlElement element) {
-        return element.attribute("value").filter(text -> SecretParameters.isSecret(element.attribute("name").orElse(""), text));
-    }
-
-    private XmlElement renamed(XmlElement element, String owner) {
-        String nearest = owner(element, owner);
+    private XmlElement renamed(XmlElement element, String outerOwner, String outerAgent, Map<String, List<String>> met) {
+        String owner = owner(element, outerOwner);
+        String agent = marked.agent(element, outerAgent);
         Map<String, String> attributes = new LinkedHashMap<>(element.attributes());
-        String key = key(element, nearest);
-        secret(element).filter(text -> old.containsKey(key) && !text.equals(old.get(key))).ifPresent(_ -> {
-            String name = (key + "-new").replaceAll("[^A-Za-z0-9._-]", "-");
-            attributes.put("value", SecretPlaceholder.of(new Value.Secret(ElementId.isValid(name) ? name : "secret-new")));
-        });
-        return new XmlElement(element.name(), attributes, element.children().stream().map(child -> renamed(child, nearest)).toList());
+        String parameter = element.attribute("name").orElse("");
+        String text = element.attribute("value").orElse("");
+        boolean usual = SecretParameters.isSecret(parameter, text);
+        if (usual || !text.isEmpty() && marked.has(agent, parameter)) {
+            String key = owner + "-" + parameter;
+            boolean known = old.getOrDefault(key, List.of()).contains(text);
+            boolean changed = !known && old.containsKey(key) && met != old;
+            List<String> values = (known ? old : met).computeIfAbsent(key, _ -> new ArrayList<>());
+            if (!values.contains(text)) {
+                values.add(text);
+            }
+            // the import names the usual ones that are as before
+            if (!SecretPlaceholder.isKeptOutside(text) && (usual ? changed : SecretPlaceholder.parse(text).isEmpty())) {
+                int number = values.indexOf(text) + 1;
+                attributes.put("value", placeholder(key + (changed ? "-new" : "") + (number > 1 ? "-" + number : "")));
+            }
+        }
+        return new XmlElement(element.name(), attributes,
+                element.children().stream().map(child -> renamed(child, owner, agent, met)).toList());
+    }
+
+    private static String placeholder(String wanted) {
+        String name = wanted.replaceAll("[^A-Za-z0-9._-]", "-");
+        return SecretPlaceholder
+                .of(new Value.Secret(Stream.of(name, "secret" + name).filter(ElementId::isValid).findFirst().orElse("secret-new")));
     }
 }

@@ -7,9 +7,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// `quorate diff`: how it ends, and what it says.
 class DiffCommandTest {
@@ -133,6 +138,49 @@ class DiffCommandTest {
         Answer script = Answer.to("diff", before, after, "--format", "pcs", "--allow-unsafe");
         assertThat(script.out()).contains("new stonith update f1 password=\"$SECRET_F1_PASSWORD_NEW\"");
         assertThat(changes.out() + changes.err() + script.out() + script.err()).doesNotContain("hunter");
+    }
+
+    private static String cib(String first, String second, String status) {
+        return """
+                <cib validate-with="pacemaker-3.7"><configuration><crm_config/><nodes><node id="1" uname="node1"/></nodes><resources>
+                <primitive id="a" class="ocf" provider="shop" type="till"><instance_attributes id="ai">
+                <nvpair id="ap" name="geheim" value="%s"/><nvpair id="au" name="user" value="clerk"/></instance_attributes></primitive>
+                <primitive id="b" class="ocf" provider="shop" type="till"><instance_attributes id="bi">
+                <nvpair id="bp" name="geheim" value="%s"/></instance_attributes></primitive></resources><constraints/></configuration>
+                <status>%s</status></cib>""".formatted(first, second, status);
+    }
+
+    static Stream<Arguments> markedSecrets() {
+        String status = """
+                <node_state id="1" uname="node1" in_ccm="true" crmd="online" join="member" expected="member"><lrm id="1"><lrm_resources>
+                <lrm_resource id="a" class="ocf" provider="shop" type="till"><lrm_rsc_op id="a_last_0" operation="start" call-id="1"
+                rc-code="0" op-status="0" interval="0" op-secure-params=" geheim  user "/>
+                </lrm_resource></lrm_resources></lrm></node_state>""";
+        return Stream.of(Arguments.of(cib("hunter2", "hunter4", ""), cib("lrm://", "hunter4", "")),
+                Arguments.of(cib("lrm://", "hunter2", ""), cib("lrm://", "hunter3", "")),
+                Arguments.of(cib("QUORATE-SECRET(till)", "hunter2", ""), cib("hunter4", "hunter3", "")),
+                Arguments.of(cib("******", "hunter2", ""), cib("******", "hunter3", "")),
+                Arguments.of(cib("hunter2", "hunter4", status), cib("hunter3", "hunter4", "")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("markedSecrets")
+    void whatEitherCibMarksAsASecretIsNotShown(String one, String other) throws IOException {
+        String first = file("one.xml", one);
+        String second = file("other.xml", other.replace("clerk", "cashier"));
+        assertThat(Answer.to("diff", first, first).code()).isZero();
+        for (String format : List.of("text", "json", "pcs")) {
+            for (Answer answer : List.of(Answer.to("diff", first, second, "--format", format, "--allow-unsafe"),
+                    Answer.to("diff", second, first, "--format", format, "--allow-unsafe"))) {
+                assertThat(answer.out() + answer.err()).contains("geheim").containsAnyOf("clerk", "cashier").doesNotContain("hunter");
+            }
+        }
+    }
+
+    @Test
+    void onlyTheMarkedSecretThatChangesIsADifference() throws IOException {
+        Answer answer = Answer.to("diff", file("one.xml", cib("hunter2", "hunter4", "")), file("other.xml", cib("lrm://", "hunter4", "")));
+        assertThat(answer.out()).contains("~ geheim: QUORATE-SECRET(a-geheim) -> lrm://", "0 to add, 1 to change, 0 to remove.");
     }
 
     @Test

@@ -44,7 +44,7 @@ public final class Differences {
         }
 
         ObjectChange changed(Part part, Kind kind, List<ValueChange> changes) {
-            return new ObjectChange(part, kind, title, element, changes.stream().map(ValueChange::masked).toList());
+            return new ObjectChange(part, kind, title, element, changes.stream().map(value -> value.masked(part)).toList());
         }
     }
 

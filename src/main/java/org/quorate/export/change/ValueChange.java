@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.agents.SecretParameters;
+import org.quorate.cib.SecretPlaceholder;
 
 /// A value that two configurations do not have in common.
 ///
@@ -28,19 +29,20 @@ public record ValueChange(String name, Optional<String> before, Optional<String>
     }
 
     /// The same without a password that somebody could read.
-    ValueChange masked() {
-        Optional<String> old = before.map(this::masked);
-        Optional<String> now = after.map(this::masked);
+    ValueChange masked(ObjectChange.Part part) {
+        // in a CIB its name may stand behind that of an operation or a kind of set, and before a rule or a number
+        String parameter = part == ObjectChange.Part.CIB ? name.replaceFirst("( if .*| \\(\\d+\\))$", "").replaceFirst("^.* ", "") : name;
+        Optional<String> old = before.map(value -> masked(parameter, value));
+        Optional<String> now = after.map(value -> masked(parameter, value));
         return new ValueChange(name, old, old.equals(now) ? now.map(text -> text.replace("(secret)", "(new secret)")) : now);
     }
 
-    private String masked(String value) {
-        String parameter = name.replaceFirst("^(meta|utilization) ", "");
+    private String masked(String parameter, String value) {
         boolean marked = before.filter(ValueChange::namesSecret).or(() -> after.filter(ValueChange::namesSecret)).isPresent();
         return !namesSecret(value) && (marked || SecretParameters.isSecret(parameter, value)) ? "(secret)" : value;
     }
 
     private static boolean namesSecret(String value) {
-        return value.contains("QUORATE-SECRET(");
+        return value.contains("QUORATE-SECRET(") || SecretPlaceholder.isKeptOutside(value);
     }
 }
