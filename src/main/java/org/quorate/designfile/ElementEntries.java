@@ -1,14 +1,18 @@
 package org.quorate.designfile;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Node.Mapping;
 import org.quorate.designfile.yaml.Node.Scalar;
 import org.quorate.designfile.yaml.Node.Sequence;
+import org.quorate.model.Components;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Info;
@@ -31,6 +35,9 @@ import org.quorate.model.VirtualMachine;
 /// `{source: pdu-a1, outlet: 3}, {source: pdu-b1}`.
 public final class ElementEntries {
 
+    /// the keys that say which part is meant, and need no word
+    private static final Set<String> SUBJECTS = Set.of("source", "name");
+
     private ElementEntries() {
     }
 
@@ -39,14 +46,35 @@ public final class ElementEntries {
         return entries(node(element));
     }
 
-    /// The same with the names of the things that it refers to. The file has their ids, which stay when they are renamed.
+    /// The same in words, with the names of the things that it refers to: `pdu-a1 outlet 3, pdu-b1`. The file has their ids, which stay
+    /// when they are renamed.
     public static Map<String, String> named(PhysicalElement element, Topology topology) {
-        Map<String, String> entries = of(element);
-        UnaryOperator<String> name = text -> Optional.of(text).filter(ElementId::isValid).map(ElementId::of)
-                .flatMap(id -> topology.find(id, PhysicalElement.class)).map(PhysicalElement::name).orElse(text);
-        ((Mapping) node(element)).entries().stream().filter(entry -> !entry.name().equals("name") && !entry.name().equals("id"))
-                .forEach(entry -> entries.put(entry.name(), text(entry.value(), false, name)));
+        Map<String, String> entries = new LinkedHashMap<>();
+        ((Mapping) node(element)).entries().forEach(entry -> entries.put(entry.name(),
+                entry.name().equals("id") ? element.id().value() : words(entry.value(), part(element, entry), topology)));
         return entries;
+    }
+
+    /// @param value what the node was written of: its type tells a reference from a text
+    private static String words(Node node, Object value, Topology topology) {
+        return switch (node) {
+            case Scalar scalar ->
+                    value instanceof ElementId id ? topology.find(id).map(Element::name).orElse(scalar.text()) : scalar.text();
+            case Sequence sequence -> IntStream.range(0, sequence.items().size())
+                    .mapToObj(i -> words(sequence.items().get(i), ((List<?>) value).get(i), topology)).collect(Collectors.joining(", "));
+            case Mapping mapping when mapping.entries().isEmpty() -> "not described";
+            case Mapping mapping -> mapping.entries().stream().map(entry -> {
+                String words = words(entry.value(), part(value, entry), topology);
+                return (SUBJECTS.contains(entry.name()) ? "" : entry.name() + " ")
+                        + (entry.value() instanceof Sequence ? "[" + words + "]" : words);
+            }).collect(Collectors.joining(" "));
+        };
+    }
+
+    /// In the machine room, each key is the name of a component.
+    private static Object part(Object record, Node.Entry entry) {
+        Object value = Components.get((Record) record, entry.name());
+        return value instanceof Optional<?> present ? present.orElseThrow() : value;
     }
 
     public static Map<String, String> of(Info info) {
@@ -71,7 +99,7 @@ public final class ElementEntries {
 
     private static Map<String, String> entries(Node node) {
         Map<String, String> entries = new LinkedHashMap<>();
-        ((Mapping) node).entries().forEach(entry -> entries.put(entry.name(), text(entry.value(), false, UnaryOperator.identity())));
+        ((Mapping) node).entries().forEach(entry -> entries.put(entry.name(), text(entry.value(), false)));
         return entries;
     }
 
@@ -90,14 +118,14 @@ public final class ElementEntries {
         };
     }
 
-    private static String text(Node node, boolean within, UnaryOperator<String> name) {
+    private static String text(Node node, boolean within) {
         return switch (node) {
-            case Scalar scalar -> name.apply(scalar.text());
+            case Scalar scalar -> scalar.text();
             case Sequence sequence -> {
-                String items = sequence.items().stream().map(item -> text(item, true, name)).collect(Collectors.joining(", "));
+                String items = sequence.items().stream().map(item -> text(item, true)).collect(Collectors.joining(", "));
                 yield within ? "[" + items + "]" : items;
             }
-            case Mapping mapping -> mapping.entries().stream().map(entry -> entry.name() + ": " + text(entry.value(), true, name))
+            case Mapping mapping -> mapping.entries().stream().map(entry -> entry.name() + ": " + text(entry.value(), true))
                     .collect(Collectors.joining(", ", "{", "}"));
         };
     }

@@ -1,8 +1,6 @@
 package org.quorate.app.compare;
 
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ValueChange;
 
@@ -10,8 +8,6 @@ import org.quorate.export.change.ValueChange;
 final class ValueWords {
 
     private static final int LONGEST = 300;
-    /// one without another in it
-    private static final Pattern RECORD = Pattern.compile("\\{(?:source: |name: |(?=[\\w-]+: ))([^{}]*)}");
 
     private ValueWords() {
     }
@@ -28,15 +24,9 @@ final class ValueWords {
 
     private static String words(ObjectChange.Part part, String text) {
         return switch (part) {
-            case MACHINE_ROOM -> text.startsWith("{") ? records(text) : text;
             case CIB, COROSYNC -> text.contains(" ") ? text : text.replace(",", ", ");
-            case DESIGN -> text;
+            case MACHINE_ROOM, DESIGN -> text;
         };
-    }
-
-    private static String records(String text) {
-        String said = RECORD.matcher(text).replaceAll(each -> Matcher.quoteReplacement(each.group(1).replaceAll("[:,] ", " ")));
-        return said.equals(text) ? text : records(said);
     }
 
     private static String shortened(String text) {

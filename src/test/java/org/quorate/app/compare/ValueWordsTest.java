@@ -18,12 +18,6 @@ class ValueWordsTest {
     }
 
     @Test
-    void partsOfAMachineAreSaidInWords() {
-        assertThat(words(Part.MACHINE_ROOM, "{source: c1, outlet: 1}, {source: c2, outlet: 1}", "{source: b1, cable: {port: 3}}"))
-                .isEqualTo("c1 outlet 1, c2 outlet 1 → b1 cable port 3");
-    }
-
-    @Test
     void aListCanBreakAtItsCommas() {
         assertThat(words(Part.CIB, "a,b", "a,c")).isEqualTo("a, b → a, c");
     }
