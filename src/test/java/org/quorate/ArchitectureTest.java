@@ -2,6 +2,7 @@ package org.quorate;
 
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
@@ -101,6 +102,10 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule NO_THREADS_OF_ONES_OWN = noClasses().that().resideOutsideOfPackage("org.quorate.app..")
             .should().callConstructorWhere(target(owner(assignableTo(Thread.class)))).because("the window owns the background work");
+
+    @ArchTest
+    static final ArchRule NO_ANIMATION_AS_A_TIMER = noClasses().that().resideOutsideOfPackage("org.quorate.app.whatif.timeline")
+            .and().doNotHaveSimpleName("WarmUp").should().callMethodWhere(target(name("setCycleCount"))).because("an endless animation wakes JavaFX sixty times a second");
 
     @ArchTest
     static final ArchRule NO_DRAWERS_FOR_LEFTOVERS = noClasses().should().resideInAnyPackage("..util..", "..common..", "..helper..", "..misc..")

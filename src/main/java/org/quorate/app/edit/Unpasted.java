@@ -1,15 +1,12 @@
 package org.quorate.app.edit;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javafx.animation.Animation;
-import javafx.animation.KeyFrame;
-import javafx.animation.Timeline;
-import javafx.application.Platform;
-import javafx.util.Duration;
+import org.quorate.app.control.Repeating;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.shell.Notices;
@@ -33,7 +30,7 @@ final class Unpasted {
     /// the oldest first; undo can make one wait again that does not
     private final List<Cut> cuts = new ArrayList<>();
     /// Nobody tells when a text field or another program takes the clipboard.
-    private final Timeline watch = new Timeline(new KeyFrame(Duration.seconds(1), _ -> Platform.runLater(this::tell)));
+    private final Repeating watch = new Repeating(Duration.ofSeconds(1), this::tell);
     /// those that waited after the last step, which a reload takes out of the history
     private List<Cut> waited = List.of();
     private List<Cut> told = List.of();
@@ -43,7 +40,6 @@ final class Unpasted {
         this.clipboard = clipboard;
         this.dialogs = dialogs;
         this.notices = notices;
-        watch.setCycleCount(Animation.INDEFINITE);
         session.listen((_, _) -> {
             if (!session.isUntouched()) {
                 tell();
@@ -104,7 +100,7 @@ final class Unpasted {
         waited = waiting();
         List<Cut> dropped = waited.stream().filter(cut -> !clipboard.holds(cut)).toList();
         if (dropped.size() < waited.size()) {
-            watch.play();
+            watch.start();
         } else {
             watch.stop();
         }

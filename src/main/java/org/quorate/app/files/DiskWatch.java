@@ -1,12 +1,11 @@
 package org.quorate.app.files;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javafx.application.Platform;
+import org.quorate.app.control.Repeating;
 
 /// Looks every two seconds whether somebody else changed the file, or has it open in another window. Tells once for each change.
 public final class DiskWatch {
@@ -17,10 +16,7 @@ public final class DiskWatch {
     private final Consumer<Boolean> gone;
     private final Consumer<Boolean> shared;
     private final String window = UUID.randomUUID().toString();
-    /// no animation, which would wake JavaFX sixty times a second
-    private final Executor later = CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, Platform::runLater);
-    private boolean watching;
-    private boolean waiting;
+    private final Repeating watch = new Repeating(Duration.ofSeconds(2), this::look);
     /// the changed file that has been told of
     private Optional<FileState> told = Optional.empty();
     private boolean toldGone;
@@ -42,28 +38,18 @@ public final class DiskWatch {
             overruled = false;
             store.path().ifPresentOrElse(file -> openFiles.opened(window, file), () -> openFiles.closed(window));
             lookBeside();
-            if (watching && store.isChangedOnDisk()) {
+            if (watch.isOn() && store.isChangedOnDisk()) {
                 Platform.runLater(this::look);
             }
         });
     }
 
     public void start() {
-        watching = true;
-        if (!waiting) {
-            waiting = true;
-            later.execute(() -> {
-                waiting = false;
-                if (watching) {
-                    start();
-                    look();
-                }
-            });
-        }
+        watch.start();
     }
 
     public void stop() {
-        watching = false;
+        watch.stop();
         openFiles.closed(window);
     }
 
