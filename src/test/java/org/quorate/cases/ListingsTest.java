@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.RealTool;
 import org.quorate.cli.Answer;
 
@@ -70,6 +72,20 @@ class ListingsTest {
     @Test
     void anAddressEndsUpBesideItsServiceInAGuest() {
         assertThat(Answer.to("simulate", "address-in-guest.yaml", "--fail", "rack1").out()).contains("web1 and ip run on guest1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"builtin", "crm_simulate"})
+    void servicesThatAreKeptApartComeBackWithTheirGuests(String engine) throws IOException {
+        if (!engine.equals("builtin")) {
+            RealTool.require(engine);
+        }
+        String sample = Answer.to("new", "--template", "scale-out-16-64-64", "--set", "guests=4", "-o", "-").out();
+        String design = file("apart.yaml", sample.replace("\n  fencingLevels:",
+                "\n    - {colocation: apart, resource: db04, with: db03, score: -INFINITY}\n  fencingLevels:"));
+
+        assertThat(Answer.to("simulate", design, "--fail", "node03,node04", "--engine", engine).out())
+                .contains("restarted  db03 on guest03, db04 on guest04");
     }
 
     @Test

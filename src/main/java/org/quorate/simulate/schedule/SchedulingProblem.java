@@ -152,14 +152,14 @@ public final class SchedulingProblem {
         return !reading.asked.isEmpty() && !told(before, NodeState::online).equals(told(before.running(plan), NodeState::online));
     }
 
-    /// Whether a plan starts something away from the guest node on which it has to be. The scheduler can do so while it recovers
-    /// the guest, and its next plan brings the two together.
-    public boolean partsColocated(Assignment plan) {
+    /// Whether a plan starts something away from the guest node on which it has to be, or leaves it stopped to keep it from one. The
+    /// scheduler can do so while it recovers the guest, which has no name for constraints then, and its next plan puts that right.
+    public boolean misjudgesGuests(Assignment plan) {
         for (Item item : items) {
             for (Colocation tie : item.thisWith) {
-                if (tie.score() >= Score.LIMIT && tie.attribute() == null && runsOn(tie.primary(), plan)
+                if (Math.abs(tie.score()) >= Score.LIMIT && tie.attribute() == null && runsOn(tie.primary(), plan)
                         .filter(there -> node(there).filter(SchedulerNode::isRemote).isPresent()
-                                && !runsOn(item, plan).orElse(there).equals(there)).isPresent()) {
+                                && (tie.score() < 0 ? runsOn(item, plan).isEmpty() : !runsOn(item, plan).orElse(there).equals(there))).isPresent()) {
                     return true;
                 }
             }

@@ -154,7 +154,7 @@ public final class WhatIf {
         if (problem.lacksPromotion(planned)) {
             return planned.promoting(engine.assign(state.running(planned), situation));
         }
-        return problem.isToldOtherwise(state, planned) || problem.partsColocated(planned)
+        return problem.isToldOtherwise(state, planned) || problem.misjudgesGuests(planned)
                 ? planned.followedBy(engine.assign(state.running(planned).banning(situation.banned()), situation)) : planned;
     }
 
