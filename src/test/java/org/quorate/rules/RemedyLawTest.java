@@ -18,6 +18,7 @@ import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.Designs;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
@@ -26,6 +27,7 @@ import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
+import org.quorate.model.Score;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.template.Templates;
 
@@ -105,6 +107,22 @@ class RemedyLawTest {
         Design sample = Templates.named("stretched-two-site").orElseThrow().create(Map.of("nodes", 1, "services", 1));
         Primitive device = sample.topology().named(Primitive.class, "fence-node2").orElseThrow();
         assertThat(RemedyLaw.broken(ResourceRemedy.setParameter(device, "ip", "192.0.2.99").apply(sample), Optional.empty())).isEmpty();
+    }
+
+    @Test
+    void guestsThatAreKeptApartOutliveTheirRack() {
+        Design sample = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of("nodes", 4, "racks", 2, "guests", 5));
+        Design apart = ResourceRemedy.colocate("", "db05", "db03", Score.MINUS_INFINITY).apply(sample);
+
+        assertThat(RemedyLaw.broken(apart, CrmSimulate.find(60))).isEmpty();
+    }
+
+    @Test
+    void machinesShareTheHostThatIsLeft() {
+        Design design = Designs.cluster().nodes(2).quorum("two_node", "1").guest("vm1", "g1").guest("vm2", "g2").resource("A").resource("B")
+                .confine("A", "g1").confine("B", "g2").colocation("A", "B", "-1000").design();
+
+        assertThat(RemedyLaw.broken(design, Optional.empty())).noneMatch(promise -> promise.startsWith("DOM-05"));
     }
 
     @Property(tries = 20, seed = "10", shrinking = ShrinkingMode.OFF)
