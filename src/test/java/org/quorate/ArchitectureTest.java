@@ -105,7 +105,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule NO_ANIMATION_AS_A_TIMER = noClasses().that().resideOutsideOfPackage("org.quorate.app.whatif.timeline")
-            .and().doNotHaveSimpleName("WarmUp").should().callMethodWhere(target(name("setCycleCount"))).because("an endless animation wakes JavaFX sixty times a second");
+            .should().callMethodWhere(target(name("setCycleCount"))).because("an endless animation wakes JavaFX sixty times a second");
 
     @ArchTest
     static final ArchRule NO_DRAWERS_FOR_LEFTOVERS = noClasses().should().resideInAnyPackage("..util..", "..common..", "..helper..", "..misc..")

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
@@ -82,6 +83,21 @@ public final class Drawing {
     /// @param lit empty: nothing steps back
     public Drawing lighting(Optional<Set<BoxId>> lit) {
         return new Drawing(scene, measure, prospect, directory, new Lights(lit), traces);
+    }
+
+    /// The same with other findings.
+    public Drawing marking(List<Finding> found) {
+        return new Drawing(scene.marking(found), measure, prospect, directory, lights, traces);
+    }
+
+    /// Whether the two differ in nothing but what was found.
+    public boolean hasBoxesOf(Drawing other) {
+        return scene.hasBoxesOf(other.scene) && prospect == other.prospect && lights.equals(other.lights) && traces == other.traces;
+    }
+
+    /// Whether a box shows the same of its findings in both.
+    public boolean marksAlike(Drawing other, Placed placed, View view) {
+        return worst(placed, view).equals(other.worst(placed, view));
     }
 
     /// The boxes of what has a vote.

@@ -73,7 +73,14 @@ public final class Scene {
 
     /// The same with what was found marked.
     public Scene marking(List<Finding> found) {
-        return new Scene(design, facts, arrangement, found, promoted);
+        Scene marked = new Scene(design, facts, arrangement, found, promoted);
+        marked.seen = seen;
+        return marked;
+    }
+
+    /// Whether the two differ in nothing but what was found.
+    boolean hasBoxesOf(Scene other) {
+        return design == other.design && facts == other.facts && arrangement == other.arrangement && promoted.equals(other.promoted);
     }
 
     public Design design() {

@@ -174,8 +174,10 @@ public final class CanvasView extends Region implements CanvasSlot {
     /// Marks what was found.
     public void showFindings(List<Finding> found) {
         findings = List.copyOf(found);
-        drawing = draw(model.picture());
-        requestLayout();
+        if (model.probe().isEmpty()) {
+            drawing = drawing.marking(findings);
+            requestLayout();
+        }
     }
 
     /// Marks what is to stay as it is.

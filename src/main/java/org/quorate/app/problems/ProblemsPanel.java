@@ -9,6 +9,7 @@ import javafx.animation.PauseTransition;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.css.PseudoClass;
+import javafx.scene.Scene;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -19,6 +20,7 @@ import org.quorate.app.control.Labels;
 import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
+import org.quorate.app.shell.Painted;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
@@ -51,6 +53,7 @@ public final class ProblemsPanel implements Panel {
     private final VBox content;
     private final PauseTransition patience = new PauseTransition(Derived.PATIENCE);
     private final ReadOnlyIntegerWrapper count = new ReadOnlyIntegerWrapper();
+    private boolean waiting;
 
     /// What the panel asks of the window.
     ///
@@ -131,7 +134,7 @@ public final class ProblemsPanel implements Panel {
 
     /// Whether findings are being grouped or remedies tried.
     public boolean isBusy() {
-        return judging.isBusy() || rows.isBusy();
+        return waiting || judging.isBusy() || rows.isBusy();
     }
 
     /// Selects the next or previous row, round and round.
@@ -163,6 +166,20 @@ public final class ProblemsPanel implements Panel {
             patience.play();
         }
         judging.forget();
+        Scene scene = content.getScene();
+        if (check.isStale() || scene == null || scene.getWindow() == null || !scene.getWindow().isShowing()) {
+            judge();
+        } else if (!waiting) {
+            // the marks on the canvas first: new rows take a third of a frame
+            waiting = true;
+            Painted.handedOver(scene, () -> {
+                waiting = false;
+                judge();
+            });
+        }
+    }
+
+    private void judge() {
         if (!check.isStale()) {
             Design design = session.design();
             check.value().ifPresent(result -> judging.run(() -> Judged.of(design, checker.apply(design), result), this::show));

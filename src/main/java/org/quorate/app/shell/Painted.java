@@ -15,17 +15,22 @@ public final class Painted {
 
     /// @param action runs on the JavaFX thread
     public static void then(Scene scene, Runnable action) {
-        Runnable[] handedOver = new Runnable[1];
-        handedOver[0] = () -> {
-            scene.removePostLayoutPulseListener(handedOver[0]);
-            Platform.runLater(() -> {
-                // the renderer takes one picture after the other, so this one waits for the scene's
-                new Rectangle(1, 1).snapshot(null, null);
-                // by now it has asked this thread to show the scene's
-                Platform.runLater(action);
-            });
+        handedOver(scene, () -> {
+            // the renderer takes one picture after the other, so this one waits for the scene's
+            new Rectangle(1, 1).snapshot(null, null);
+            // by now it has asked this thread to show the scene's
+            Platform.runLater(action);
+        });
+    }
+
+    /// The same without waiting for the renderer: what the action changes comes with the frame after this one.
+    public static void handedOver(Scene scene, Runnable action) {
+        Runnable[] once = new Runnable[1];
+        once[0] = () -> {
+            scene.removePostLayoutPulseListener(once[0]);
+            Platform.runLater(action);
         };
-        scene.addPostLayoutPulseListener(handedOver[0]);
+        scene.addPostLayoutPulseListener(once[0]);
         Platform.requestNextPulse();
     }
 }

@@ -33,12 +33,15 @@ public final class DrawingPainter {
     private final Canvas canvas;
     private final ShapePainter painter;
     private final GridDots dots = new GridDots();
-    private final Map<BoxId, List<Group>> looks = new HashMap<>();
+    private final Map<BoxId, Look> looks = new HashMap<>();
     private SpatialIndex<Group> links = new SpatialIndex<>(List.of(), Group::bounds);
     private List<Link> lines = List.of();
     private @Nullable Frame painted;
     /// what is on the canvas, in the order of painting
     private List<Group> shown = List.of();
+
+    private record Look(Placed placed, List<Group> groups) {
+    }
 
     public DrawingPainter(Canvas canvas, Colours colours) {
         this.canvas = canvas;
@@ -53,6 +56,9 @@ public final class DrawingPainter {
         }
         if (painted == null || !painted.showsSame(frame)) {
             looks.clear();
+        } else if (painted.drawing() != drawing) {
+            Drawing before = painted.drawing();
+            looks.values().removeIf(look -> !drawing.marksAlike(before, look.placed(), view));
         }
         if (painted == null || !painted.showsSame(frame) || !painted.links().equals(wanted)) {
             lines = drawing.lines(view, wanted);
@@ -106,8 +112,8 @@ public final class DrawingPainter {
     private List<Group> look(Placed placed, Frame frame) {
         return looks.computeIfAbsent(placed.id(), _ -> {
             Group box = frame.drawing().group(placed, frame.view());
-            return Stream.concat(Stream.of(box), frame.drawing().marks(placed, frame.view())).toList();
-        });
+            return new Look(placed, Stream.concat(Stream.of(box), frame.drawing().marks(placed, frame.view())).toList());
+        }).groups();
     }
 
     private static void add(Group group, Map<Group.Layer, List<Group>> layers) {

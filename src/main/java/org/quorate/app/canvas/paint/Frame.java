@@ -11,9 +11,9 @@ import org.quorate.drawing.View;
 /// @param grid  whether the grid's dots are shown
 record Frame(Drawing drawing, Viewport viewport, View view, LinkSet links, Colours colours, double scale, boolean grid) {
 
-    /// Whether all boxes look the same.
+    /// Whether all links look the same, and all boxes but for their findings.
     boolean showsSame(Frame other) {
-        return drawing == other.drawing && view.equals(other.view);
+        return drawing.hasBoxesOf(other.drawing) && view.equals(other.view);
     }
 
     /// Whether the same shapes make the same pixels.

@@ -57,8 +57,9 @@ class RepaintingLawTest {
         for (int i = 0; i < Integer.getInteger("quorate.edits", 8); i++) {
             String done = user.act();
             Picture picture = bench.model.picture();
-            for (List<Finding> found : List.of(List.<Finding>of(), checker.check(picture.design(), picture.facts()).findings())) {
-                Drawing drawing = drawing(picture, found);
+            Drawing unchecked = drawing(picture, List.of());
+            for (Drawing drawing : List.of(unchecked, unchecked.marking(checker.check(picture.design(), picture.facts()).findings()),
+                    unchecked)) {
                 LinkSet links = i % 3 == 0 ? LinkSet.of(user.touched()) : LinkSet.NONE;
                 Canvas whole = canvas(scale);
                 int differing = fx(() -> {
