@@ -97,6 +97,9 @@ public final class OutlinePanel implements Panel {
         session.listen((before, after) -> {
             if (before.topology() != after.topology()) {
                 build();
+                if (!word().isEmpty()) {
+                    requests.seek().accept(found);
+                }
             }
         });
         selection.listen(this::follow);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.TextField;
@@ -79,6 +80,19 @@ class OutlinePanelTest {
         window.push(KeyCode.ESCAPE);
         assertThat(search.getText()).isEmpty();
         assertThat(canvas.model().sought()).isEmpty();
+    }
+
+    @Test
+    void whatIsFramedFollowsTheDesign(TestWindow window) throws Exception {
+        window.open(Designs.cluster().hosts(2).design());
+        TextField search = window.lookup("#outline-search").queryAs(TextField.class);
+        CanvasView canvas = window.lookup("#canvas").queryAs(CanvasView.class);
+        Frames.after(() -> search.setText("host1"));
+        window.commit(Edit.rename(Designs.id("host1"), "other"));
+        Set<ElementId> framed = canvas.model().sought();
+        Frames.after(search::clear);
+
+        assertThat(framed).isEmpty();
     }
 
     @Test
