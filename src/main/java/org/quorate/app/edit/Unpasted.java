@@ -77,7 +77,8 @@ final class Unpasted {
 
     /// Puts back all that waits; the edit can be applied on any thread.
     Optional<Edit> edit() {
-        return Optional.of(waiting()).filter(all -> !all.isEmpty()).map(Unpasted::edit);
+        return Optional.of(waiting()).filter(all -> !all.isEmpty())
+                .map(all -> edit(all, " (cut; a paste into another design is only a copy)"));
     }
 
     /// @return whether the design may be left
@@ -118,7 +119,7 @@ final class Unpasted {
     }
 
     private void putBack(List<Cut> some) {
-        session.commit(edit(some));
+        session.commit(edit(some, ""));
         // what has come back as a copy seems to wait still
         waiting().stream().filter(some::contains).forEach(this::remove);
     }
@@ -127,8 +128,8 @@ final class Unpasted {
         return cuts.stream().filter(cut -> cut.waits(session.wayBack())).toList();
     }
 
-    private static Edit edit(List<Cut> some) {
-        return Edit.of("Put back %s (cut; a paste into another design is only a copy)".formatted(what(some)), now -> {
+    private static Edit edit(List<Cut> some, String why) {
+        return Edit.of(PUT_BACK + " " + what(some) + why, now -> {
             Design design = now;
             for (Cut cut : some.reversed()) {
                 design = cut.putBack(design);
