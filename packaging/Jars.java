@@ -1,3 +1,5 @@
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.classfile.ClassFile;
@@ -8,7 +10,6 @@ import java.lang.classfile.ClassTransform;
 import java.lang.reflect.Field;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -19,6 +20,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.jar.Attributes;
+import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
@@ -45,7 +48,7 @@ final class Jars {
     private static final Pattern OWN_STYLES = Pattern.compile("org/quorate/app/.*\\.css");
     /// It is that of the classes as they were, and Java would refuse the new ones.
     private static final Pattern SIGNATURE = Pattern.compile("META-INF/[^/]+\\.(SF|RSA|DSA|EC)");
-    private static final Pattern SEALED = Pattern.compile("(?mi)^Sealed:.*\\R");
+    private static final Pattern UNREAD = Pattern.compile("(?i)Sealed|(Export|Import|Private)-Package|Include-Resource");
 
     private Jars() {
     }
@@ -93,7 +96,7 @@ final class Jars {
                 if (entry.getName().endsWith(".class")) {
                     content = renewed(content, format, lambdas);
                 } else if (entry.getName().equals("META-INF/MANIFEST.MF")) {
-                    content = SEALED.matcher(new String(content, StandardCharsets.UTF_8)).replaceAll("").getBytes(StandardCharsets.UTF_8);
+                    content = shortened(content);
                 } else if (OWN_STYLES.matcher(entry.getName()).matches()) {
                     store(entry, entry.getName().replaceFirst("css$", "bss"), binary(content), written);
                 }
@@ -105,6 +108,17 @@ final class Jars {
         }
         Files.move(fresh, jar, StandardCopyOption.REPLACE_EXISTING);
         Files.setLastModifiedTime(jar, time);
+    }
+
+    /// Java reads the manifest of each jar at each start. Most of it is digests of the classes as they were, and lists for OSGi.
+    private static byte[] shortened(byte[] text) throws IOException {
+        Manifest manifest = new Manifest(new ByteArrayInputStream(text));
+        manifest.getEntries().clear();
+        manifest.getMainAttributes().keySet().removeIf(name -> UNREAD.matcher(name.toString()).matches());
+        manifest.getMainAttributes().putIfAbsent(Attributes.Name.MANIFEST_VERSION, "1.0");
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        manifest.write(out);
+        return out.toByteArray();
     }
 
     private static List<ClassModel> classes(ZipFile jar, ClassFile format) throws IOException {

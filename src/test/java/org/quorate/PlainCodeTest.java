@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
+import java.util.jar.JarFile;
 import java.util.spi.ToolProvider;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -92,6 +93,10 @@ class PlainCodeTest {
 
         try (URLClassLoader loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {
             assertThat(loader.loadClass(Property.class.getName()).getClassLoader()).isSameAs(loader);
+        }
+        try (JarFile written = new JarFile(jar.toFile())) {
+            assertThat(written.getManifest().getEntries()).as("digests").isEmpty();
+            assertThat(written.getManifest().getMainAttributes().getValue("Bundle-SymbolicName")).startsWith("org.eclipse.elk");
         }
     }
 

@@ -74,7 +74,7 @@ public final class StandingsReading {
     /// Minutes and seconds: `1:05`.
     public static String clock(long millis) {
         long seconds = (millis + 500) / 1000;
-        return "%d:%02d".formatted(seconds / 60, seconds % 60);
+        return seconds / 60 + (seconds % 60 < 10 ? ":0" : ":") + seconds % 60;
     }
 
     private void put(ElementId element, Standing standing) {

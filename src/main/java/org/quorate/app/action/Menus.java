@@ -12,6 +12,7 @@ import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
+import javafx.stage.WindowEvent;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /// Makes menus out of actions.
@@ -39,6 +40,7 @@ public final class Menus {
     /// A context menu with some commands, a line between the sections.
     public ContextMenu context(List<List<Command>> sections) {
         ContextMenu menu = new ContextMenu();
+        menu.addEventHandler(WindowEvent.WINDOW_SHOWING, _ -> addIcons(menu.getItems()));
         for (List<Command> section : sections) {
             if (!menu.getItems().isEmpty()) {
                 menu.getItems().add(new SeparatorMenuItem());
@@ -51,6 +53,7 @@ public final class Menus {
     private Menu menu(MenuName name) {
         Menu menu = new Menu(name.title());
         menu.setId("menu-" + name.title().toLowerCase(java.util.Locale.ROOT));
+        menu.addEventHandler(Menu.ON_SHOWING, _ -> addIcons(menu.getItems()));
         Map<String, Menu> submenus = new LinkedHashMap<>();
         int section = 0;
         for (Action action : actions.all()) {
@@ -89,10 +92,21 @@ public final class Menus {
         item.textProperty().bind(action.textProperty());
         item.disableProperty().bind(action.enabledProperty().not());
         if (!action.isToggle()) {
-            action.command().icon().ifPresent(icon -> item.setGraphic(new FontIcon(icon)));
+            item.setUserData(action.command());
         }
         item.setOnAction(event -> action.run());
         return item;
+    }
+
+    /// Only when a menu opens: all of them would delay the start.
+    private static void addIcons(List<MenuItem> items) {
+        for (MenuItem item : items) {
+            if (item instanceof Menu submenu) {
+                addIcons(submenu.getItems());
+            } else if (item.getGraphic() == null && item.getUserData() instanceof Command command) {
+                command.icon().ifPresent(icon -> item.setGraphic(new FontIcon(icon)));
+            }
+        }
     }
 
     private static MenuItem toggle(Action action) {

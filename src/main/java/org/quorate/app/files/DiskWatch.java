@@ -2,7 +2,6 @@ package org.quorate.app.files;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
 import javafx.application.Platform;
 import org.quorate.app.control.Repeating;
@@ -15,7 +14,7 @@ public final class DiskWatch {
     private final Runnable changed;
     private final Consumer<Boolean> gone;
     private final Consumer<Boolean> shared;
-    private final String window = UUID.randomUUID().toString();
+    private final String window = Run.freshName();
     private final Repeating watch = new Repeating(Duration.ofSeconds(2), this::look);
     /// the changed file that has been told of
     private Optional<FileState> told = Optional.empty();

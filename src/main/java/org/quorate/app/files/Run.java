@@ -2,12 +2,18 @@ package org.quorate.app.files;
 
 import java.time.Instant;
 import java.util.Properties;
+import java.util.concurrent.ThreadLocalRandom;
 
 /// One run of the program. Process numbers are used again, so the start counts too.
 public record Run(long process, String started) {
 
     public static Run current() {
         return of(ProcessHandle.current());
+    }
+
+    /// A name for a file that no other window or run takes. A UUID would delay the start, for a generator of secure numbers.
+    public static String freshName() {
+        return ProcessHandle.current().pid() + "-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
     }
 
     /// What [#write] has written.

@@ -23,6 +23,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.agents.InstalledAgents;
+import org.quorate.analysis.Lazy;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Seen;
 import org.quorate.app.document.Derived;
@@ -65,7 +66,7 @@ public final class InspectorPanel implements Panel {
     private final Consumer<Finding> why;
     private final Consumer<Fix> remedy;
     private final Consumer<ElementId> go;
-    private final Forms forms = new Forms();
+    private final Lazy<Forms> forms = new Lazy<>(Forms::new);
     private final FormContext context;
     private final LiveAgents agents;
     private final InspectorHead head = new InspectorHead();
@@ -224,8 +225,8 @@ public final class InspectorPanel implements Panel {
     }
 
     private void buildDesign() {
-        Editor<Design> editor = RecordEditor.of(forms.design()).create(context,
-                change -> session.commit(ElementEdits.of(forms, session.design(), change.apply(session.design()))));
+        Editor<Design> editor = RecordEditor.of(forms.get().design()).create(context,
+                change -> session.commit(ElementEdits.of(forms.get(), session.design(), change.apply(session.design()))));
         shows.add(() -> editor.show(session.design()));
         editor.show(session.design());
         body.getChildren().add(editor.node());
@@ -279,7 +280,7 @@ public final class InspectorPanel implements Panel {
     }
 
     private void add(List<Element> elements, boolean titled) {
-        ElementForm<?> form = ElementForm.of(forms, elements, context, session, session::commit);
+        ElementForm<?> form = ElementForm.of(forms.get(), elements, context, session, session::commit);
         shows.add(form::show);
         if (titled) {
             Element element = elements.getFirst();

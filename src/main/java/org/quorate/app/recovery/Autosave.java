@@ -6,7 +6,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +17,7 @@ import javafx.util.Duration;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.files.DesignStore;
 import org.quorate.app.files.FileState;
+import org.quorate.app.files.Run;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.Design;
@@ -41,7 +41,7 @@ public final class Autosave {
     private List<String> restored = List.of();
     private Map.Entry<Design, String> printed = Map.entry(Design.EMPTY, "");
     private String adopted = "";
-    private String id = UUID.randomUUID().toString();
+    private String id = Run.freshName();
 
     /// @param writer runs one job after the other, in the background
     public Autosave(DesignSession session, DesignStore store, RecoveryFolder folder, Executor writer, InstantSource clock) {
@@ -89,7 +89,7 @@ public final class Autosave {
     public void forget() {
         soon.stop();
         String old = id;
-        id = UUID.randomUUID().toString();
+        id = Run.freshName();
         write(() -> folder.delete(old));
     }
 

@@ -5,10 +5,10 @@ import java.util.stream.IntStream;
 import javafx.scene.image.Image;
 import javafx.stage.Stage;
 
-/// The program's sign in the task bar, in the sizes that desktops ask for.
+/// The program's sign in the task bar, in the sizes that JavaFX takes: the small one on Windows, the large one elsewhere.
 public final class WindowIcons {
 
-    private static final int[] SIZES = {16, 32, 48, 64, 128};
+    private static final int[] SIZES = {32, 128};
 
     private WindowIcons() {
     }
