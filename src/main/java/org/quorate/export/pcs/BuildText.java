@@ -15,6 +15,12 @@ record BuildText(List<Part> parts, Optional<Turnover> change, Optional<JoinText>
     static final String WAY_BACK = "echo \"The way back, also for what others change after this: pcs cluster cib-push $former --config\"";
     static final String PUSH = "pcs cluster cib-push new.xml diff-against=before.xml";
 
+    private static final String WITHOUT_SBD = """
+            if grep -q 'watchdog-timeout" value="[^0]' new.xml && ! grep -q '"have-watchdog" value="true"' before.xml; then
+                echo "Not pushed: no SBD runs, so stonith-watchdog-timeout would stop Pacemaker on every node." >&2
+                echo "Enable SBD first (pcs stonith sbd enable), restart the cluster, and build again." >&2; exit 1
+            fi""";
+
     BuildText {
         parts = List.copyOf(parts);
     }
@@ -45,12 +51,20 @@ record BuildText(List<Part> parts, Optional<Turnover> change, Optional<JoinText>
                     declare -f build | cksum | cmp -s - built || { echo "Not pushed: this script's build is not in new.xml." >&2; exit 1; }
                 """);
         join.ifPresent(nodes -> nodes.refuseEarlyPush(text));
+        // a change script has an order of its own for SBD
+        if (change.isEmpty() && steps().stream().anyMatch(BuildText::waitsForWatchdogs)) {
+            text.inside(WITHOUT_SBD.lines().toList());
+        }
         text.line(INDENTATION + "former=$(mktemp \"former-$(date +%Y%m%dT%H%M%S)-XXXX.xml\"); pcs cluster cib \"$former\"");
         change.ifPresentOrElse(each -> each.push(text, spelling), () -> text.inside(List.of(WAY_BACK,
                 "echo \"That shows no plan. Disable new resources before it, or they get only the default time to stop.\"",
                 PUSH + " --wait=600")));
         text.line("}");
         change.ifPresent(each -> each.helpers(text, spelling));
+    }
+
+    private static boolean waitsForWatchdogs(Step step) {
+        return step instanceof Step.Insert insert && insert.reason().equals(PropertySteps.BEFORE_SBD);
     }
 
     private List<Step> steps() {

@@ -60,7 +60,9 @@ final class SetupWords {
             leftOut.add(LeftOut.of("The script does not set the cluster up, it only configures one that runs: " + missing.get() + "."));
             topology.quorumDevice().ifPresent(device -> leftOut.add(LeftOut.of(
                     "So it does not add the quorum device %s either: without it the cluster has other votes than the design.".formatted(device.name()))));
-            topology.cluster().sbd().ifPresent(_ -> leftOut.add(LeftOut.of("So it does not set up SBD either, nor its timeouts.")));
+            topology.cluster().sbd().ifPresent(_ -> leftOut.add(LeftOut.of("So it does not set up SBD either"
+                    + (topology.cluster().property(PropertySteps.WATCHDOG_TIMEOUT).isEmpty() ? "."
+                            : ". It does set stonith-watchdog-timeout, and so refuses to push until SBD runs on the cluster nodes."))));
             return Optional.empty();
         }
         Optional<Device> device = topology.quorumDevice().flatMap(this::device);

@@ -42,6 +42,19 @@ class PlainScriptTest {
         assertThat(said).contains("pcs cluster cib-push former-").endsWith("later\nat the push\n");
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, pushed", "false, Not pushed: no SBD runs"})
+    void aWatchdogTimeoutIsPushedOnlyWhereSbdRuns(boolean runs, String answer) {
+        new ScriptRun(folder, export(Designs.cluster().nodes(3).property("stonith-watchdog-timeout", "10s").design()));
+
+        String said = RealTool.require("bash").run(folder, "-c", """
+                cibadmin --empty >live.xml; CIB_file=live.xml crm_attribute -n have-watchdog -v %s
+                pcs() { [[ $2 != cib-push ]] || echo pushed; }; export -f pcs
+                bash script.bash build live.xml >/dev/null 2>&1; bash script.bash push 2>&1""".formatted(runs)).output();
+
+        assertThat(said.lines().filter(line -> line.contains("pushed"))).singleElement().asString().startsWith(answer);
+    }
+
     @Test
     void hasPcsCommandsOnly() throws IOException {
         Golden.assertEqual("small-plain.bash", export(GuardedScriptTest.small().design()));
