@@ -15,6 +15,7 @@ import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Rest;
 import org.quorate.rules.Arming;
 import org.quorate.rules.CheckResult;
@@ -158,6 +159,7 @@ final class FixCommand implements Callable<Integer> {
 
     private void tell(Correction correction) {
         streams.notes().println(Terminal.line("%s %s".formatted(correction.finding().rule(), correction.fix().label())));
+        Assumed.said(correction.fix().edit().assumed()).ifPresent(assumed -> streams.notes().println("  " + Terminal.line(assumed)));
         correction.settled().forEach(finding -> tell("settles", finding));
         correction.shown().forEach(finding -> tell("shows", finding));
     }

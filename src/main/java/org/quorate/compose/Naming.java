@@ -126,7 +126,7 @@ public final class Naming {
                 .filter(device -> !device.name().equals(name) && device.host().equals(Optional.of(device.name()))).isPresent();
         return !follows ? Edit.of("", each -> each) : Edit.of("", each -> Changes.element(each, id, QuorumDevice.class,
                 device -> device.withNet(Changes.option(device.net(), "host", Optional.of(name)))))
-                .assuming(List.of(new Assumed("Host of the quorum device", name)));
+                .assuming(List.of(Assumed.quorumHost(name)));
     }
 
     /// the fence devices and levels that are for one node alone

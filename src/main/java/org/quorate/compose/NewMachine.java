@@ -70,7 +70,7 @@ final class NewMachine {
     private static Offer adding(String label, String effect, Host host, Element... onIt) {
         List<Assumed> assumed = host.controller().flatMap(ManagementController::address)
                 .map(address -> new Assumed("Management controller", host.name() + " at " + address)).stream().toList();
-        return new Offer(effect, Edit.put(label, Stream.concat(Stream.of(host), Stream.of(onIt)).toList()).assuming(assumed), List.of(host.id()));
+        return Offer.adding(label, effect, Stream.concat(Stream.of(host), Stream.of(onIt)).toList()).assuming(assumed);
     }
 
     /// A cluster without a name cannot be set up, so its first node gives it one.

@@ -23,6 +23,7 @@ import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
 import org.quorate.model.Switch;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Names;
@@ -184,7 +185,7 @@ final class NewPlace {
         return Verdict.of(Offer.adding("Add quorum device " + name, name + " becomes the quorum device, with " + algorithm,
                 List.of(new QuorumDevice(fresh.id(QuorumDevice.class, name), name, place.map(Element::id), "net",
                         algorithm.equals("ffsplit") ? Map.of("votes", "1") : Map.of(),
-                        new TreeMap<>(Map.of("algorithm", algorithm, "host", name)), Map.of()))));
+                        new TreeMap<>(Map.of("algorithm", algorithm, "host", name)), Map.of()))).assuming(List.of(Assumed.quorumHost(name))));
     }
 
     Verdict note() {

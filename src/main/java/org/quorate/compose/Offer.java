@@ -3,6 +3,7 @@ package org.quorate.compose;
 import java.util.List;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 
 /// Something that may be done.
@@ -19,6 +20,10 @@ public record Offer(String effect, Edit edit, List<ElementId> shows) {
     /// Adds elements; the first of them is shown.
     static Offer adding(String label, String effect, List<? extends Element> elements) {
         return new Offer(effect, Edit.put(label, elements), List.of(elements.getFirst().id()));
+    }
+
+    Offer assuming(List<Assumed> assumed) {
+        return new Offer(effect, edit.assuming(assumed), shows);
     }
 
     /// Puts an element in the place of its former self.

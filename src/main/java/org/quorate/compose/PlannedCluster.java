@@ -116,10 +116,6 @@ public final class PlannedCluster {
         });
         if (plan.watchdogs()) {
             Precautions.watchdogs(facts()).ifPresent(this::apply);
-            // a node that boots fast would be back before its fencing has ended
-            design = Changes.cluster(design, cluster -> cluster
-                    .withSbd(cluster.sbd()
-                            .map(sbd -> sbd.withOptions(Changes.option(sbd.options(), "SBD_DELAY_START", Optional.of("yes"))))));
         }
     }
 

@@ -3,16 +3,20 @@ package org.quorate.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
 import javafx.scene.control.Label;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.Designs;
+import org.quorate.analysis.Facts;
 import org.quorate.app.action.Command;
 import org.quorate.compose.Naming;
 import org.quorate.compose.UnitAddresses;
 import org.quorate.model.ElementId;
 import org.quorate.model.Network;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.Remedy;
+import org.quorate.simulate.prevention.Precautions;
 
 @ExtendWith(WindowExtension.class)
 class AssumedTest {
@@ -37,8 +41,20 @@ class AssumedTest {
     }
 
     @Test
+    void aRemedysQuorumDeviceHasAnAssumedHost(TestWindow window) throws Exception {
+        window.open(Designs.cluster().hosts(2).design());
+        Facts facts = window.session().facts();
+        Edit remedy = Precautions.forQuorum(facts, facts.faultTree().outage(Set.of()), _ -> true).getFirst();
+
+        window.commit(Remedy.both(remedy, Remedy.setProperty("no-quorum-policy", "stop")));
+
+        assertThat(said(window, "assumed: qnetd.")).hasSize(1);
+    }
+
+    @Test
     void aQuorumDevicesNewNameIsOnlyAssumedToBeItsHosts(TestWindow window) throws Exception {
         window.run(Command.INSERT_QUORUM_DEVICE);
+        assertThat(said(window, "Host of the quorum device assumed: qnetd1.")).isNotEmpty();
         ElementId device = window.design().topology().quorumDevice().orElseThrow().id();
         window.commit(UnitAddresses.keptTogether(Naming.alone(window.design(), device, "judge").choices().getFirst().edit()));
         assertThat(said(window, "assumed: judge"))

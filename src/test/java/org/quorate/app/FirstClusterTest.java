@@ -71,6 +71,7 @@ class FirstClusterTest {
                 .filter(finding -> finding.severity() == Severity.ERROR)
                 .map(Finding::rule)).as("but that two racks are too few to lose one").containsOnly("DOM-01");
         assertThat(window.design().topology().cluster().name()).as("without it the script cannot set it up").isEqualTo("cluster");
+        assertThat(window.design().topology().cluster().sbd().orElseThrow().options()).containsEntry("SBD_DELAY_START", "yes");
         assertThat(actions).isLessThanOrEqualTo(MOST - BEFORE_AND_AFTER);
     }
 

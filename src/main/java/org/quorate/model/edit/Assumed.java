@@ -10,6 +10,10 @@ import org.quorate.text.Names;
 /// @param what as a sentence begins: `Management controller`
 public record Assumed(String what, String value) {
 
+    public static Assumed quorumHost(String name) {
+        return new Assumed("Host of the quorum device", name);
+    }
+
     /// A sentence for each kind: `Management controller assumed: node2 at 10.0.9.2.`
     public static Optional<String> said(List<Assumed> all) {
         return all.isEmpty() ? Optional.empty()

@@ -48,6 +48,10 @@ public record Edit(String label, Optional<String> mergeKey, UnaryOperator<Design
         return new Edit("Rename to " + name, Optional.empty(), design -> Renaming.of(design, id, name));
     }
 
+    public Edit called(String newLabel) {
+        return new Edit(newLabel, mergeKey, change, assumed);
+    }
+
     public Edit merging(String key) {
         return new Edit(label, Optional.of(key), change, assumed);
     }

@@ -16,6 +16,7 @@ import org.quorate.model.NaturalId;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Candidate.Effort;
@@ -26,6 +27,7 @@ import org.quorate.simulate.prevention.Candidate.Effort;
 /// exec/votequorum.c (`votequorum_readconfig`) for the options that exclude it; sbd(8): the watchdog has to wait longer than the device's `sync_timeout`
 final class AddQuorumDevice implements Countermeasure {
 
+    private static final String HOST = "qnetd";
     private static final List<String> EXCLUDED = List.of("two_node", "auto_tie_breaker", "auto_tie_breaker_node", "last_man_standing", "last_man_standing_window",
             "allow_downscale", "expected_votes");
     private static final long SYNC_TIMEOUT = 30_000;
@@ -55,8 +57,8 @@ final class AddQuorumDevice implements Countermeasure {
 
     private static List<Candidate> adding(Trouble trouble, Optional<Element> place) {
         String algorithm = trouble.facts().votes().nodes().size() % 2 == 0 ? "ffsplit" : "lms";
-        return List.of(Candidate.of("Add a quorum device (%s) %s".formatted(algorithm, where(trouble, place)), place.map(Element::id), Effort.MACHINE,
-                design -> added(design, algorithm, place.map(Element::id))));
+        Edit edit = Edit.of("Add a quorum device (%s) %s".formatted(algorithm, where(trouble, place)), design -> added(design, algorithm, place.map(Element::id)));
+        return List.of(new Candidate(edit.assuming(List.of(Assumed.quorumHost(HOST))), place.map(Element::id), Effort.MACHINE));
     }
 
     private static Design added(Design design, String algorithm, Optional<ElementId> place) {
@@ -65,7 +67,7 @@ final class AddQuorumDevice implements Countermeasure {
             free = Changes.quorumOption(free, option, Optional.empty());
         }
         QuorumDevice device = new QuorumDevice(NaturalId.free(design.topology().elements(), QuorumDevice.class, "qnetd"), "qnetd", place, "net",
-                algorithm.equals("ffsplit") ? Map.of("votes", "1") : Map.of(), Changes.option(Map.of("host", "qnetd"), "algorithm", Optional.of(algorithm)), Map.of());
+                algorithm.equals("ffsplit") ? Map.of("votes", "1") : Map.of(), Changes.option(Map.of("host", HOST), "algorithm", Optional.of(algorithm)), Map.of());
         return patient(Edit.put("", device).apply(free));
     }
 

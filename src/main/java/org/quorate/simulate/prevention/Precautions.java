@@ -9,12 +9,14 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.model.Design;
+import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Harm.Hurt;
 
 /// The countermeasures for those who know the harm without playing the failure: rules, and what plans a cluster.
 public final class Precautions {
 
+    private static final String DELAY = "SBD_DELAY_START";
     private static final List<Hurt> NO_QUORUM = List.of(new Hurt(0, Harm.Kind.QUORUM, ""));
 
     private Precautions() {
@@ -40,7 +42,13 @@ public final class Precautions {
         List<Hurt> hurts = facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST)
                 .map(node -> new Hurt(0, Harm.Kind.UNFENCED, node.name())).toList();
         return new FenceByWatchdog().against(trouble(facts, facts.faultTree().outage(Set.of()), hurts)).stream().map(Candidate::edit)
-                .findFirst();
+                .findFirst().map(edit -> edit.completed((_, watched) -> delayed(watched)));
+    }
+
+    /// A node that boots fast would be back before its fencing has ended.
+    private static Design delayed(Design design) {
+        return Changes.cluster(design, cluster -> cluster.withSbd(cluster.sbd().map(sbd -> sbd.options().containsKey(DELAY) ? sbd
+                : sbd.withOptions(Changes.option(sbd.options(), DELAY, Optional.of("yes"))))));
     }
 
     private static List<Candidate> withArbiter(Facts facts, Outage outage, List<Hurt> hurts) {
