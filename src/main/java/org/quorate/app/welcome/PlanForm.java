@@ -5,6 +5,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
@@ -33,6 +35,7 @@ final class PlanForm extends GridPane {
     private static final double FIELD = 130;
     private static final double ADDRESS = 180;
     private static final double ROW = 28;
+    private static final Pattern IPV4 = Pattern.compile("((?:\\d{1,3}\\.){3})\\d{1,3}");
 
     private final List<ObservableValue<?>> answers = new ArrayList<>();
     private final TextField name = text("name", "Name of the cluster", "cluster1");
@@ -58,6 +61,8 @@ final class PlanForm extends GridPane {
     private final Label needed = Labels.of("these numbers need one", "muted");
     private final Label unsafe = Labels.of("only with a quorum device", "muted");
     private boolean arbiterChosen;
+    /// how the last whole address of the first cluster node began
+    private String network = "";
 
     PlanForm() {
         super(12, 8);
@@ -97,8 +102,19 @@ final class PlanForm extends GridPane {
         unsafe.visibleProperty().bind(arbiter.selectedProperty().not().and(Bindings.createBooleanBinding(
                 () -> nodes.getValue() < 3 || nodes.getValue() % 2 == 0, nodes.valueProperty())));
         watchdogs.disableProperty().bind(unsafe.visibleProperty());
+        firstNode.textProperty().subscribe(this::followNetwork);
         arbiter.setOnAction(_ -> arbiterChosen = true);
         Stream.of(racks, nodes).forEach(count -> count.valueProperty().subscribe(_ -> proposeArbiter()));
+    }
+
+    /// The addresses that were in the network of the cluster nodes stay in it.
+    private void followNetwork(String first) {
+        Matcher address = IPV4.matcher(first.strip());
+        if (address.matches()) {
+            Stream.of(firstRemote, firstGuest, floating).filter(field -> !network.isEmpty() && field.getText().startsWith(network))
+                    .forEach(field -> field.setText(address.group(1) + field.getText().substring(network.length())));
+            network = address.group(1);
+        }
     }
 
     /// A letter leads to the next service that begins with it.
