@@ -52,12 +52,12 @@ public final class AgentPurpose {
     /// The words by which people mean this agent before others that have them in their names or texts.
     public static List<String> commonWords(AgentName agent) {
         return switch (agent.type()) {
-            case "IPaddr2" -> List.of("ip", "vip", "address", "ip address", "floating ip", "virtual ip");
+            case "IPaddr2" -> List.of("ip", "vip", "address", "ip address", "floating ip", "floating address", "virtual ip");
             case "pgsql" -> List.of("pg", "postgres", "postgresql", "database", "db", "sql");
             case "mysql" -> List.of("mariadb", "database", "db", "sql");
             case "nfsserver" -> List.of("nfs", "nfs server");
-            case "apache" -> List.of("web", "web server", "http", "httpd", "apache2");
-            case "nginx" -> List.of("web", "web server", "http");
+            case "apache" -> List.of("web", "web server", "web service", "http", "httpd", "apache2");
+            case "nginx" -> List.of("web", "web server", "web service", "http");
             case "Filesystem" -> List.of("fs", "mount", "file system");
             case "LVM-activate" -> List.of("lvm", "volume group");
             case "haproxy" -> List.of("proxy", "load balancer");

@@ -25,6 +25,7 @@ import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.MenuName;
+import org.quorate.app.control.Labels;
 import org.quorate.app.control.Rows;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.kind.Kind;
@@ -61,6 +62,7 @@ public final class Finder {
         field.setId("finder-field");
         list.setId("finder-list");
         list.setPrefHeight(320);
+        list.setPlaceholder(Labels.of("Nothing is called so. Try fewer words.", "muted", "empty-state"));
         list.setFocusTraversable(false);
         list.setCellFactory(view -> new EntryCell());
         list.setOnMouseClicked(event -> choose(event.isShiftDown()));
