@@ -49,6 +49,7 @@ import org.quorate.app.settings.Settings;
 import org.quorate.app.shell.Enlarged;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.shell.Painted;
+import org.quorate.app.shell.Panel;
 import org.quorate.app.shell.StatusBar;
 import org.quorate.app.shell.Toolbar;
 import org.quorate.app.shell.WindowFrame;
@@ -216,6 +217,18 @@ public final class DesignerWindow {
         panels.find(id).ifPresent(frame::open);
     }
 
+    /// What-if has a status of its own, and gives way to the other panels unless a lesson plays it.
+    private void openPanel(Panel panel) {
+        if (whatIf.isOn() && panel == panels.status()) {
+            whatIf.openStatus();
+            return;
+        }
+        if (whatIf.isOn() && !lesson.isOn()) {
+            whatIf.leave();
+        }
+        frame.open(panel);
+    }
+
     /// Offers what an earlier run left behind.
     public void offerRecovery() {
         recovery().make();
@@ -276,7 +289,7 @@ public final class DesignerWindow {
             lesson.check();
         });
         work.actions().bind(Command.APPLY_FIX, Handler.when(panels.problems()::hasRemedy, panels.problems()::remedy));
-        new WindowCommands(stage, program, work.actions(), dialogs).bind(frame, panels, finder, notices);
+        new WindowCommands(stage, program, work.actions(), dialogs).bind(frame, this::openPanel, panels, finder, notices);
         canvas.bind(work.actions());
         canvas.duplicatesBy(edits::duplicate);
         work.actions().bind(Command.RENAME, Handler.when(() -> !work.selection().isEmpty(), () -> work.selection().primary().ifPresent(this::rename)));

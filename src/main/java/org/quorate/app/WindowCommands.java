@@ -2,6 +2,7 @@ package org.quorate.app;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.GridPane;
@@ -36,24 +37,25 @@ final class WindowCommands {
         this.dialogs = dialogs;
     }
 
-    void bind(WindowFrame frame, Panels panels, Finder finder, Notices notices) {
+    /// @param open shows a panel and gives it the keyboard
+    void bind(WindowFrame frame, Consumer<Panel> open, Panels panels, Finder finder, Notices notices) {
         Map<Command, Panel> byCommand = new EnumMap<>(Map.of(Command.PANEL_PALETTE, panels.palette(), Command.PANEL_OUTLINE, panels.outline(),
                 Command.PANEL_INSPECTOR, panels.inspector(), Command.PANEL_PROBLEMS, panels.problems(), Command.PANEL_EXPORT, panels.preview(),
                 Command.PANEL_FENCING, panels.fencing(), Command.PANEL_QUORUM, panels.quorum(), Command.PANEL_HISTORY, panels.history()));
         byCommand.putAll(Map.of(Command.PANEL_STATUS, panels.status(), Command.PANEL_STACK, panels.stack()));
-        byCommand.forEach((command, panel) -> actions.bind(command, () -> frame.open(panel)));
+        byCommand.forEach((command, panel) -> actions.bind(command, () -> open.accept(panel)));
         actions.bind(Command.NEXT_PANEL, () -> frame.walk(1, notices.questions()));
         actions.bind(Command.PREVIOUS_PANEL, () -> frame.walk(-1, notices.questions()));
         actions.bind(Command.EXPORT, () -> {
-            frame.open(panels.preview());
+            open.accept(panels.preview());
             panels.preview().saveIfWhole();
         });
         actions.bind(Command.NEXT_PROBLEM, () -> {
-            frame.open(panels.problems());
+            open.accept(panels.problems());
             panels.problems().step(1);
         });
         actions.bind(Command.PREVIOUS_PROBLEM, () -> {
-            frame.open(panels.problems());
+            open.accept(panels.problems());
             panels.problems().step(-1);
         });
         actions.bind(Command.COMMAND_PALETTE, finder::open);

@@ -243,13 +243,16 @@ final class ProblemRows {
         flow().ifPresent(flow -> flow.scrollTo(index));
     }
 
-    /// Makes room for the opened row, and brings all of it into view.
+    /// Makes room for the opened row, and brings all of it into view; not while another panel is shown.
     private void reveal() {
-        opened.ifPresent(finding -> {
+        opened.filter(_ -> view.getScene() != null).ifPresent(finding -> {
             view.applyCss();
             view.layout();
             requests.room().accept(finding.prefHeight(view.getWidth()) + OTHERS);
             Platform.runLater(() -> {
+                if (view.getScene() == null) {
+                    return;
+                }
                 view.getScene().getRoot().layout();
                 int index = view.getSelectionModel().getSelectedIndex();
                 flow().filter(_ -> index >= 0).ifPresent(flow -> {

@@ -178,7 +178,9 @@ public final class WindowFrame extends BorderPane {
     /// Shows a panel, wherever it stands, and gives it the keyboard.
     public void open(Panel panel) {
         reveal(panel);
-        panel.takeFocus();
+        if (panel.content().getScene() != null) {
+            panel.takeFocus();
+        }
     }
 
     /// Shows a panel, wherever it stands.

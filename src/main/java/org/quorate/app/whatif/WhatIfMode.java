@@ -179,6 +179,10 @@ public final class WhatIfMode {
                 StandingsReading.clock(snapshot.since() + snapshot.millis()) + " after the first event", () -> MomentStatus.of(snapshot))).orElseGet(() -> Prediction.of(session));
     }
 
+    public void openStatus() {
+        open(status);
+    }
+
     private void open(Panel panel) {
         set(true);
         open.accept(panel);

@@ -90,6 +90,26 @@ class ProblemsPanelTest {
     }
 
     @Test
+    void anOpenedFindingWaitsBehindAnotherPanel(TestWindow window) throws Exception {
+        window.open(threeNodesThatSayTwo());
+        Frames.until(() -> window.finds(TWO_NODE));
+        window.settle();
+        select(window, TWO_NODE);
+        for (KeyCode key : List.of(KeyCode.RIGHT, KeyCode.DOWN, KeyCode.RIGHT)) {
+            press(window, key);
+        }
+        window.openPanel("history");
+
+        window.run(Command.INSERT_RACK);
+        window.settle();
+        window.openPanel("problems");
+
+        assertThat(window.lookup(node -> node instanceof OpenedFinding).tryQuery()).isPresent();
+        select(window, TWO_NODE);
+        press(window, KeyCode.LEFT);
+    }
+
+    @Test
     void aProblemIsShownFixedAndBroughtBackByUndo(TestWindow window) throws Exception {
         window.open(threeNodesThatSayTwo());
         Frames.until(() -> window.finds(TWO_NODE));

@@ -9,6 +9,7 @@ import javafx.geometry.Bounds;
 import javafx.scene.Cursor;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -25,6 +26,20 @@ import org.quorate.model.Host;
 /// The window in what-if: what a click does there, and what stays of it.
 @ExtendWith(WindowExtension.class)
 class WhatIfModeTest {
+
+    @Test
+    void itGivesWayToAPanelThatIsAskedFor(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.run(Command.WHAT_IF_MODE);
+        window.run(Command.PANEL_STATUS);
+        assertThat(window.lookup("#tab-status").queryAs(ToggleButton.class).isSelected()).isTrue();
+        assertThat(window.lookup("#timeline").tryQuery()).isPresent();
+
+        window.run(Command.PANEL_INSPECTOR);
+
+        assertThat(window.lookup("#inspector").tryQuery()).isPresent();
+        assertThat(window.lookup("#timeline").tryQuery()).isEmpty();
+    }
 
     @Test
     void aClickFailsAHostAndTheDesignStays(TestWindow window) throws Exception {
