@@ -44,8 +44,13 @@ public final class DesignFile {
     /// @param comments of the text that the design came from, which is changed only where the design has changed
     /// @throws IOException if it cannot be written; the message is a sentence for users, the file is as it was
     public static void write(Path file, Design design, Comments comments) throws IOException {
+        write(file, DesignText.write(design, comments));
+    }
+
+    /// The same with a design's text.
+    public static void write(Path file, String design) throws IOException {
         byte[] present = Files.isRegularFile(file) && Files.isReadable(file) ? Files.readAllBytes(file) : new byte[0];
-        String text = (hasByteOrderMark(present) ? "\uFEFF" : "") + DesignText.write(design, comments);
+        String text = (hasByteOrderMark(present) ? "\uFEFF" : "") + design;
         if (!Arrays.equals(present, text.getBytes(StandardCharsets.UTF_8))) {
             writeText(file, text);
         }

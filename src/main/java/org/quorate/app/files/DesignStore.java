@@ -15,6 +15,7 @@ import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.FollowingDevices;
 import org.quorate.designfile.yaml.Comments;
+import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
 
@@ -124,7 +125,7 @@ public final class DesignStore {
     /// @throws IOException with a sentence for users; file and session are as they were
     public void save(Path file) throws IOException {
         savingListeners.forEach(Runnable::run);
-        DesignFile.write(file, session.design(), comments);
+        saveCopy(file);
         if (!isKeptIn(file)) {
             merges.clear();
         }
@@ -145,7 +146,14 @@ public final class DesignStore {
 
     /// Writes the present design to another file and stays with its own.
     public void saveCopy(Path file) throws IOException {
-        DesignFile.write(file, session.design(), comments);
+        String text = text();
+        try {
+            DesignText.parse(file.toString(), text);
+        } catch (UnusableFileException broken) {
+            throw new IOException("%s is not written, since it would not open again: %s This is a defect of Quorate. Undo the step that led to it, and save again."
+                    .formatted(file.getFileName(), broken.problems().getFirst().message()), broken);
+        }
+        DesignFile.write(file, text);
     }
 
     /// The present design as a file of its own would hold it.

@@ -278,7 +278,7 @@ public final class FileCommands {
     private void refused(Path file, Exception failure) {
         String name = String.valueOf(file.getFileName());
         String text = why(failure) + (Files.isRegularFile(file.resolveSibling(name + ".bak"))
-                ? "\n\n" + name + ".bak beside it has what the file held before the last save. You can open it." : "");
+                ? "\n\n" + name + ".bak beside it has what the file held before the last save. Try that one." : "");
         Optional<Runnable> recovery = watcher.recovery(file);
         if (recovery.isEmpty()) {
             dialogs.tell(name + " cannot be opened.", text);

@@ -62,8 +62,12 @@ public final class RecoveryFolder {
 
     /// Removes what nobody wants any more.
     void forget(Leftover leftover) {
+        forget(leftover.id());
+    }
+
+    void forget(String id) {
         try {
-            delete(leftover.id());
+            delete(id);
         } catch (IOException stays) {
             System.getLogger(RecoveryFolder.class.getName()).log(System.Logger.Level.WARNING, "a recovery file stays: " + stays.getMessage());
         }
@@ -72,6 +76,28 @@ public final class RecoveryFolder {
     /// What programs left behind that run no more, the latest first. What cannot be read is passed over and stays.
     public List<Leftover> leftovers() {
         return all(false);
+    }
+
+    /// A design that a program left behind, and that does not open.
+    record Unreadable(String id, Path file, Optional<Path> original, String why) {
+    }
+
+    List<Unreadable> unreadable() {
+        return RecoveryNote.in(folder).stream().flatMap(note -> unreadable(note).stream()).toList();
+    }
+
+    private Optional<Unreadable> unreadable(RecoveryNote note) {
+        Path file = folder.resolve(note.id() + DESIGN);
+        try {
+            if (!Run.read(note.about()).isAlive()) {
+                DesignFile.read(file);
+            }
+            return Optional.empty();
+        } catch (UnusableFileException broken) {
+            return Optional.of(new Unreadable(note.id(), file, note.original(), broken.problems().getFirst().message()));
+        } catch (IOException | NumberFormatException neverWritten) {
+            return Optional.empty();
+        }
     }
 
     /// What another window has not saved yet of a file, the latest first.

@@ -61,6 +61,15 @@ public final class RecoveryOffer {
         while (!differing.isEmpty()) {
             ask(differing.removeFirst(), differing);
         }
+        folder.unreadable().forEach(this::tell);
+    }
+
+    private void tell(RecoveryFolder.Unreadable lost) {
+        String text = "What was not saved%s cannot be restored as it is: %s\n\nCorrect that with a text editor, and it is offered at the next start:\n%s"
+                .formatted(lost.original().map(file -> " of " + file.getFileName()).orElse(""), lost.why(), lost.file());
+        if (dialogs.choose("Quorate did not close properly.", text, List.of("Not now", "Discard")).equals("Discard")) {
+            folder.forget(lost.id());
+        }
     }
 
     /// Restores the latest edits of a file; empty: there are none.

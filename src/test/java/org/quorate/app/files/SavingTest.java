@@ -210,6 +210,19 @@ class SavingTest {
         assertThat(window.labels(".status-bar .label")).contains("Saved");
     }
 
+    @Test
+    void whatWouldNotOpenAgainIsNotWritten(TestWindow window) throws Exception {
+        Path file = window.open(TestWindow.threeNodes());
+        String saved = Files.readString(file);
+        window.commit(Edit.put("Defect", Host.named(ElementId.of("stray"), "stray").withPlace(Optional.of(ElementId.of("nowhere")))));
+
+        window.run(Command.SAVE);
+
+        assertThat(window.dialogs().asked().getLast()).contains("would not open again", "nowhere", "Undo");
+        assertThat(file).hasContent(saved);
+        assertThat(window.session().isUnsaved()).isTrue();
+    }
+
     private static void close(Stage stage) {
         Frames.after(() -> stage.fireEvent(new WindowEvent(stage, WindowEvent.WINDOW_CLOSE_REQUEST)));
     }

@@ -62,6 +62,25 @@ class SideFilesTest {
     }
 
     @Test
+    void aRecoveryFileThatDoesNotOpenIsNamedUntilItIsDiscarded(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.commit(Edit.put("Add spare", Host.named(SPARE, "spare")));
+        Frames.until(() -> isKept(window, "Add spare"));
+        dieWithTheWindow(window);
+        Path left = window.home().resolve("recovery/crashed.yaml");
+        Files.writeString(left, Files.readString(left).replace("place: rack-a", "place: nowhere"));
+
+        window.dialogs().willAnswer("Not now", "Discard");
+        window.offerRecovery();
+        assertThat(window.dialogs().asked()).singleElement().asString().contains("three-node.yaml cannot be restored", "nowhere",
+                left.toString());
+        window.offerRecovery();
+
+        assertThat(window.dialogs().asked()).hasSize(2);
+        assertThat(left).doesNotExist();
+    }
+
+    @Test
     void whatWasCutIsRestoredWithWhatReferredToIt(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
         Edit add = Edit.put("Add spare", Host.named(SPARE, "spare"));
