@@ -118,7 +118,7 @@ final class ImportCommand implements Callable<Integer> {
             if (Objects.requireNonNullElse(answers.readLine(), "").strip().matches("(?i)y|yes")) {
                 taken++;
             } else {
-                design = Restoration.of(change, before).apply(design);
+                design = Restoration.alone(change, before, design);
             }
         }
         Design chosen = taken == 0 ? before : design;

@@ -29,6 +29,8 @@ public final class Comparison {
 
     /// so many differences are taken back one by one
     private static final int MOST = 20;
+    /// or more of them, as long as their number times that of the objects is no larger
+    private static final int MOST_WORK = 5000;
 
     private final Design before;
     private final Design after;
@@ -183,31 +185,36 @@ public final class Comparison {
 
     /// The later design with one difference taken back.
     public Edit takingBack(ObjectChange change) {
-        return Restoration.of(change, before);
+        return takingBack(List.of(change));
+    }
+
+    /// The same with several at once.
+    public Edit takingBack(List<ObjectChange> some) {
+        return Restoration.of(some, before);
+    }
+
+    /// Whether there are so few differences, or the designs are so small, that [#reasons] tries each of them.
+    public boolean triesEach() {
+        return changes.size() <= Math.max(MOST, MOST_WORK / Math.max(1, after.topology().elements().size()));
     }
 
     /// A difference belongs to the first consequence that goes when it alone is taken back. That takes one check of the design for each
-    /// difference; where there are many, it belongs to the first one that speaks of it.
+    /// difference; where there are too many, only some are tried, of which consequences speak.
     ///
     /// @param unwanted whether nobody waits for them any more; the rest is left out then
     public Reasons reasons(BooleanSupplier unwanted) {
         Map<Consequence, List<ObjectChange>> because = new LinkedHashMap<>();
         Map<ObjectChange, Consequence> kept = new LinkedHashMap<>();
         consequences().forEach(consequence -> because.put(consequence, new ArrayList<>()));
-        boolean each = judged.isPresent() && changes.size() <= MOST;
-        for (ObjectChange change : changes) {
+        List<ObjectChange> tried = triesEach() ? changes : changes.stream().filter(change -> consequences().stream()
+                .anyMatch(known -> change.element().filter(known.subjects()::contains).isPresent())).limit(MOST).toList();
+        for (ObjectChange change : tried) {
             if (unwanted.getAsBoolean()) {
                 break;
             }
-            Optional<Verdicts> without = each ? Optional.of(judge(takingBack(change).apply(after))) : Optional.empty();
-            Optional<Consequence> reason = without.map(this::gone)
-                    .orElseGet(
-                            () -> because.keySet().stream().filter(known -> change.element().filter(known.subjects()::contains).isPresent())
-                                    .findFirst());
-            reason.ifPresent(known -> because.getOrDefault(known, new ArrayList<>()).add(change));
-            if (reason.isEmpty()) {
-                without.flatMap(this::worse).ifPresent(worse -> kept.put(change, worse));
-            }
+            Verdicts without = judge(takingBack(change).apply(after));
+            gone(without).ifPresentOrElse(known -> because.getOrDefault(known, new ArrayList<>()).add(change),
+                    () -> worse(without).ifPresent(worse -> kept.put(change, worse)));
         }
         return new Reasons(because, kept);
     }

@@ -9,20 +9,57 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
+import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.SiteLink;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
+import org.quorate.model.edit.Removal;
+import org.quorate.text.Names;
 
-/// Takes one difference back: the later design, with an object as it was before.
+/// Takes differences back: the later design, with some objects as they were before.
 public final class Restoration {
 
     private Restoration() {
     }
 
-    public static Edit of(ObjectChange change, Design before) {
-        return Edit.of("Take back " + change.title(), after -> change.part() == ObjectChange.Part.DESIGN && change.element().isEmpty()
-                ? Paperwork.restored(change.title(), before, after)
-                : after.withTopology(restored(after.topology(), before.topology(), change)));
+    /// Nothing refers to what is not there afterwards.
+    public static Edit of(List<ObjectChange> changes, Design before) {
+        return Edit.of("Take back " + Names.listed(changes.stream().map(ObjectChange::title).toList(), 3), after -> {
+            Design design = after;
+            for (ObjectChange change : changes) {
+                design = alone(change, before, design);
+            }
+            return Removal.withoutDangling(design.withTopology(withNeeded(design.topology(), before.topology())));
+        });
+    }
+
+    /// One difference and nothing else, although something may refer to what is not there then.
+    public static Design alone(ObjectChange change, Design before, Design after) {
+        return change.part() == ObjectChange.Part.DESIGN && change.element().isEmpty() ? Paperwork.restored(change.title(), before, after)
+                : after.withTopology(restored(after.topology(), before.topology(), change));
+    }
+
+    /// What was there before and cannot be without something that is gone now is as it was, and brings that along: a node its machine.
+    private static Topology withNeeded(Topology now, Topology before) {
+        Elements elements = now.elements();
+        for (Element element : now.elements()) {
+            Optional<Element> old = before.find(element.id()).filter(_ -> !now.elements().ids().containsAll(needed(element)));
+            if (old.isPresent()) {
+                elements = elements.with(old.get()).with(needed(old.get()).stream().filter(id -> !now.elements().contains(id))
+                        .flatMap(id -> before.find(id).stream()).toList());
+            }
+        }
+        return now.withElements(elements);
+    }
+
+    private static List<ElementId> needed(Element element) {
+        return switch (element) {
+            case ClusterNode node -> node.machine().stream().toList();
+            case Primitive primitive -> primitive.machine().stream().toList();
+            case SiteLink link -> List.of(link.from(), link.to());
+            default -> List.of();
+        };
     }
 
     private static Topology restored(Topology after, Topology before, ObjectChange change) {

@@ -12,10 +12,16 @@ import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
+import org.quorate.model.Host;
+import org.quorate.model.NvSet;
+import org.quorate.model.Primitive;
+import org.quorate.model.Rack;
 import org.quorate.model.Settings;
+import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
+import org.quorate.template.Templates;
 
 /// What a change means, and which of its parts is the reason.
 class ComparisonTest {
@@ -42,6 +48,25 @@ class ComparisonTest {
         assertThat(compared(after, before).hazards()).isEmpty();
         assertThat(compared(after, before).consequences()).filteredOn(consequence -> consequence.topic().equals("Fencing of node1"))
                 .singleElement().matches(Consequence::isGain);
+    }
+
+    @Test
+    void amongManyDifferencesNoReasonIsGuessed() {
+        Design before = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of("nodes", 8, "guests", 30));
+        Rack rack = before.topology().all(Rack.class).findFirst().orElseThrow();
+        List<Primitive> described = before.topology().all(Primitive.class)
+                .map(each -> each.withMetaAttributes(NvSet.with(each.metaAttributes(), "owner", Optional.of(Value.of("storage")))))
+                .toList();
+        Design after = Edit.put("", described)
+                .then(Edit.put("", before.topology().all(Host.class).map(host -> host.withPlace(Optional.of(rack.id()))).toList()))
+                .apply(before);
+        Comparison comparison = compared(before, after);
+
+        assertThat(comparison.triesEach()).isFalse();
+        assertThat(comparison.consequences()).isNotEmpty();
+        comparison.reasons(() -> false).because().forEach((consequence, reasons) -> assertThat(reasons).allSatisfy(reason ->
+                assertThat(compared(before, comparison.takingBack(reason).apply(after)).consequences()).extracting(Consequence::key)
+                        .doesNotContain(consequence.key())));
     }
 
     @Test
@@ -235,7 +260,7 @@ class ComparisonTest {
         ObjectChange change = Differences.between(before, after).getFirst();
 
         assertThat(change.title()).isEqualTo("corosync.conf");
-        assertThat(Differences.between(before, Restoration.of(change, before).apply(after))).isEmpty();
+        assertThat(Differences.between(before, Restoration.of(List.of(change), before).apply(after))).isEmpty();
     }
 
     @Test
@@ -244,7 +269,7 @@ class ComparisonTest {
             Design before = RandomShop.of(seed);
             Design design = RandomShop.of(seed + 1000);
             for (ObjectChange change : Differences.between(before, design)) {
-                design = Restoration.of(change, before).apply(design);
+                design = Restoration.alone(change, before, design);
             }
             assertThat(Differences.between(before, design)).as("seed " + seed).isEmpty();
         }

@@ -26,10 +26,6 @@ final class Decisions {
 
     /// The later design with what is kept of the earlier one.
     Design apply(Comparison comparison) {
-        Design design = comparison.after();
-        for (ObjectChange change : comparison.all()) {
-            design = isKept(change) ? comparison.takingBack(change).apply(design) : design;
-        }
-        return design;
+        return comparison.takingBack(comparison.all().stream().filter(this::isKept).toList()).apply(comparison.after());
     }
 }

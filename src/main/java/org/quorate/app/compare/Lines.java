@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.quorate.app.finding.Severities;
 import org.quorate.diff.Consequence;
 import org.quorate.diff.Hazard;
@@ -27,6 +28,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
     private static final String REST = "rest";
     private static final String MOVES = "moves";
     private static final int MOST_MOVES = 4;
+    private static final int MOST_COMMENTS = 8;
 
     /// By what they mean, the worst first; what means nothing by itself stands folded at the end.
     List<Line> byConsequence() {
@@ -45,8 +47,26 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
             ObjectChange.Part part = ObjectChange.Part.DESIGN;
             group(lines, "part " + part, part(part), icon(part), "unknown-icon", false, changed(paperwork));
         }
+        comments(lines);
         survival(lines);
         return lines;
+    }
+
+    /// They mean nothing to the cluster, but who chooses one of two versions loses those of the other.
+    private void comments(List<Line> lines) {
+        List<String> earlier = compared.earlier().file().comments().all();
+        List<String> later = compared.later().file().comments().all();
+        List<Line> inside = Stream.concat(only("before", earlier, later), only("now", later, earlier)).toList();
+        if (!inside.isEmpty()) {
+            group(lines, "comments", Count.of(inside.size(), "comment") + " that only one of the two files has",
+                    "mdi2f-file-document-outline",
+                    "unknown-icon", inside.size() > MOST_COMMENTS, inside);
+        }
+    }
+
+    private static Stream<Line> only(String when, List<String> comments, List<String> others) {
+        Set<String> both = Set.copyOf(others);
+        return comments.stream().filter(comment -> !both.contains(comment)).map(comment -> new Line.Said("", when, comment, ""));
     }
 
     private void survival(List<Line> lines) {
@@ -63,7 +83,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         return hazard.instead().isEmpty() ? List.of() : List.of(new Line.Said("", "instead", hazard.instead(), ""));
     }
 
-    /// Object by object, with all values.
+    /// Object by object.
     List<Line> byObject() {
         List<Line> lines = new ArrayList<>();
         for (ObjectChange.Part part : ObjectChange.Part.values()) {
@@ -72,6 +92,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
                 group(lines, "part " + part, part(part), icon(part), "unknown-icon", false, changed(changes));
             }
         }
+        comments(lines);
         return lines;
     }
 
@@ -84,6 +105,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         inFile(lines, "before", "Only in the file as it was before",
                 changes.stream().filter(change -> change.kind() == Kind.REMOVED).toList(),
                 compared.earlier());
+        comments(lines);
         return lines;
     }
 
@@ -164,6 +186,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
                 compared.reasons().isEmpty() ? compared.comparison().changes() : reasons.without(compared.comparison().changes());
         if (!rest.isEmpty()) {
             String text = compared.reasons().isEmpty() ? Count.of(rest.size(), "difference") + ", whose consequences are being sought"
+                    : !compared.comparison().triesEach() ? Count.of(rest.size(), "difference") + ", too many to try what each one does"
                     : Count.of(rest.size(), "difference") + " without a consequence of " + (rest.size() == 1 ? "its" : "their") + " own";
             group(lines, REST, text, "mdi2m-minus", "unknown-icon", compared.reasons().isPresent() && !lines.isEmpty(), changed(rest));
         }

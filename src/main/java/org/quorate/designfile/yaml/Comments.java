@@ -39,6 +39,11 @@ public record Comments(List<String> head, Map<Address, At> byAddress, List<Strin
                 .flatMap(lines -> lines).filter(line -> !BlankLines.is(line)).sorted(Comparator.comparingInt(text::indexOf)).toList();
     }
 
+    /// The same with those before and after everything else.
+    public List<String> all() {
+        return Stream.of(head, lines(), foot).flatMap(List::stream).filter(line -> !BlankLines.is(line)).toList();
+    }
+
     /// @param before lines above
     /// @param beside at the end of the line
     /// @param after  lines below, where nothing else follows in what it stands in

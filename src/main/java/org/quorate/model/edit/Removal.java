@@ -7,10 +7,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
+import org.quorate.model.Topology;
 
 /// Taking elements out of a design, together with what cannot be without them, and with every reference to them.
 public final class Removal {
@@ -44,6 +46,17 @@ public final class Removal {
     public static List<Element> withoutDangling(List<Element> elements, Predicate<ElementId> there) {
         References lost = References.toNothing(there);
         return elements.stream().filter(element -> !lost.isFatalFor(element)).map(lost::droppedFrom).toList();
+    }
+
+    /// The same for a whole design.
+    public static Design withoutDangling(Design design) {
+        Topology topology = design.topology();
+        Elements kept = Elements.of(withoutDangling(topology.elements().stream().toList(), topology.elements()::contains));
+        if (kept.size() < topology.elements().size()) {
+            return withoutDangling(design.withTopology(topology.withElements(kept)));
+        }
+        return design.withTopology(topology.withElements(kept).withCluster(References.toNothing(kept::contains).droppedFrom(topology.cluster())))
+                .withDiagram(design.diagram().without(design.diagram().spots().keySet().stream().filter(id -> !kept.contains(id)).collect(Collectors.toSet())));
     }
 
     static Design of(Design design, Collection<ElementId> ids) {

@@ -2,6 +2,8 @@ package org.quorate.app.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +11,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.quorate.Designs;
 import org.quorate.app.files.Opened;
 import org.quorate.diff.Consequence;
@@ -43,6 +46,18 @@ class LinesTest {
             cluster = cluster.param("web", "option" + number, "on");
         }
         listsEveryValue(before, cluster.design());
+    }
+
+    @Test
+    void aCommentThatOnlyOneFileHas(@TempDir Path folder) throws Exception {
+        String text = Files.readString(Path.of("samples/two-node-qdevice.yaml"));
+        Opened theirs = Opened.read(Files.writeString(folder.resolve("theirs.yaml"), text + "# not before Monday\n"));
+        Opened mine = Opened.read(Files.writeString(folder.resolve("mine.yaml"), text));
+
+        Lines lines = new Lines(Compared.of(theirs, mine, new Checker(Rules.standard())), Set.of(), false);
+
+        assertThat(List.of(lines.byConsequence(), lines.byObject(), lines.byFileLine())).allSatisfy(list -> assertThat(list)
+                .filteredOn(Line.Said.class::isInstance).singleElement().asString().contains("before", "not before Monday"));
     }
 
     private static void listsEveryValue(Design before, Design after) {
