@@ -1,6 +1,7 @@
 package org.quorate.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import javafx.event.Event;
 import javafx.scene.layout.Region;
@@ -22,10 +24,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.dialog.WindowDialogs;
 import org.quorate.app.document.DesignSession;
+import org.quorate.designfile.DesignText;
+import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.Design;
 import org.testfx.util.WaitForAsyncUtils;
 
-/// Whatever is clicked, dragged and typed: no exception, no frozen second, and undo and redo lead back.
+/// Whatever is clicked, dragged and typed: no exception, no frozen second, undo and redo lead back, and each design on the way
+/// would open again.
 @ExtendWith(WindowExtension.class)
 class RandomInputTest {
 
@@ -61,6 +66,8 @@ class RandomInputTest {
         Frames.until(() -> session.design().topology().elements().size() > 0);
         RandomInput input = WaitForAsyncUtils.waitForAsyncFx(10_000, () -> new RandomInput(random, stage, played.work().actions()));
         Frames.after(() -> tellWith(input));
+        List<Design> designs = new CopyOnWriteArrayList<>();
+        Frames.after(() -> session.listen((_, after) -> designs.add(after)));
         for (int i = 0; i < WARM_UP; i++) {
             input.act();
         }
@@ -78,6 +85,9 @@ class RandomInputTest {
             undoAndRedo(session);
             played.leave();
         });
+        for (Design design : designs.stream().distinct().toList()) {
+            assertThatNoException().isThrownBy(() -> DesignText.parse("a design on the way", DesignText.print(design, Comments.NONE)));
+        }
     }
 
     private static List<Path> copies(Path folder) throws IOException {
