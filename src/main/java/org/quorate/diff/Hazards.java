@@ -49,7 +49,7 @@ public final class Hazards {
                 fenceable(old).stream().filter(node -> now.nodes().find(node).isPresent() && !fenceable.contains(node)).toList();
         if (!lost.isEmpty()) {
             found.add(new Hazard("Nothing can fence %s any more.".formatted(Names.first(lost, 6)),
-                    "Give them another fence device before this one goes.", lost));
+                    "Give them a way to be fenced first.", lost));
         }
     }
 

@@ -11,6 +11,7 @@ import org.quorate.RandomShop;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.finding.Severity;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Host;
 import org.quorate.model.NvSet;
@@ -250,6 +251,16 @@ class ComparisonTest {
                         .returns(Optional.of(Severity.WARNING), Consequence::severity));
         assertThat(paired.reasons(() -> false).because().values()).flatExtracting(changes -> changes).extracting(ObjectChange::title)
                 .contains("corosync.conf");
+    }
+
+    @Test
+    void aNodeWithoutAnAddressRemovesNoCorosyncConf() {
+        Design before = cluster().design();
+        ClusterNode last = before.topology().all(ClusterNode.class).toList().getLast();
+        Design fewer = Edit.remove("", List.of(last.id())).apply(before);
+        Design after = Edit.put("", last.withAddresses(List.of())).apply(fewer);
+
+        assertThat(Differences.between(fewer, after)).extracting(ObjectChange::title).containsExactly("node node3");
     }
 
     @Test

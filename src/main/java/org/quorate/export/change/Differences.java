@@ -16,6 +16,7 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.export.change.ObjectChange.Part;
 import org.quorate.export.corosync.CorosyncExporter;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.PhysicalElement;
@@ -102,8 +103,18 @@ public final class Differences {
         return things;
     }
 
+    /// A node without an address leaves none to export, but takes nothing away from what is said of the others.
+    private static String conf(Design design) {
+        String whole = new CorosyncExporter().export(design, ExportOptions.DEFAULT).text();
+        Topology topology = design.topology();
+        List<ElementId> unreached = topology.all(ClusterNode.class).filter(node -> node.addresses().stream().allMatch(String::isBlank))
+                .map(ClusterNode::id).toList();
+        return !whole.isEmpty() || unreached.isEmpty() ? whole : new CorosyncExporter()
+                .export(design.withTopology(topology.withElements(topology.elements().without(unreached))), ExportOptions.DEFAULT).text();
+    }
+
     private static Map<String, Thing> corosync(Design design) {
-        String conf = new CorosyncExporter().export(design, ExportOptions.DEFAULT).text();
+        String conf = conf(design);
         Map<String, Thing> things = new LinkedHashMap<>();
         if (!conf.isEmpty()) {
             things.put("corosync.conf", new Thing("corosync.conf", Optional.empty(), CorosyncValues.of(conf)));
