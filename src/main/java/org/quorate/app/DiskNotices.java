@@ -37,8 +37,8 @@ final class DiskNotices {
     private final FileCommands files;
     private final RecoveryFolder recovery;
     private final Autosave autosave;
-    /// the design of which the bar says that it does not go with the file
-    private Optional<Design> conflicting = Optional.empty();
+    /// the design for which the bar offers no merge: it has no edits, or they do not go with the file
+    private Optional<Design> unmerged = Optional.empty();
 
     /// @param recovery has what other windows have not saved yet
     /// @param autosave of this window
@@ -50,13 +50,13 @@ final class DiskNotices {
         this.recovery = recovery;
         this.autosave = autosave;
         work.store().listen(() -> notices.close(CHANGED));
-        work.session().listen((_, _) -> renewConflict());
+        work.session().listen((_, _) -> renewMerge());
     }
 
-    /// An edit or an undo may have ended it.
-    private void renewConflict() {
-        if (conflicting.filter(design -> design != work.session().design()).isPresent()) {
-            conflicting = Optional.empty();
+    /// An edit or an undo may have made one possible.
+    private void renewMerge() {
+        if (unmerged.filter(design -> design != work.session().design()).isPresent()) {
+            unmerged = Optional.empty();
             if (work.store().isChangedOnDisk()) {
                 tellChanged();
             }
@@ -85,8 +85,8 @@ final class DiskNotices {
                         work.session().markLost(true);
                     }
                     ask(told, change.words(), change.trial());
-                    conflicting = change.trial().obstacle().map(_ -> mine);
-                    renewConflict();
+                    unmerged = Optional.of(mine).filter(_ -> change.trial().both().isEmpty());
+                    renewMerge();
                 },
                 _ -> {
                     work.session().markLost(work.store().isChangedOnDisk());

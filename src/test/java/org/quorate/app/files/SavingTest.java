@@ -280,6 +280,18 @@ class SavingTest {
     }
 
     @Test
+    void theBarOffersToMergeOnceThereAreEdits(TestWindow window) throws Exception {
+        Path file = window.open(TestWindow.threeNodes());
+        DesignFile.write(file, Edit.rename(ElementId.of("rack-a"), "west").apply(window.design()), Comments.NONE);
+        Frames.until(() -> hasBar(window));
+        assertThat(window.lookup("Merge").tryQuery()).isEmpty();
+
+        window.commit(Edit.put("Add", Host.named(SPARE, "spare")));
+
+        Frames.until(() -> window.lookup("Merge").tryQuery().isPresent());
+    }
+
+    @Test
     void theBarSaysWhatOneHasRemovedAndTheOtherNeeds(TestWindow window) throws Exception {
         Rack empty = new Rack(ElementId.of("rack-z"), "rack-z", Optional.empty());
         Path file = window.open(Edit.put("", empty).apply(TestWindow.threeNodes()));
