@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.geometry.Pos;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -340,6 +341,8 @@ public final class DesignerWindow {
         };
         whatIf.listen(modes);
         compare.listen(modes);
+        // the buttons of a comparison stand at the lower right
+        compare.listen(() -> StackPane.setAlignment(notices.notes(), compare.isOn() ? Pos.BOTTOM_LEFT : Pos.BOTTOM_RIGHT));
         lesson.listen(modes);
         List<Node> left = new java.util.ArrayList<>(status.left());
         left.add(status.middle());

@@ -67,6 +67,8 @@ public final class CompareMode {
     private final List<DifferenceList> lists = List.of(byConsequence, byObject, byLine);
     private final EventHandler<KeyEvent> keys = this::pressed;
     private Optional<Compared> compared = Optional.empty();
+    /// the same with all that an import offers, also what the user leaves
+    private Optional<Compared> whole = Optional.empty();
     private Optional<ObjectChange> chosen = Optional.empty();
     private Optional<RunningTask> work = Optional.empty();
     private Pair last;
@@ -170,9 +172,11 @@ public final class CompareMode {
     /// @param taken   runs when the user says so
     public void offer(String name, Design merged, List<String> remarks, Runnable taken) {
         leave();
+        whole = Optional.empty();
         Version imported = Version.of(name + ", imported", merged);
-        offer = Optional.of(new Offer(name, new Decisions(), taken));
-        view.ask(Optional.of(new CompareView.Question("Import " + name + " into this design? What only the design knows is kept.", remarks,
+        offer = Optional.of(new Offer(name, new Decisions(this::preview), taken));
+        view.ask(Optional.of(new CompareView.Question(
+                "Import " + name + " into this design? What it cannot say, such as racks and power, is kept.", remarks,
                 this::takeOver)));
         lists.forEach(list -> list.decide(offer.map(Offer::decisions)));
         versions.add(imported);
@@ -180,8 +184,16 @@ public final class CompareMode {
         versions.remove(imported);
     }
 
+    /// Drawing, consequences and script are those of what has been chosen.
+    private void preview() {
+        offer.ifPresent(wanted -> whole.ifPresent(all -> {
+            Design design = wanted.decisions().apply(all.comparison());
+            run(() -> all.earlier().file(), () -> Opened.fresh(design, List.of()), result -> showAndReason(result, false));
+        }));
+    }
+
     private void takeOver() {
-        offer.ifPresent(wanted -> compared.ifPresent(result -> {
+        offer.ifPresent(wanted -> whole.ifPresent(result -> {
             Design design = wanted.decisions().apply(result.comparison());
             leave();
             wanted.taken().run();
@@ -256,21 +268,25 @@ public final class CompareMode {
 
     /// @param fresh whether other designs are compared than before
     private void compare(boolean fresh) {
-        Version.Source before = source(view.before());
-        Version.Source now = source(view.now());
+        run(source(view.before()), source(view.now()), result -> {
+            whole = Optional.of(result);
+            showAndReason(result, fresh);
+            offer.filter(wanted -> wanted.decisions().keepsAny()).ifPresent(_ -> preview());
+        });
+    }
+
+    private void run(Version.Source before, Version.Source now, Consumer<Compared> then) {
         work.ifPresent(RunningTask::cancel);
         view.begin();
         work = Optional.of(tasks.run("Comparing", _ -> {
             Opened later = now.read();
             return Compared.of(before.read(), later, checker.apply(later.design()));
-        }, result -> {
-            show(result, fresh);
-            reason(result);
-        }, this::failed));
+        }, then, this::failed));
     }
 
     /// Looks for what each consequence comes from, while the rest can be read already.
-    private void reason(Compared result) {
+    private void showAndReason(Compared result, boolean fresh) {
+        show(result, fresh);
         work = Optional
                 .of(tasks.run("Finding the reasons", progress -> result.with(result.comparison().reasons(progress::isCancelled)), full -> {
                     work = Optional.empty();
@@ -287,7 +303,7 @@ public final class CompareMode {
     private void show(Compared result, boolean fresh) {
         compared = Optional.of(result);
         view.show(result, fresh);
-        lists.forEach(list -> list.show(result));
+        lists.forEach(list -> list.show(list == byConsequence ? result : whole.orElse(result)));
         if (fresh) {
             byConsequence.takeFocus();
         }

@@ -11,16 +11,24 @@ final class Decisions {
 
     private final Set<String> kept = new HashSet<>();
 
+    private final Runnable changed;
+
+    Decisions(Runnable changed) {
+        this.changed = changed;
+    }
+
+    boolean keepsAny() {
+        return !kept.isEmpty();
+    }
+
     boolean isKept(ObjectChange change) {
         return kept.contains(change.title());
     }
 
     /// @param mine whether the present one stays
     void keep(ObjectChange change, boolean mine) {
-        if (mine) {
-            kept.add(change.title());
-        } else {
-            kept.remove(change.title());
+        if (mine ? kept.add(change.title()) : kept.remove(change.title())) {
+            changed.run();
         }
     }
 

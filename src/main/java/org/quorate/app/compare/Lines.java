@@ -57,7 +57,9 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         List<String> earlier = compared.earlier().file().comments().all();
         List<String> later = compared.later().file().comments().all();
         List<Line> inside = Stream.concat(only("before", earlier, later), only("now", later, earlier)).toList();
-        if (!inside.isEmpty()) {
+        // an import has no text, and leaves the comments where they are
+        if (!inside.isEmpty() && !compared.earlier().file().comments().text().isEmpty()
+                && !compared.later().file().comments().text().isEmpty()) {
             group(lines, "comments", Count.of(inside.size(), "comment") + " that only one of the two files has",
                     "mdi2f-file-document-outline",
                     "unknown-icon", inside.size() > MOST_COMMENTS, inside);

@@ -13,6 +13,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.app.preview.ScriptView;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.model.Design;
@@ -82,10 +83,17 @@ class ImportIntoTest {
         ToggleButton keep =
                 row.lookupAll(".segment").stream().map(ToggleButton.class::cast).filter(button -> button.getText().equals("Keep mine"))
                         .findFirst().orElseThrow();
+        assertThat(script(window)).contains("priority");
         Frames.after(keep::fire);
+        window.settle();
+        assertThat(script(window)).contains("mail").doesNotContain("priority");
         window.fire("#compare-import");
         assertThat(window.design().topology().named(Primitive.class, "mail")).isPresent();
         assertThat(window.design().topology().named(Primitive.class, "web").orElseThrow().meta("priority")).isEmpty();
+    }
+
+    private static String script(TestWindow window) {
+        return window.lookup(node -> node instanceof ScriptView).queryAs(ScriptView.class).getText();
     }
 
     private static void compared(TestWindow window) throws Exception {
