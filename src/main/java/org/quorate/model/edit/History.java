@@ -25,6 +25,9 @@ public final class History {
     private final Deque<Step> undone = new ArrayDeque<>();
     private Design present;
     private Design saved;
+    /// the design of this history that is nearest to the saved one, and the steps that lead from that to it
+    private Design nearest;
+    private List<String> toNearest = List.of();
     private boolean lost;
 
     public History(Design opened) {
@@ -35,6 +38,7 @@ public final class History {
     public History(Design opened, Design saved) {
         present = opened;
         this.saved = saved;
+        nearest = opened;
     }
 
     public Design present() {
@@ -50,9 +54,13 @@ public final class History {
         if (after.equals(present)) {
             return false;
         }
+        if (undone.stream().anyMatch(step -> step.after() == nearest)) {
+            toNearest = unsavedLabels();
+            nearest = present;
+        }
         Step last = done.peekLast();
         boolean joins = last != null && edit.mergeKey().isPresent() && edit.mergeKey().equals(last.mergeKey())
-                && last.after() != saved && Duration.between(last.at(), now).compareTo(MERGE_WITHIN) <= 0;
+                && last.after() != nearest && Duration.between(last.at(), now).compareTo(MERGE_WITHIN) <= 0;
         if (joins) {
             done.removeLast();
         }
@@ -127,6 +135,10 @@ public final class History {
     public void markSaved(Design inFile) {
         saved = inFile;
         lost = false;
+        if (Stream.concat(wayBack(), undone.stream().map(Step::after)).anyMatch(design -> design == inFile)) {
+            nearest = inFile;
+            toNearest = List.of();
+        }
     }
 
     /// Says whether the file has ceased to hold what was saved, so that every design counts as unsaved.
@@ -138,13 +150,14 @@ public final class History {
     public List<String> unsavedLabels() {
         List<String> labels = new ArrayList<>();
         for (Step step : undone) {
-            if (step.after() == saved || !labels.isEmpty()) {
+            if (step.after() == nearest || !labels.isEmpty()) {
                 labels.add("Undo " + step.label());
             }
         }
         if (labels.isEmpty()) {
-            done.reversed().stream().takeWhile(step -> step.after() != saved).forEach(step -> labels.addFirst(step.label()));
+            done.reversed().stream().takeWhile(step -> step.after() != nearest).forEach(step -> labels.addFirst(step.label()));
         }
+        labels.addAll(0, toNearest);
         return labels;
     }
 

@@ -126,5 +126,11 @@ class HistoryTest {
         own.undo();
         own.undo();
         assertThat(own.unsavedLabels()).containsExactly("Undo Add b", "Undo Add a");
+        own.commit(Edit.put("Add d", Host.named(ElementId.of("d"), "d")), Instant.EPOCH);
+        assertThat(own.unsavedLabels()).as("although redo leads there no more").containsExactly("Undo Add b", "Undo Add a", "Add d");
+        own.markSaved();
+        own.commit(Edit.put("Merge", Host.named(ElementId.of("e"), "e")), Instant.EPOCH);
+        own.markSaved(Design.EMPTY.withInfo(Design.EMPTY.info()));
+        assertThat(own.unsavedLabels()).as("with somebody else's design in the file").containsExactly("Merge");
     }
 }
