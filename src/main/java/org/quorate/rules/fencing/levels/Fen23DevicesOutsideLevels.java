@@ -73,6 +73,7 @@ final class Fen23DevicesOutsideLevels implements Rule {
             return alone;
         }
         List<String> outlets = facts.fencing().covering(row.node().name()).filter(each -> each.agent() == FenceAgent.OUTLET)
+                .filter(each -> each.reach(row.node().name()) == FenceDevice.Reach.YES)
                 .map(FenceDevice::name).toList();
         return facts.fencePaths().cutsAllPower(outlets, row.node()) ? outlets : List.of();
     }

@@ -1,8 +1,19 @@
 package org.quorate.rules.fencing.levels;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.Facts;
+import org.quorate.finding.Fix;
+import org.quorate.model.Design;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.Primitive;
+import org.quorate.rules.Remedy;
+import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.RuleVerdict;
+import org.quorate.template.Templates;
 
 class Fen23DevicesOutsideLevelsTest {
 
@@ -13,6 +24,17 @@ class Fen23DevicesOutsideLevelsTest {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).fenceEach().fence("pdu1", "fence_apc_snmp", "node1")
                 .level("node1", 1, "fence-node1"))
                 .finds("pdu1 names node1 and stands in none of its fencing levels.").about("pdu1", "node1").everyFixRemoves();
+    }
+
+    @Test
+    void outletsThatNameNobodyStayOutOfTheLevel() {
+        Design sample = Templates.named("stretched-two-site").orElseThrow().create(Map.of());
+        Design design = Remedy.remove(sample.topology().named(FencingLevel.class, "fl-node4-2").orElseThrow())
+                .then(ResourceRemedy.removeParameter(sample.topology().named(Primitive.class, "fence-pdu-n11").orElseThrow(), "pcmk_host_map"))
+                .apply(sample);
+
+        assertThat(rule.check(Facts.of(design.topology())).flatMap(problem -> problem.fixes().stream()).map(Fix::label))
+                .containsOnly("Add fence-pdu-s21 and fence-pdu-s22 as level 4 of node4");
     }
 
     @Test
