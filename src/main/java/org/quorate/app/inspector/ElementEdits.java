@@ -114,11 +114,15 @@ final class ElementEdits {
         for (Form.Section section : form.sections()) {
             for (Field field : section.fields()) {
                 if (field.component().equals(component)) {
-                    String label = field.label().isEmpty() ? section.title().isEmpty() ? component : section.title() : field.label();
+                    String label = field.label().isEmpty() ? section.title().isEmpty() ? words(component) : section.title() : field.label();
                     return inSentence(label);
                 }
             }
         }
-        return component;
+        return words(component);
+    }
+
+    private static String words(String component) {
+        return component.equals("instanceAttributes") ? "parameters" : component.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT);
     }
 }
