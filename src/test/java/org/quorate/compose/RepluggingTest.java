@@ -103,6 +103,13 @@ class RepluggingTest {
     }
 
     @Test
+    void aRacksOnlyPduStandsOnceInTheLevel() {
+        Design moved = moved(Edit.remove("", List.of(Room.id("pdu-c1"))).apply(design), "remote2", "rack-c");
+        Design plugged = Replugging.after(design.topology(), moved.topology()).orElseThrow().edit().apply(moved);
+        assertThat(Room.facts(plugged).fencing().levels("remote2").get(1).devices()).containsExactly("fence-pdu-c2");
+    }
+
+    @Test
     void aLevelThatHasLostOnePduSwitchesBothNewOnes() {
         Design moved = moved(Edit.remove("", List.of(Room.id("pdu-a1"))).apply(design), "remote1", "rack-c");
         Design plugged = Replugging.after(design.topology(), moved.topology()).orElseThrow().edit().apply(moved);

@@ -71,7 +71,7 @@ public final class Rewiring {
         List<String> names = new ArrayList<>();
         level.devices().forEach(name -> devices.getOrDefault(name, Optional.of(name)).ifPresent(names::add));
         return names.size() < level.devices().size() ? Edit.remove("", List.of(level.id())).apply(design)
-                : Changes.element(design, level.id(), FencingLevel.class, each -> each.withDevices(names));
+                : Changes.element(design, level.id(), FencingLevel.class, each -> each.withDevices(names.stream().distinct().toList()));
     }
 
     /// Where another node is fenced by switching off just these PDUs, this one gets that level too, if its own levels have room for it.
