@@ -62,7 +62,7 @@ final class SetupWords {
                     "So it does not add the quorum device %s either: without it the cluster has other votes than the design.".formatted(device.name()))));
             topology.cluster().sbd().ifPresent(_ -> leftOut.add(LeftOut.of("So it does not set up SBD either"
                     + (topology.cluster().property(PropertySteps.WATCHDOG_TIMEOUT).isEmpty() ? "."
-                            : ". It does set stonith-watchdog-timeout, and so refuses to push until SBD runs on the cluster nodes."))));
+                            : ". It does set stonith-watchdog-timeout: SBD must run on the cluster nodes before, or Pacemaker stops on each of them."))));
             return Optional.empty();
         }
         Optional<Device> device = topology.quorumDevice().flatMap(this::device);
