@@ -36,6 +36,7 @@ class LinkAccentTest {
     @Test
     void theCablesOfASelectedMachineAreNot(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
+        window.run(Command.OVERLAY_NONE);
         ElementId host = window.design().topology().named(Host.class, "node1").orElseThrow().id();
         window.select(host);
         Frames.pass();
