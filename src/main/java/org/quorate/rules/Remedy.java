@@ -23,8 +23,7 @@ public final class Remedy {
 
     /// Both as one step, whose label names both: somebody may follow it by hand.
     public static Edit both(Edit first, Edit second) {
-        String later = second.label();
-        return first.then(second).called(first.label() + ", and " + Character.toLowerCase(later.charAt(0)) + later.substring(1));
+        return first.and(second);
     }
 
     public static Edit setProperty(String name, String value) {

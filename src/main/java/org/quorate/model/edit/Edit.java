@@ -48,10 +48,6 @@ public record Edit(String label, Optional<String> mergeKey, UnaryOperator<Design
         return new Edit("Rename to " + name, Optional.empty(), design -> Renaming.of(design, id, name));
     }
 
-    public Edit called(String newLabel) {
-        return new Edit(newLabel, mergeKey, change, assumed);
-    }
-
     public Edit merging(String key) {
         return new Edit(label, Optional.of(key), change, assumed);
     }
@@ -68,6 +64,12 @@ public record Edit(String label, Optional<String> mergeKey, UnaryOperator<Design
     /// Both, as one step.
     public Edit then(Edit next) {
         return new Edit(label, mergeKey, design -> next.change.apply(change.apply(design)), assumed).assuming(next.assumed);
+    }
+
+    /// The same with a label that names both.
+    public Edit and(Edit next) {
+        Edit both = then(next);
+        return new Edit(label + ", and " + Character.toLowerCase(next.label.charAt(0)) + next.label.substring(1), mergeKey, both.change, both.assumed);
     }
 
     public Design apply(Design design) {

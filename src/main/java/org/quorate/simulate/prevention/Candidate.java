@@ -30,8 +30,6 @@ record Candidate(Edit edit, Optional<ElementId> element, Effort effort) {
 
     /// Both changes together.
     Candidate then(Candidate next) {
-        String second = next.edit.label();
-        Edit both = edit.then(next.edit).called(edit.label() + ", and " + second.substring(0, 1).toLowerCase(java.util.Locale.ROOT) + second.substring(1));
-        return new Candidate(both, element, effort.compareTo(next.effort) < 0 ? next.effort : effort);
+        return new Candidate(edit.and(next.edit), element, effort.compareTo(next.effort) < 0 ? next.effort : effort);
     }
 }
