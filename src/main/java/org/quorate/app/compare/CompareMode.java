@@ -172,7 +172,6 @@ public final class CompareMode {
     /// @param taken   runs when the user says so
     public void offer(String name, Design merged, List<String> remarks, Runnable taken) {
         leave();
-        whole = Optional.empty();
         Version imported = Version.of(name + ", imported", merged);
         offer = Optional.of(new Offer(name, new Decisions(this::preview), taken));
         view.ask(Optional.of(new CompareView.Question(
@@ -366,6 +365,7 @@ public final class CompareMode {
             work = Optional.empty();
             chosen = Optional.empty();
             compared = Optional.empty();
+            whole = Optional.empty();
             offer = Optional.empty();
             view.ask(Optional.empty());
             lists.forEach(list -> list.decide(Optional.empty()));
