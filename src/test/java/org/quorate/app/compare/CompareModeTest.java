@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.ListView;
 import javafx.scene.control.skin.VirtualFlow;
@@ -22,7 +23,9 @@ import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
+import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 
 /// Two designs over each other in the window.
@@ -50,6 +53,20 @@ class CompareModeTest {
         window.run(Command.COMPARE);
         assertThat(window.lookup("#compare").tryQuery()).isEmpty();
         assertThat(window.lookup("#canvas").tryQuery()).isPresent();
+    }
+
+    @Test
+    void aNoteCoversNoneOfItsButtons(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
+        window.commit(Edit.rename(window.design().topology().named(Primitive.class, "web").orElseThrow().id(), "www")
+                .assuming(List.of(new Assumed("Name", "www"))));
+        window.settle();
+        Node notes = window.lookup(".notes").query();
+
+        assertThat(notes.lookupAll(".label")).isNotEmpty();
+        assertThat(List.of("#take-back", "#compare-report")).map(id -> window.lookup(id).queryAs(Node.class))
+                .noneMatch(
+                        button -> button.localToScene(button.getBoundsInLocal()).intersects(notes.localToScene(notes.getBoundsInLocal())));
     }
 
     @Test

@@ -38,6 +38,19 @@ class FinderTest {
     }
 
     @Test
+    void itKnowsAWebServiceAndSaysWhenItFindsNothing(TestWindow window) {
+        window.run(Command.QUICK_ADD);
+        look(window, "web service");
+        List<String> found = window.lookup("#finder-list").<Entry>queryListView().getItems().stream().map(Entry::text).toList();
+        look(window, "no such thing");
+        List<String> said = window.labels("#finder-list .placeholder .label");
+        window.push(KeyCode.ESCAPE);
+
+        assertThat(found).anyMatch(text -> text.contains("apache")).anyMatch(text -> text.contains("nginx"));
+        assertThat(said).containsExactly("Nothing is called so. Try fewer words.");
+    }
+
+    @Test
     void itRunsACommandAndEscapeLeavesIt(TestWindow window) {
         window.run(Command.COMMAND_PALETTE);
         look(window, "dark");
