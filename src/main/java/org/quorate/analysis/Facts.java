@@ -101,8 +101,8 @@ public final class Facts {
     }
 
     private static Facts of(Topology topology, Optional<Observed> observed, boolean wantsFixes) {
-        List<ClusterNode> strays = Strays.in(topology);
-        return new Facts(HostsByName.in(Effective.of(Strays.without(strays, topology))), strays, topology, observed, wantsFixes);
+        List<ClusterNode> strays = CibOnlyNodes.in(topology);
+        return new Facts(HostsByName.in(Effective.of(CibOnlyNodes.without(strays, topology))), strays, topology, observed, wantsFixes);
     }
 
     /// See [#withoutFixes].
@@ -152,7 +152,7 @@ public final class Facts {
 
     /// Nodes that corosync.conf has and the CIB beside it has not.
     public List<ClusterNode> unseen() {
-        return Strays.unseen(topology);
+        return CibOnlyNodes.unseen(topology);
     }
 
     /// How corosync encrypts; empty: it is corosync 2, which has other defaults.

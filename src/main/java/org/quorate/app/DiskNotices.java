@@ -18,7 +18,7 @@ import org.quorate.app.recovery.Autosave;
 import org.quorate.app.recovery.Leftover;
 import org.quorate.app.recovery.RecoveryFolder;
 import org.quorate.app.shell.Notices;
-import org.quorate.diff.Paperwork;
+import org.quorate.diff.MetadataChanges;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.model.Design;
@@ -101,14 +101,14 @@ final class DiskNotices {
     static String difference(Design saved, Design mine, Design other) {
         int objects = Differences.between(saved, other).size();
         List<String> parts = Stream.concat(Stream.of(Count.of(objects, "object")).filter(_ -> objects > 0),
-                Paperwork.between(saved, other).stream().flatMap(DiskNotices::names)).toList();
+                MetadataChanges.between(saved, other).stream().flatMap(DiskNotices::names)).toList();
         return !parts.isEmpty() ? " in " + Names.listed(parts, 3) : mine.equals(saved) ? ", in its comments, its form or its picture only"
                 : "";
     }
 
     /// The fields of the description by their own names, since the window has nothing of that name.
     private static Stream<String> names(ObjectChange change) {
-        return change.title().equals(Paperwork.DESCRIPTION) ? change.values().stream().map(value -> "its " + value.name())
+        return change.title().equals(MetadataChanges.DESCRIPTION) ? change.values().stream().map(value -> "its " + value.name())
                 : Stream.of(change.title());
     }
 

@@ -12,7 +12,7 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Meaning;
 import org.quorate.app.document.Selection;
 import org.quorate.app.files.DesignStore;
-import org.quorate.app.lesson.Sight;
+import org.quorate.app.lesson.FindingsVisibility;
 import org.quorate.app.quorum.QuorumLine;
 import org.quorate.app.task.Tasks;
 import org.quorate.model.Design;
@@ -30,7 +30,7 @@ import org.quorate.rules.Checker;
 /// @param check  what the rules say
 /// @param quorum votes, and how many nodes may fail
 /// @param matrix who is fenced by what
-record Workspace(DesignSession session, Selection selection, DesignStore store, Actions actions, Tasks tasks, BooleanProperty seen, Function<Design, Checker> checker, Sight sight,
+record Workspace(DesignSession session, Selection selection, DesignStore store, Actions actions, Tasks tasks, BooleanProperty seen, Function<Design, Checker> checker, FindingsVisibility sight,
                  Derived<Meaning, CheckResult> check, Derived<Meaning, QuorumLine> quorum, Derived<Meaning, FencingMatrix> matrix) {
 
     static Workspace of(Program program) {
@@ -38,7 +38,7 @@ record Workspace(DesignSession session, Selection selection, DesignStore store, 
         Tasks tasks = program.tasks();
         DesignStore store = new DesignStore(session);
         BooleanProperty seen = new SimpleBooleanProperty();
-        Sight sight = new Sight();
+        FindingsVisibility sight = new FindingsVisibility();
         Profiles profiles = new Profiles(program.rules(), Optional.empty(), Places.ofUser().profile());
         return new Workspace(session, new Selection(session), store, new Actions(program.keys()), tasks, seen, design -> profiles.usable(design, store.path()), sight,
                 derived(session, tasks, seen, meaning -> sight.of(profiles.check(meaning.design(), meaning.facts(), store.path()))),

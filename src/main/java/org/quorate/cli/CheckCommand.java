@@ -19,7 +19,7 @@ import org.quorate.importing.Form;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
-import org.quorate.model.edit.Rest;
+import org.quorate.model.edit.AssumeNothingElse;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
@@ -59,13 +59,13 @@ final class CheckCommand implements Callable<Integer> {
     private boolean watch;
 
     @Mixin
-    private final Profiling profiling = new Profiling();
+    private final ProfileOption profiling = new ProfileOption();
 
     @Mixin
-    private final Assuming assuming = new Assuming();
+    private final AssumeOption assuming = new AssumeOption();
 
     @Mixin
-    private final Partly partly = new Partly();
+    private final PartlyOption partly = new PartlyOption();
 
     CheckCommand(Streams streams, DesignFiles files) {
         this.streams = streams;
@@ -136,7 +136,7 @@ final class CheckCommand implements Callable<Integer> {
     /// People bring the commands that built their cluster, and most rules cannot know that these are all. Without resources there is nothing
     /// that could be the whole.
     private static Optional<Checked> ifNothingElse(DesignFiles.Named files, Design said, Checker checker, CheckResult certain) {
-        Design whole = Rest.none(said);
+        Design whole = AssumeNothingElse.none(said);
         if (whole == said || whole.topology().cluster().unknown().contains(ClusterPart.PARAMETERS)
                 || whole.topology().all(Primitive.class).findAny().isEmpty() || certain.unjudged().stream().noneMatch(CheckResult.Unjudged::ofFile)) {
             return Optional.empty();

@@ -87,8 +87,8 @@ public final class Commands {
     }
 
     private int answer(String... arguments) {
-        if (Assuming.isHelp(List.of(arguments))) {
-            streams.out().print(Assuming.help());
+        if (AssumeOption.isHelp(List.of(arguments))) {
+            streams.out().print(AssumeOption.help());
             return ExitCode.FINE;
         }
         if (isPlainCheck(arguments)) {

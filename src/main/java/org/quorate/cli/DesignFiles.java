@@ -139,7 +139,7 @@ final class DesignFiles {
 
     private void flush(List<NamedText> waiting, List<Named> designs) throws UnusableFileException {
         if (!waiting.isEmpty()) {
-            Imported imported = Partly.read(List.copyOf(waiting), false, partly);
+            Imported imported = PartlyOption.read(List.copyOf(waiting), false, partly);
             String name = waiting.stream().filter(Importer::isCib).findFirst().orElse(waiting.getFirst()).name();
             designs.add(new Named(name, imported.design(), Comments.NONE, new WrittenLines(waiting),
                     new ImportedLines(imported.design().topology(), waiting)));

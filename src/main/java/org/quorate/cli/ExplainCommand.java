@@ -18,7 +18,7 @@ final class ExplainCommand implements Callable<Integer> {
     private String rule = "";
 
     @Mixin
-    private final Profiling profiling = new Profiling();
+    private final ProfileOption profiling = new ProfileOption();
 
     ExplainCommand(Streams streams) {
         this.streams = streams;

@@ -15,9 +15,9 @@ import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.model.edit.AssumeNothingElse;
 import org.quorate.model.edit.Assumed;
-import org.quorate.model.edit.Rest;
-import org.quorate.rules.Arming;
+import org.quorate.rules.ActivatingFixes;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Correction;
@@ -62,7 +62,7 @@ final class FixCommand implements Callable<Integer> {
     private Optional<LocalDate> until = Optional.empty();
 
     @Mixin
-    private final Profiling profiling = new Profiling();
+    private final ProfileOption profiling = new ProfileOption();
 
     FixCommand(Streams streams, DesignFiles files) {
         this.streams = streams;
@@ -95,13 +95,13 @@ final class FixCommand implements Callable<Integer> {
             streams.notes().println(fixed.open().isEmpty() && !ask && (!only.isEmpty() || left.findings().stream()
                     .allMatch(finding -> finding.fixes().isEmpty())) ? "Nothing to fix: no finding offers a remedy." : "Nothing was fixed.");
         }
-        if (fixed.applied().isEmpty() && Rest.none(design.design()) != design.design()) {
+        if (fixed.applied().isEmpty() && AssumeNothingElse.none(design.design()) != design.design()) {
             streams.notes().println("Most rules do not judge, since parts of the cluster are not known. Import them; if there are none, "
                     + "empty 'unknown' under 'cluster' in the design.");
         }
         fixed.open().forEach(finding -> streams.notes().println(Terminal.line("%s is for you to decide, with --ask: %s"
                 .formatted(finding.rule(), finding.fixes().stream().map(Fix::label).collect(Collectors.joining("; or: "))))));
-        Arming.race(fixed.applied(), left.findings()).ifPresent(race -> streams.notes().println(
+        ActivatingFixes.race(fixed.applied(), left.findings()).ifPresent(race -> streams.notes().println(
                 "Fencing is now on, and after a split the nodes may fence each other: settle %s before the cluster gets these changes."
                         .formatted(race.rule())));
         if (!dryRun) {
@@ -138,7 +138,7 @@ final class FixCommand implements Callable<Integer> {
 
     private void tellWhatIsLeft(CheckResult result) {
         result.findings().stream().filter(finding -> only.isEmpty() && !finding.fixes().isEmpty())
-                .forEach(finding -> Arming.awaited(finding, result.findings()).ifPresent(other -> streams.notes().println(Terminal.line(
+                .forEach(finding -> ActivatingFixes.awaited(finding, result.findings()).ifPresent(other -> streams.notes().println(Terminal.line(
                         "%s waits until %s is corrected: %s".formatted(finding.rule(), other.rule(), finding.fixes().getFirst().label())))));
         long errors = result.count(Severity.ERROR);
         long warnings = result.count(Severity.WARNING);

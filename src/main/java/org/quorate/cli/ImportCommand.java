@@ -47,7 +47,7 @@ final class ImportCommand implements Callable<Integer> {
     private boolean keepSecrets;
 
     @Mixin
-    private final Partly partly = new Partly();
+    private final PartlyOption partly = new PartlyOption();
 
     @Option(names = "--ask", description = "into an existing design: ask of each difference whether to take it over")
     private boolean asks;
@@ -76,7 +76,7 @@ final class ImportCommand implements Callable<Integer> {
 
     private Imported imported(List<NamedText> texts) throws UnusableFileException {
         try {
-            Imported imported = Partly.read(texts, keepSecrets, partly.isAsked());
+            Imported imported = PartlyOption.read(texts, keepSecrets, partly.isAsked());
             files.logging(log).tell(texts.getFirst().name(), imported);
             return imported;
         } finally {

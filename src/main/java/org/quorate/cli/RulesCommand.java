@@ -22,7 +22,7 @@ final class RulesCommand implements Callable<Integer> {
     private Format format = Format.text;
 
     @Mixin
-    private final Profiling profiling = new Profiling();
+    private final ProfileOption profiling = new ProfileOption();
 
     RulesCommand(Streams streams) {
         this.streams = streams;

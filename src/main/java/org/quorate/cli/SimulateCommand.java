@@ -68,13 +68,13 @@ final class SimulateCommand implements Callable<Integer> {
     private Format format = Format.text;
 
     @Mixin
-    private final Beginning beginning = new Beginning();
+    private final NowOption beginning = new NowOption();
 
     @Mixin
-    private final Assuming assuming = new Assuming();
+    private final AssumeOption assuming = new AssumeOption();
 
     @Mixin
-    private final Partly partly = new Partly();
+    private final PartlyOption partly = new PartlyOption();
 
     SimulateCommand(Streams streams, DesignFiles files) {
         this.streams = streams;

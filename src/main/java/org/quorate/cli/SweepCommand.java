@@ -40,10 +40,10 @@ final class SweepCommand implements Callable<Integer> {
     private Format format = Format.text;
 
     @Mixin
-    private final Beginning beginning = new Beginning();
+    private final NowOption beginning = new NowOption();
 
     @Mixin
-    private final Assuming assuming = new Assuming();
+    private final AssumeOption assuming = new AssumeOption();
 
     SweepCommand(Streams streams, DesignFiles files) {
         this.streams = streams;

@@ -15,8 +15,8 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.model.Info;
 import org.quorate.simulate.Placement;
-import org.quorate.simulate.sweep.Granted;
 import org.quorate.simulate.sweep.Pinged;
+import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.EventWords;
@@ -218,7 +218,7 @@ final class SweepReport {
                 json.writeEndObject();
             }
             json.writeEndArray();
-            Granted granted = Granted.of(facts);
+            SweepAssumptions granted = SweepAssumptions.of(facts);
             json.writeObjectFieldStart("granted");
             OutcomeJson.texts(json, "quorum", granted.quorum());
             OutcomeJson.texts(json, "fencing", granted.fencing());

@@ -20,7 +20,7 @@ import org.quorate.model.AgentName;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
 import org.quorate.model.Settings;
-import org.quorate.model.edit.Rest;
+import org.quorate.model.edit.AssumeNothingElse;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
 import org.quorate.text.Count;
@@ -137,7 +137,7 @@ final class TextReport implements CheckReport {
     }
 
     private static boolean isCompletable(Checked design) {
-        return Rest.none(design.design()) != design.design();
+        return AssumeNothingElse.none(design.design()) != design.design();
     }
 
     /// What is missing is asked for once, and not rule by rule: first what can be told at once, a file or an option.

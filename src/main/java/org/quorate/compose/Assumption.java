@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.Sbd;
+import org.quorate.model.edit.AssumeNothingElse;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
-import org.quorate.model.edit.Rest;
 
 /// What a CIB or a corosync.conf alone leaves open, and somebody can say. The names are those of the options in `/etc/sysconfig/sbd`,
 /// corosync.conf and the CIB.
@@ -102,7 +102,7 @@ public enum Assumption {
             case CONCURRENT_FENCING, HAVE_WATCHDOG, STONITH_ENABLED -> design ->
                     Changes.property(design, option, Optional.of(Boolean.toString(isOn(value))));
             case STONITH_WATCHDOG_TIMEOUT, NO_QUORUM_POLICY -> design -> Changes.property(design, option, said);
-            case REST -> Rest::none;
+            case REST -> AssumeNothingElse::none;
         };
     }
 

@@ -36,7 +36,7 @@ import org.quorate.simulate.Placement;
 ///
 /// What stands somewhere is put there. What the cluster places states a preference (on a cluster node) or is confined (on
 /// a guest or remote node, where a mere preference would let it start on a hypervisor as well); the other is offered too.
-/// [Company] sees to its colocations.
+/// [ColocationsOnMove] sees to its colocations.
 public final class Relocation {
 
     private final Draft draft;
@@ -150,8 +150,8 @@ public final class Relocation {
         return draft.facts().resources().primitives(resource).findFirst().flatMap(first -> placement.node(first.name())).flatMap(draft.facts().nodes()::find);
     }
 
-    private Company company(Element moved, Resource resource) {
-        return new Company(draft, resource, moved.id(), moving);
+    private ColocationsOnMove company(Element moved, Resource resource) {
+        return new ColocationsOnMove(draft, resource, moved.id(), moving);
     }
 
     /// A service fills most of its node, so the node may be meant as well.
@@ -159,7 +159,7 @@ public final class Relocation {
         if (draft.facts().colocations().followed(resource).contains(other) || draft.facts().colocations().followed(other).contains(resource)) {
             return Verdict.refused(moved.name() + " and " + other.name() + " are placed together already");
         }
-        Company company = company(moved, resource);
+        ColocationsOnMove company = company(moved, resource);
         Verdict there = onNode(moved, resource, node);
         List<Offer> offers = new ArrayList<>(there.choices());
         boolean first = company.follows() || offers.isEmpty() || runsOn(resource).equals(Optional.of(node));
@@ -169,7 +169,7 @@ public final class Relocation {
 
     private Verdict ontoGroup(Primitive moved, Resource resource, Group group) {
         Verdict joining = intoGroup(moved, group);
-        Company company = company(moved, resource);
+        ColocationsOnMove company = company(moved, resource);
         Optional<Node> node = runsOn(group).filter(_ -> company.follows() && moving.size() == 1 && resource.equals(moved));
         return node.isEmpty() || joining.choices().isEmpty() ? joining : new Verdict.Offers(Stream.concat(company.with(group, node.get()).stream(),
                 joining.choices().stream().map(offer -> company.freed(offer, node.get()))).toList());

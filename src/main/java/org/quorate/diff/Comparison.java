@@ -56,7 +56,7 @@ public final class Comparison {
         this.status = status;
         this.checker = checker;
         changes = Differences.between(before, after);
-        paperwork = Paperwork.between(before, after);
+        paperwork = MetadataChanges.between(before, after);
         elsewhere = elsewhere(before, after);
         judged = changes.isEmpty() ? Optional.empty() : Optional.of(judge());
     }

@@ -23,8 +23,8 @@ import org.quorate.simulate.Status;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.FreshStart;
+import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.Placed;
-import org.quorate.simulate.schedule.Present;
 import org.quorate.simulate.schedule.Role;
 import org.quorate.simulate.schedule.Scheduler;
 import org.quorate.simulate.schedule.SchedulingProblem;
@@ -53,7 +53,7 @@ final class ResourceMoves {
 
     List<ResourceMove> all(Info info) {
         Startup started =
-                Status.present(before, info).map(Present::start).orElseGet(() -> FreshStart.of(before, info).startup());
+                Status.present(before, info).map(LiveClusterState::start).orElseGet(() -> FreshStart.of(before, info).startup());
         Map<String, Places> from = places(started.state());
         Optional<Startup> cleared = ChangeScript.beforeThePush(before.topology(), after.topology())
                 .map(topology -> started.changedTo(SchedulingProblem.of(Facts.of(topology), info)));

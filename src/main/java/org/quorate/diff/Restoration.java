@@ -38,7 +38,8 @@ public final class Restoration {
 
     /// One difference and nothing else, although something may refer to what is not there then.
     public static Design alone(ObjectChange change, Design before, Design after) {
-        return change.part() == ObjectChange.Part.DESIGN && change.element().isEmpty() ? Paperwork.restored(change.title(), before, after)
+        return change.part() == ObjectChange.Part.DESIGN && change.element().isEmpty()
+                ? MetadataChanges.restored(change.title(), before, after)
                 : after.withTopology(restored(after.topology(), before.topology(), change));
     }
 

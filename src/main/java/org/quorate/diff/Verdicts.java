@@ -20,7 +20,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Hiding;
+import org.quorate.rules.RuleSuppression;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.text.Ranges;
 
@@ -106,7 +106,7 @@ final class Verdicts {
         keys.addAll(before.all.keySet());
         List<Finding> fresh = after.findings.values().stream().filter(finding -> !before.findings.containsKey(key(finding))).toList();
         before.findings.forEach((key, finding) -> {
-            if (!after.findings.containsKey(key) && Hiding.hides(fresh, finding)) {
+            if (!after.findings.containsKey(key) && RuleSuppression.hides(fresh, finding)) {
                 keys.remove(key);
             }
         });

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.drawing.Maze.Door;
+import org.quorate.drawing.OrthogonalRouter.Door;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
@@ -127,7 +127,8 @@ final class Detours {
             }
         }
         others.stream().flatMap(other -> parts(other.route())).filter(area::overlaps).forEach(lines::add);
-        Maze maze = new Maze(area, walls, lines, Stream.concat(starts.stream(), ends.stream()).toList(), view.unit());
+        OrthogonalRouter maze =
+                new OrthogonalRouter(area, walls, lines, Stream.concat(starts.stream(), ends.stream()).toList(), view.unit());
         left -= maze.crossings() + lines.size() + walled.size();
         return left < 0 ? Optional.empty() : maze.way(open(starts, walls), open(ends, walls));
     }

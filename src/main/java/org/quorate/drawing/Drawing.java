@@ -39,8 +39,8 @@ public final class Drawing {
     private final Directory directory;
     private final Prospect prospect;
     private final StandingLook standing;
-    private final Lights lights;
-    private final Traces traces;
+    private final OverlayEmphasis lights;
+    private final DiffMarks traces;
 
     public Drawing(Scene scene, TextMeasure measure) {
         this(scene, measure, Prospect.NONE);
@@ -48,15 +48,15 @@ public final class Drawing {
 
     /// @param prospect how things stand in a what-if
     public Drawing(Scene scene, TextMeasure measure, Prospect prospect) {
-        this(scene, measure, prospect, new Directory(scene.facts()), Lights.ALL, Traces.NONE);
+        this(scene, measure, prospect, new Directory(scene.facts()), OverlayEmphasis.ALL, DiffMarks.NONE);
     }
 
     /// @param traces of an earlier design
-    Drawing(Scene scene, TextMeasure measure, Traces traces) {
-        this(scene, measure, Prospect.NONE, new Directory(scene.facts()), Lights.ALL, traces);
+    Drawing(Scene scene, TextMeasure measure, DiffMarks traces) {
+        this(scene, measure, Prospect.NONE, new Directory(scene.facts()), OverlayEmphasis.ALL, traces);
     }
 
-    private Drawing(Scene scene, TextMeasure measure, Prospect prospect, Directory directory, Lights lights, Traces traces) {
+    private Drawing(Scene scene, TextMeasure measure, Prospect prospect, Directory directory, OverlayEmphasis lights, DiffMarks traces) {
         this.scene = scene;
         this.measure = measure;
         this.directory = directory;
@@ -82,7 +82,7 @@ public final class Drawing {
     ///
     /// @param lit empty: nothing steps back
     public Drawing lighting(Optional<Set<BoxId>> lit) {
-        return new Drawing(scene, measure, prospect, directory, new Lights(lit), traces);
+        return new Drawing(scene, measure, prospect, directory, new OverlayEmphasis(lit), traces);
     }
 
     /// The same with other findings.

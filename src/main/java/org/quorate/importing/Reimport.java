@@ -42,7 +42,7 @@ final class Reimport {
 
     private final Design existing;
     private final Imported imported;
-    private final Unsaid unsaid;
+    private final ListingGaps unsaid;
     private final Map<String, ClusterElement> existingByKey = new LinkedHashMap<>();
     private final Set<ElementId> ids;
     private final Set<ElementId> usedMachines = new HashSet<>();
@@ -53,7 +53,7 @@ final class Reimport {
     Reimport(Design existing, Imported imported) {
         this.existing = existing;
         this.imported = imported;
-        unsaid = new Unsaid(imported);
+        unsaid = new ListingGaps(imported);
         ids = new HashSet<>(existing.topology().elements().ids());
         Keys keys = new Keys();
         existing.topology().all(ClusterElement.class).forEach(element -> existingByKey.put(keys.next(element, nameInFiles(element)), element));

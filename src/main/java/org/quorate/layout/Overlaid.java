@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.layout.Box.Kind;
-import org.quorate.layout.Seats.Seat;
+import org.quorate.layout.PreviousPositions.Seat;
 import org.quorate.model.Diagram;
 import org.quorate.model.ElementId;
 
@@ -40,16 +40,16 @@ public record Overlaid(Arrangement arrangement, Set<BoxId> gone, Map<BoxId, BoxI
     public Arrangement earlier(Arrangement before, Diagram diagram) {
         Map<BoxId, Seat> seats = seats(diagram);
         moved.forEach((spot, now) -> Optional.ofNullable(seats.get(spot)).ifPresent(seat -> seats.put(now, seat)));
-        return Packing.arrange(before.containment(), diagram, new Seats(seats, diagram));
+        return Packing.arrange(before.containment(), diagram, new PreviousPositions(seats, diagram));
     }
 
     /// The later one alone, with everything where it stands here.
     public Arrangement later(Arrangement after, Diagram diagram) {
-        return Packing.arrange(after.containment(), diagram, new Seats(seats(diagram), diagram));
+        return Packing.arrange(after.containment(), diagram, new PreviousPositions(seats(diagram), diagram));
     }
 
     private Map<BoxId, Seat> seats(Diagram diagram) {
-        return new HashMap<>(Seats.NONE.after(arrangement, diagram).all());
+        return new HashMap<>(PreviousPositions.NONE.after(arrangement, diagram).all());
     }
 
     /// Puts the boxes of the earlier arrangement among those of the later one.
@@ -111,10 +111,10 @@ public record Overlaid(Arrangement arrangement, Set<BoxId> gone, Map<BoxId, BoxI
         }
 
         /// The old place of what has moved has its seat.
-        private Seats seats(Diagram decided) {
-            Map<BoxId, Seat> seats = new HashMap<>(Seats.NONE.after(before, decided).all());
+        private PreviousPositions seats(Diagram decided) {
+            Map<BoxId, Seat> seats = new HashMap<>(PreviousPositions.NONE.after(before, decided).all());
             moved.forEach((spot, now) -> Optional.ofNullable(seats.remove(now)).ifPresent(seat -> seats.put(spot, seat)));
-            return new Seats(seats, decided);
+            return new PreviousPositions(seats, decided);
         }
     }
 }

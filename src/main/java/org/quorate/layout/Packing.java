@@ -18,11 +18,11 @@ public final class Packing {
     /// Honours the positions and sizes of the diagram, and places everything else so that it overlaps neither them nor
     /// each other. A container grows with its content.
     public static Arrangement arrange(Containment containment, Diagram diagram) {
-        return arrange(containment, diagram, Seats.NONE);
+        return arrange(containment, diagram, PreviousPositions.NONE);
     }
 
     /// Leaves everything where it was shown, and changes only what it must: what has grown or is new makes others give way.
-    public static Arrangement arrange(Containment containment, Diagram diagram, Seats seats) {
+    public static Arrangement arrange(Containment containment, Diagram diagram, PreviousPositions seats) {
         Packing packing = new Packing();
         packing.put(new Places(diagram, seats.within(containment.root())).root(containment.root()), 0, 0, BoxId.ROOT);
         return new Arrangement(containment, packing.boxes, packing.hidden);

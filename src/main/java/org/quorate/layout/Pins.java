@@ -12,7 +12,7 @@ import org.quorate.model.Diagram.Spot;
 /// The positions and sizes that are given in a container: those that somebody has decided, and those that were shown.
 ///
 /// @param room of the container, below its heading
-record Pins(Diagram diagram, Seats seats, BoxId container, Room room) {
+record Pins(Diagram diagram, PreviousPositions seats, BoxId container, Room room) {
 
     /// width to height that a container with newcomers comes near to
     private static final double SCREEN = 1.5;

@@ -21,7 +21,7 @@ final class Places {
     private final Machines machines;
     private final Map<BoxId, Laid> items = new HashMap<>();
 
-    Places(Diagram diagram, Seats seats) {
+    Places(Diagram diagram, PreviousPositions seats) {
         pins = new Pins(diagram, seats, BoxId.ROOT, new Room(Double.NEGATIVE_INFINITY, Double.NEGATIVE_INFINITY, Sizes.SITE_GAP, Sizes.SITE_GAP));
         machines = new Machines(pins);
     }

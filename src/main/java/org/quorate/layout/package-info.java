@@ -10,7 +10,7 @@
 /// ```
 ///
 /// A position that the diagram stores is honoured where there is room; everything else is placed around it. An editor hands
-/// on where things stood ([Seats]), so that nothing moves but what has to make room, and asks [Landing] where something comes to
+/// on where things stood ([PreviousPositions]), so that nothing moves but what has to make room, and asks [Landing] where something comes to
 /// stand that is put down.
 ///
 /// Not here: what a box looks like (`org.quorate.drawing`), any toolkit.

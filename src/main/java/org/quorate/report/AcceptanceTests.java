@@ -48,12 +48,12 @@ public final class AcceptanceTests {
     private static final int MOST_LINES = 6;
 
     private final Review review;
-    private final Deeds deeds;
+    private final FailureInjection deeds;
     private final ClusterCommands commands;
 
     private AcceptanceTests(Review review) {
         this.review = review;
-        deeds = new Deeds(review);
+        deeds = new FailureInjection(review);
         commands = ClusterCommands.of(review.facts());
     }
 

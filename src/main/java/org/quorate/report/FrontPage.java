@@ -18,7 +18,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 import org.quorate.report.Recoveries.Recovery;
 import org.quorate.report.Risks.Risk;
-import org.quorate.rules.Arming;
+import org.quorate.rules.ActivatingFixes;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Harm;
@@ -212,7 +212,7 @@ final class FrontPage {
             byHarm.put(danger(harm), new ArrayList<>());
         }
         byHarm.put(OTHER, new ArrayList<>());
-        corrections.stream().sorted(Comparator.comparing(Cause::finding, Arming.LAST)).forEach(cause -> byHarm
+        corrections.stream().sorted(Comparator.comparing(Cause::finding, ActivatingFixes.LAST)).forEach(cause -> byHarm
                 .computeIfAbsent(heading(cause.finding()),
                         _ -> new ArrayList<>())
                 .add(cause));
@@ -233,7 +233,7 @@ final class FrontPage {
     }
 
     private String heading(Finding finding) {
-        return corrections.size() > 1 && Arming.is(finding) ? "Last, since the cluster then acts on all the rest"
+        return corrections.size() > 1 && ActivatingFixes.is(finding) ? "Last, since the cluster then acts on all the rest"
                 : page(finding).flatMap(RulePage::harm).map(FrontPage::danger).orElse(OTHER);
     }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.ForkJoinTask;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.export.picture.Paper;
+import org.quorate.export.picture.PdfWriter;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 
@@ -40,7 +40,7 @@ public final class ReportText {
     /// What is to be told of letters that a file of that name cannot show; mostly nothing.
     public static Optional<String> missing(Design design, Path file) {
         String names = design.title() + design.topology().elements().stream().map(Element::name).collect(Collectors.joining());
-        return Optional.of(isPdf(file) ? Paper.missing(names) : "").filter(letters -> !letters.isEmpty())
+        return Optional.of(isPdf(file) ? PdfWriter.missing(names) : "").filter(letters -> !letters.isEmpty())
                 .map(letters -> "The PDF has no letters for %s; a report in HTML shows them.".formatted(letters));
     }
 
@@ -54,7 +54,7 @@ public final class ReportText {
 
     /// Tagged, on A4.
     static byte[] pdf(Review review) {
-        return Paper.pdf(page(review, PAPER));
+        return PdfWriter.pdf(page(review, PAPER));
     }
 
     private static String page(Review review, String more) {
@@ -76,15 +76,15 @@ public final class ReportText {
     /// Four parts take long for a large design, and none needs another: they are made at the same time.
     private static List<Object> body(Review review) {
         ForkJoinTask<Html> figure = ForkJoinTask.adapt(() -> Figure.of(review)).fork();
-        ForkJoinTask<List<Html>> upkeep = forked(review, () -> new Upkeep(review).section());
+        ForkJoinTask<List<Html>> upkeep = forked(review, () -> new RollingUpdateSection(review).section());
         ForkJoinTask<List<Html>> tests = forked(review, () -> TestSheet.of(AcceptanceTests.of(review), review));
         Recoveries recoveries = new Recoveries(review);
         Risks risks = new Risks(review, recoveries);
         FrontPage front = new FrontPage(review, risks, recoveries);
-        Foundations foundations = new Foundations(review, risks, recoveries);
+        EvidenceSections foundations = new EvidenceSections(review, risks, recoveries);
         return List.of(front.head(), front.verdict(), front.notes(),
                 review.changes().map(changes -> changes.section(review.rules())).orElse(List.of()),
-                front.corrections(), new Today(review).section(), front.decisions(), front.survived(), foundations.quorum(),
+                front.corrections(), new ErrorEffectsSection(review).section(), front.decisions(), front.survived(), foundations.quorum(),
                 foundations.fencing(), foundations.accepted(), foundations.notes(), foundations.unknown(), foundations.ground(),
                 review.changes().map(Changes::values).orElse(List.of()),
                 review.changes().filter(_ -> !review.isRefused()).map(changes -> changes.applying(review.rules())).orElse(List.of()),

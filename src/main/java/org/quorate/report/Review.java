@@ -34,8 +34,8 @@ import org.quorate.simulate.Placement;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.quorum.QuorumTable;
-import org.quorate.simulate.sweep.Granted;
 import org.quorate.simulate.sweep.Sweep;
+import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.Outcome.Fate;
@@ -248,8 +248,8 @@ public record Review(
     }
 
     /// What no failure was tried of.
-    Granted granted() {
-        return facts.keep(Granted.class, "", () -> Granted.of(facts));
+    SweepAssumptions granted() {
+        return facts.keep(SweepAssumptions.class, "", () -> SweepAssumptions.of(facts));
     }
 
     /// What is no mistake, and no consequence of one.

@@ -69,7 +69,7 @@ public final class Checker {
     }
 
     private CheckResult check(Rule rule, Design design, Facts facts) {
-        Optional<String> file = Needs.lacking(rule, facts);
+        Optional<String> file = RequiredInputs.lacking(rule, facts);
         Optional<String> missing = file.or(() -> rule.missing(facts));
         if (missing.isPresent()) {
             return new CheckResult(List.of(), List.of(), List.of(new CheckResult.Unjudged(rule.id(), missing.get(), file.isPresent())));
@@ -127,7 +127,7 @@ public final class Checker {
     }
 
     private static boolean isAbleToJudge(Rule rule, Facts facts) {
-        return Needs.lacking(rule, facts).or(() -> rule.missing(facts)).isEmpty();
+        return RequiredInputs.lacking(rule, facts).or(() -> rule.missing(facts)).isEmpty();
     }
 
     Comparator<Finding> worstFirst() {

@@ -32,7 +32,7 @@ public record Correction(Finding finding, Fix fix, List<Finding> settled, List<F
         List<String> staying = shown.stream().map(Correction::butForNumbers).toList();
         return new Correction(finding, fix, without(before, after).stream()
                 .filter(other -> !other.equals(finding) && !staying.contains(butForNumbers(other)))
-                .filter(other -> !Hiding.hides(shown, other)).toList(), shown);
+                .filter(other -> !RuleSuppression.hides(shown, other)).toList(), shown);
     }
 
     /// Whether a change to the fencing leaves a node without a device, or has one switch off another machine. Switching fencing on only
@@ -40,9 +40,10 @@ public record Correction(Finding finding, Fix fix, List<Finding> settled, List<F
     ///
     /// @param before the findings without it
     boolean harmsFencing(List<Finding> before) {
-        return finding.rule().startsWith("FEN-") && !Arming.is(finding) && shown.stream().filter(fresh -> fresh.rule().matches(UNFENCED))
-                .anyMatch(fresh -> before.stream().noneMatch(known -> known.rule().equals(fresh.rule())
-                        && !Collections.disjoint(known.subjects(), fresh.subjects())));
+        return finding.rule().startsWith("FEN-") && !ActivatingFixes.is(finding)
+                && shown.stream().filter(fresh -> fresh.rule().matches(UNFENCED))
+                        .anyMatch(fresh -> before.stream().noneMatch(known -> known.rule().equals(fresh.rule())
+                                && !Collections.disjoint(known.subjects(), fresh.subjects())));
     }
 
     /// A finding that comes back with other numbers is not settled.

@@ -12,7 +12,7 @@ import org.quorate.analysis.Node;
 import org.quorate.finding.Finding;
 import org.quorate.model.Design;
 import org.quorate.model.QuorumDevice;
-import org.quorate.model.edit.Rest;
+import org.quorate.model.edit.AssumeNothingElse;
 import org.quorate.text.Count;
 
 /// The findings that put a prediction in doubt. A rule may know that an agent refuses to start or a device switches the wrong machine, and
@@ -67,7 +67,7 @@ public final class Doubts {
         // a qnetd host that is drawn as the machine of a cluster node fails with that
         facts.topology().quorumDevice().flatMap(QuorumDevice::place).flatMap(facts.nodes()::on).filter(Node::isClusterNode)
                 .ifPresent(_ -> rules.remove("QUO-20"));
-        Design whole = Rest.none(design);
+        Design whole = AssumeNothingElse.none(design);
         return among(checker.findings(whole, whole == design ? facts : Facts.of(whole.topology()), rules), standard).stream()
                 .sorted(checker.worstFirst()).toList();
     }

@@ -74,17 +74,17 @@ public final class Fixer {
                 .filter(finding -> isChoice(finding) || withheld.contains(Correction.key(finding))).toList());
     }
 
-    /// those that offer remedies, the one whose remedy settles most first; see [Arming] for those that wait unless their rule is named
+    /// those that offer remedies, the one whose remedy settles most first; see [ActivatingFixes] for those that wait unless their rule is named
     private List<Finding> round(Design design, List<Finding> findings, List<String> only, Set<String> decided) {
         List<Finding> open = findings.stream().filter(finding -> !finding.fixes().isEmpty() && isMeant(finding, only))
                 .filter(finding -> !decided.contains(Correction.key(finding)))
-                .filter(finding -> !only.isEmpty() || Arming.awaited(finding, findings).isEmpty()).toList();
+                .filter(finding -> !only.isEmpty() || ActivatingFixes.awaited(finding, findings).isEmpty()).toList();
         if (open.size() < 2) {
             return open;
         }
         Map<String, Integer> left = new HashMap<>();
         open.forEach(finding -> left.put(Correction.key(finding), left(design, finding)));
-        return open.stream().sorted(Arming.LAST.thenComparingInt(finding -> left.get(Correction.key(finding)))).toList();
+        return open.stream().sorted(ActivatingFixes.LAST.thenComparingInt(finding -> left.get(Correction.key(finding)))).toList();
     }
 
     private int left(Design design, Finding finding) {

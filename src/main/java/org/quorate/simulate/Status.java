@@ -9,7 +9,7 @@ import org.quorate.analysis.Observed;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.Info;
 import org.quorate.model.Primitive;
-import org.quorate.simulate.schedule.Present;
+import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.text.Names;
 
 /// The status of a CIB. Where it shows a cluster in good health, placement and predictions begin with the services where it has them.
@@ -17,7 +17,7 @@ import org.quorate.text.Names;
 /// @param cib with nothing but its status
 public record Status(XmlElement cib) implements Observed {
 
-    private record Start(Optional<Present> present) {
+    private record Start(Optional<LiveClusterState> present) {
     }
 
     /// @return for [Facts#of(org.quorate.model.Topology, Optional)]
@@ -27,7 +27,7 @@ public record Status(XmlElement cib) implements Observed {
 
     /// The cluster as it was seen, once it has the configuration of the facts. Empty where nothing was seen, or where a node is away,
     /// something has failed, or other things run than after a fresh start: that passes, and says nothing of the design.
-    public static Optional<Present> start(Facts facts, Info info) {
+    public static Optional<LiveClusterState> start(Facts facts, Info info) {
         if (!(facts.observed().orElse(null) instanceof Status(XmlElement cib))) {
             return Optional.empty();
         }
@@ -37,9 +37,9 @@ public record Status(XmlElement cib) implements Observed {
     }
 
     /// The cluster as it was seen, in whatever health, once it has the configuration of the facts.
-    public static Optional<Present> present(Facts facts, Info info) {
+    public static Optional<LiveClusterState> present(Facts facts, Info info) {
         return facts.observed().orElse(null) instanceof Status(XmlElement cib)
-                ? Optional.of(facts.keep(Present.class, info.pacemaker(), () -> Present.of(facts, info, cib)))
+                ? Optional.of(facts.keep(LiveClusterState.class, info.pacemaker(), () -> LiveClusterState.of(facts, info, cib)))
                 : Optional.empty();
     }
 
@@ -54,7 +54,7 @@ public record Status(XmlElement cib) implements Observed {
         });
     }
 
-    private static boolean isWhole(Present seen, Facts facts, Info info) {
+    private static boolean isWhole(LiveClusterState seen, Facts facts, Info info) {
         return seen.off().isEmpty()
                 && running(Placement.of(seen.problem(), seen.start().assignment())).equals(running(Placement.fresh(facts, info)));
     }

@@ -154,7 +154,7 @@ class LegibilityTest {
         View view = View.at(zoom);
         DisplayList list = drawing.list(view, LinkSet.NONE);
         List<Shape> frames = drawing.scene().seen(view).boxes().stream().filter(placed -> placed.kind() == Box.Kind.SERVICE)
-                .<Shape>map(placed -> Sought.frame(placed, view)).toList();
+                .<Shape>map(placed -> SearchMark.frame(placed, view)).toList();
         Group sought = new Group(org.quorate.layout.BoxId.ROOT, "sought", Group.Layer.MARKS, list.bounds(), frames);
         assertThat(frames).hasSize(64);
         assertThat(Legibility

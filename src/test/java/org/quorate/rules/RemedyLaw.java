@@ -38,7 +38,7 @@ final class RemedyLaw {
 
     private static final Checker CHECKER = new Checker(Rules.standard());
 
-    private static final String HOW = Hiding.HOW;
+    private static final String HOW = RuleSuppression.HOW;
 
     /// what a fault keeps from being seen: by its rule, the rules that judge once it is gone
     private static final Map<String, String> HIDDEN = Map.ofEntries(Map.entry("DOM-05", "DOM-06"),

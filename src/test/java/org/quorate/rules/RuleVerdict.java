@@ -51,8 +51,8 @@ public final class RuleVerdict {
         if (!topology.cluster().unknown().isEmpty() || rule.missing(Facts.of(topology)).isPresent()) {
             return;
         }
-        Design without = NeedsTest.withoutNodes(design);
-        if (Needs.lacking(rule, Facts.of(without.topology())).isEmpty()) {
+        Design without = RequiredInputsTest.withoutNodes(design);
+        if (RequiredInputs.lacking(rule, Facts.of(without.topology())).isEmpty()) {
             assertThat(problems(without)).as("%s without nodes", rule.id()).extracting(Problem::message)
                     .allMatch(less -> problems.stream().map(Problem::message)
                             .anyMatch(more -> more.equals(less) || more.startsWith(less.replaceFirst("\\.$", ", "))));

@@ -12,7 +12,7 @@ import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.control.Popups;
-import org.quorate.compose.Deeds;
+import org.quorate.compose.ContextActions;
 import org.quorate.compose.RoleChange;
 import org.quorate.model.ElementId;
 
@@ -57,7 +57,7 @@ final class CanvasMenu {
             return List.of();
         }
         List<MenuItem> items = new ArrayList<>();
-        for (Deeds.Deed deed : Deeds.of(view.model().session().design(), view.model().session().facts(), only.get())) {
+        for (ContextActions.Deed deed : ContextActions.of(view.model().session().design(), view.model().session().facts(), only.get())) {
             MenuItem item = new MenuItem(deed.words());
             item.setId("deed-" + deed.item().name().toLowerCase(Locale.ROOT));
             item.setOnAction(_ -> view.insert(deed.item()));

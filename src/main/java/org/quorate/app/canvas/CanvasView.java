@@ -62,7 +62,7 @@ public final class CanvasView extends Region implements CanvasSlot {
     private final Canvas canvas = new Canvas();
     private final Signs signs;
     private final Locks locks;
-    private final Beginning beginning = new Beginning();
+    private final EmptyCanvasHint beginning = new EmptyCanvasHint();
     private final LegendCard legend;
     private final Minimap minimap;
     private final HoverCard card;

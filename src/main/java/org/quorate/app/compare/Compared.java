@@ -7,7 +7,7 @@ import org.quorate.app.preview.OpenSecrets;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.Reasons;
 import org.quorate.drawing.BundledFonts;
-import org.quorate.drawing.LaidOver;
+import org.quorate.drawing.DiffDrawings;
 import org.quorate.drawing.Scene;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
@@ -22,7 +22,7 @@ import org.quorate.rules.Checker;
 /// @param script  that leads from one to the other; what is left out of it is work for hands
 /// @param shown   the same with passwords hidden
 /// @param reasons empty: still to come
-record Compared(FileLines earlier, FileLines later, Comparison comparison, LaidOver pictures, ExportResult script,
+record Compared(FileLines earlier, FileLines later, Comparison comparison, DiffDrawings pictures, ExportResult script,
         ExportResult shown, Optional<Reasons> reasons) {
 
     private static final ExportResult NOTHING = new ExportResult("", List.of(), List.of());
@@ -34,7 +34,7 @@ record Compared(FileLines earlier, FileLines later, Comparison comparison, LaidO
         List<ElementId> changed = comparison.all().stream().flatMap(change -> change.element().stream()).toList();
         ExportResult script = comparison.isSame() ? NOTHING : comparison.script(Optional.empty());
         return new Compared(FileLines.of(earlier), FileLines.of(later), comparison,
-                LaidOver.of(Scene.of(before, earlier.status()), Scene.of(after, earlier.status()), changed,
+                DiffDrawings.of(Scene.of(before, earlier.status()), Scene.of(after, earlier.status()), changed,
                         new BundledFonts()),
                 script,
                 ChangeLines.linked(comparison.isSame() ? NOTHING : shown(comparison, script), comparison), Optional.empty());

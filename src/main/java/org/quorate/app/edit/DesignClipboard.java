@@ -29,7 +29,7 @@ final class DesignClipboard {
     /// @param drawnInside what the canvas shows inside of elements
     void put(Design design, Collection<ElementId> ids, UnaryOperator<Set<ElementId>> drawnInside) {
         Design clip = Copying.clip(design, ids);
-        written = DesignText.print(clip, Comments.NONE) + LeftBehind.comments(design, clip, drawnInside.apply(clip.topology().elements().ids()));
+        written = DesignText.print(clip, Comments.NONE) + UncopiedReferences.comments(design, clip, drawnInside.apply(clip.topology().elements().ids()));
         cut = Optional.empty();
         Copied.text(written);
     }
@@ -110,12 +110,12 @@ final class DesignClipboard {
     /// What did not come along with that which has been pasted into a design.
     Optional<String> notCopied(Design before, Design design) {
         return Optional.ofNullable(Clipboard.getSystemClipboard().getString())
-                .flatMap(text -> LeftBehind.sentence(text, design, clip(text).map(clip -> Copying.leftOut(before, clip)).orElse(List.of())));
+                .flatMap(text -> UncopiedReferences.sentence(text, design, clip(text).map(clip -> Copying.leftOut(before, clip)).orElse(List.of())));
     }
 
     /// What the moved elements had to do with, and the design has lost meanwhile.
     Optional<String> goneSinceTheCut(Design design) {
-        return LeftBehind.listed(written, design, List.of()).map("Gone since the cut, and with it what tied the pasted objects to it: %s."::formatted);
+        return UncopiedReferences.listed(written, design, List.of()).map("Gone since the cut, and with it what tied the pasted objects to it: %s."::formatted);
     }
 
     /// Whether what was cut is still missing, and can come back only as a copy, since one of its names has been given to something else.

@@ -24,7 +24,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.app.control.Icons;
 import org.quorate.app.control.Labels;
-import org.quorate.app.control.Seen;
+import org.quorate.app.control.WhenVisible;
 import org.quorate.app.document.Derived;
 import org.quorate.app.kind.Kind;
 import org.quorate.app.kind.Kinds;
@@ -51,7 +51,7 @@ public final class FencingPanel implements Panel {
         content.setId("fencing");
         VBox.setVgrow(scroll, Priority.ALWAYS);
         content.getChildren().addAll(new VBox(scroll, foot), empty);
-        Runnable show = Seen.by(content, () -> matrix.value().ifPresent(this::show));
+        Runnable show = WhenVisible.by(content, () -> matrix.value().ifPresent(this::show));
         matrix.listen(show);
         show.run();
     }

@@ -9,7 +9,7 @@ import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
-import org.quorate.app.control.Seen;
+import org.quorate.app.control.WhenVisible;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.shell.Panel;
@@ -43,7 +43,7 @@ public final class HistoryPanel implements Panel {
                 go();
             }
         });
-        Runnable show = Seen.by(steps, this::show);
+        Runnable show = WhenVisible.by(steps, this::show);
         session.listen((before, after) -> {
             notices.close(JUMPED);
             show.run();

@@ -25,7 +25,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.agents.InstalledAgents;
 import org.quorate.analysis.Lazy;
 import org.quorate.app.control.Buttons;
-import org.quorate.app.control.Seen;
+import org.quorate.app.control.WhenVisible;
 import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
@@ -91,9 +91,9 @@ public final class InspectorPanel implements Panel {
         this.why = why;
         this.remedy = remedy;
         this.go = go;
-        show = Seen.by(scroll, this::refresh);
+        show = WhenVisible.by(scroll, this::refresh);
         agents = new LiveAgents(InstalledAgents.ofThisMachine(), tasks.background(), tasks.foreground(), show);
-        Seen.by(scroll, agents::list).run();
+        WhenVisible.by(scroll, agents::list).run();
         context = new FormContext(() -> session.design().topology(), go, agents::catalogue,
                 () -> session.design().info(),
                 () -> NewFeed.of(session.design(), session.facts(), List.copyOf(selection.ids())).ifPresent(session::commit));

@@ -17,11 +17,11 @@ final class LessonKeys {
 
     private final Course course;
     private final LessonPanel panel;
-    private final Enactment enactment;
+    private final QuestionPlayback enactment;
     private final EventHandler<KeyEvent> filter = this::pressed;
 
     /// @param panel not yet in a window
-    LessonKeys(Course course, LessonPanel panel, Enactment enactment) {
+    LessonKeys(Course course, LessonPanel panel, QuestionPlayback enactment) {
         this.course = course;
         this.panel = panel;
         this.enactment = enactment;

@@ -62,21 +62,21 @@ public final class LessonMode {
     /// @param see     says how much of the findings is shown
     /// @param lock    lets the inspector say of some elements why they are to stay as they are
     public record Window(WindowFrame frame, CanvasView canvas, WhatIfMode whatIf, Dialogs dialogs, Runnable welcome,
-            Consumer<LessonFolder> compare, Consumer<Sight.Findings> see, BiConsumer<Set<ElementId>, String> lock,
+            Consumer<LessonFolder> compare, Consumer<FindingsVisibility.Findings> see, BiConsumer<Set<ElementId>, String> lock,
             BooleanSupplier mayDropCut) {}
 
     /// A lesson that is open.
     private static final class Opening {
 
         private final Course course;
-        private final Enactment enactment;
+        private final QuestionPlayback enactment;
         private final Path file;
         private Attempt kept;
         private int arranged = -1;
         private boolean uncovered;
         private boolean solved;
 
-        Opening(Course course, Enactment enactment, Path file) {
+        Opening(Course course, QuestionPlayback enactment, Path file) {
             this.course = course;
             this.enactment = enactment;
             this.file = file;
@@ -171,7 +171,8 @@ public final class LessonMode {
         // one from before could answer the first question
         actions.run(Command.OVERLAY_NONE);
         Course course = new Course(ready.material(), ready.attempt(), tasks);
-        Enactment enactment = new Enactment(session, window.canvas(), tasks, (element, names) -> clicked(course, element, names));
+        QuestionPlayback enactment =
+                new QuestionPlayback(session, window.canvas(), tasks, (element, names) -> clicked(course, element, names));
         Opening open = new Opening(course, enactment, store.path().orElseThrow());
         lesson = Optional.of(open);
         LessonPanel panel = new LessonPanel(course, place(ready.material().folder()),
@@ -245,7 +246,8 @@ public final class LessonMode {
 
     /// Shows as much as the lesson has no use for keeping back.
     private void show(Opening open) {
-        window.see().accept(open.solved ? Sight.Findings.ALL : isSilent(open) ? Sight.Findings.NONE : Sight.Findings.WITHOUT_REMEDIES);
+        window.see().accept(open.solved ? FindingsVisibility.Findings.ALL : isSilent(open) ? FindingsVisibility.Findings.NONE
+                : FindingsVisibility.Findings.WITHOUT_REMEDIES);
         window.frame().conceal(open.solved ? Set.of() : Permission.concealed(open.course.lesson()));
         window.whatIf().advise(open.solved);
         lock(isSolving(open) && !open.solved ? open.course.material().locked() : Set.of());
@@ -377,7 +379,7 @@ public final class LessonMode {
             window.frame().setLeft(null);
             window.frame().takeBack();
             window.frame().conceal(Set.of());
-            window.see().accept(Sight.Findings.ALL);
+            window.see().accept(FindingsVisibility.Findings.ALL);
             lock(Set.of());
             actions.allow(this, _ -> true);
             listeners.forEach(Runnable::run);

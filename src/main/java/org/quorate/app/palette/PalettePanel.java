@@ -17,7 +17,7 @@ import javafx.scene.layout.VBox;
 import org.quorate.app.control.Fields;
 import org.quorate.app.control.Hints;
 import org.quorate.app.control.Labels;
-import org.quorate.app.control.Seen;
+import org.quorate.app.control.WhenVisible;
 import org.quorate.app.kind.Kinds;
 import org.quorate.app.shell.Panel;
 import org.quorate.compose.PaletteItem;
@@ -37,7 +37,7 @@ public final class PalettePanel implements Panel {
 
     public PalettePanel(PaletteTarget target) {
         this.target = target;
-        Runnable show = Seen.by(search, () -> show(search.getText().strip()));
+        Runnable show = WhenVisible.by(search, () -> show(search.getText().strip()));
         search.textProperty().subscribe(show);
         show.run();
         items.getStyleClass().add("palette-items");

@@ -15,8 +15,8 @@ import org.quorate.app.control.Cards;
 import org.quorate.app.control.Icons;
 import org.quorate.app.control.Labels;
 import org.quorate.app.document.DesignSession;
+import org.quorate.model.edit.AssumeNothingElse;
 import org.quorate.model.edit.Edit;
-import org.quorate.model.edit.Rest;
 import org.quorate.text.Count;
 
 /// Says how many rules could not judge and which facts they lack, so that nobody takes silence for approval.
@@ -76,12 +76,12 @@ final class UnjudgedFoot extends HBox {
             card.getChildren().add(new VBox(Labels.wrapped(fact.reason()), new HBox(8, link, Labels.of(fact.rules().size() > MOST_RULES
                     ? Count.of(fact.rules().size(), "rule") : String.join(", ", fact.rules()), "muted"))));
         });
-        if (Rest.none(session.design()) != session.design()) {
+        if (AssumeNothingElse.none(session.design()) != session.design()) {
             Hyperlink whole = new Hyperlink("The cluster has nothing but what was imported");
             whole.setId("tell-rest");
             whole.setOnAction(_ -> {
                 card.getScene().getWindow().hide();
-                session.commit(Edit.of("Take what was imported for the whole cluster", Rest::none));
+                session.commit(Edit.of("Take what was imported for the whole cluster", AssumeNothingElse::none));
             });
             card.getChildren().add(whole);
         }

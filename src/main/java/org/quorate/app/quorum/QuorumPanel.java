@@ -13,7 +13,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.app.control.Icons;
 import org.quorate.app.control.Labels;
-import org.quorate.app.control.Seen;
+import org.quorate.app.control.WhenVisible;
 import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Meaning;
@@ -48,7 +48,7 @@ public final class QuorumPanel implements Panel {
         votes.setMinWidth(Region.USE_PREF_SIZE);
         words = new Derived<>(session, _ -> session.meaning(), meaning -> new QuorumWords(meaning.facts()), tasks.background(),
                 tasks.foreground(), Duration.ZERO, scroll.sceneProperty().isNotNull());
-        words.listen(Seen.by(scroll, () -> words.value().filter(_ -> !words.isStale()).ifPresent(this::show)));
+        words.listen(WhenVisible.by(scroll, () -> words.value().filter(_ -> !words.isStale()).ifPresent(this::show)));
     }
 
     public boolean isBusy() {

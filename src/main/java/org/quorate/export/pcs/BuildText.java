@@ -12,7 +12,7 @@ import org.quorate.export.pcs.PcsPlan.Part;
 /// @param change empty: it only adds to what it finds
 /// @param join what has to come before them, where cluster nodes join
 /// @param checks the commands that `push` runs before it changes anything
-record BuildText(List<Part> parts, Optional<Turnover> change, Optional<JoinText> join, Spelling spelling, Secrets secrets,
+record BuildText(List<Part> parts, Optional<ChangeScriptGuards> change, Optional<JoinText> join, Spelling spelling, Secrets secrets,
         List<String> checks) {
     static final String WAY_BACK = "echo \"The way back, also for what others change after this: pcs cluster cib-push $former --config\"";
     static final String PUSH = "pcs cluster cib-push new.xml diff-against=before.xml";
@@ -28,7 +28,7 @@ record BuildText(List<Part> parts, Optional<Turnover> change, Optional<JoinText>
         checks = List.copyOf(checks);
     }
 
-    BuildText(List<Part> parts, Optional<Turnover> change, Optional<JoinText> join, Spelling spelling, Secrets secrets) {
+    BuildText(List<Part> parts, Optional<ChangeScriptGuards> change, Optional<JoinText> join, Spelling spelling, Secrets secrets) {
         this(parts, change, join, spelling, secrets, List.of());
     }
 

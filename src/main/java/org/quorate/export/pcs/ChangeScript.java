@@ -54,7 +54,7 @@ public final class ChangeScript {
     private final PcsVersion version;
     private final PcsPlan whole;
     private final List<Part> parts;
-    private final Turnover turnover;
+    private final ChangeScriptGuards turnover;
     private final Optional<JoinText> join;
     private final List<Command> corosync;
     private final Map<String, Set<String>> corosyncOptions;
@@ -76,11 +76,11 @@ public final class ChangeScript {
         corosync = commands.commands();
         corosyncOptions = commands.options();
         Map<String, List<String>> joining = commands.joining();
-        Side meanwhile = joining.isEmpty() ? old : side(Newcomers.meanwhile(before, after, joining.keySet()));
+        Side meanwhile = joining.isEmpty() ? old : side(JoiningNodesDesign.meanwhile(before, after, joining.keySet()));
         List<Part> first = joining.isEmpty() ? List.of() : parts(old, meanwhile);
         parts = parts(meanwhile, now);
         order = parts.isEmpty() ? Optional.empty() : StopOrder.of(corosync, changes, !joining.isEmpty());
-        turnover = new Turnover(leaving(old.topology(), now.topology()).map(Resource::name).toList(),
+        turnover = new ChangeScriptGuards(leaving(old.topology(), now.topology()).map(Resource::name).toList(),
                 leaving(now.topology(), old.topology()).map(Resource::name).toList(), RemoteChecks.between(old.topology(), now.topology()));
         secrets = PcsPlanner.secrets(Stream.concat(first.stream(), parts.stream()).toList());
         spelling = Spelling.plain(secrets, version);

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.export.pcs.PcsPlan.Part;
 
-/// The function `join` of a change script. One push of what [Newcomers] need, then the nodes one by one.
+/// The function `join` of a change script. One push of what [JoiningNodesDesign] need, then the nodes one by one.
 ///
 /// @param parts   of that push
 /// @param nodes   the addresses of each new cluster node
 /// @param entries the steps that give a file the nodes, as a cluster gets them when they join
 /// @param sbd     the words of `stonith sbd enable`; none without SBD
 record JoinText(List<Part> parts, Map<String, List<String>> nodes, List<Step> entries, List<String> sbd, Spelling spelling) {
-    private static final String HAS_RULE = "grep -q 'id=\"" + Newcomers.RULE + "\"' ";
+    private static final String HAS_RULE = "grep -q 'id=\"" + JoiningNodesDesign.RULE + "\"' ";
 
     void write(ScriptText text) {
         text.lines("\nfor_joining() {");

@@ -44,7 +44,7 @@ public final class Picture {
         surface.fillRect(0, 0, image.getWidth(), image.getHeight());
         surface.scale(scale, scale);
         surface.translate(-view.getX(), -view.getY());
-        new Brush(surface, new Typefaces()).paint(svg);
+        new SvgRenderer(surface, new Typefaces()).paint(svg);
         surface.dispose();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
@@ -66,6 +66,6 @@ public final class Picture {
                 """, view.getWidth() * scale, view.getHeight() * scale));
         page.getElementsByTagName("title").item(0).setTextContent(svg.getElementsByTagName("title").item(0).getTextContent());
         page.getElementsByTagName("body").item(0).appendChild(page.importNode(svg, true));
-        return Paper.pdf(page);
+        return PdfWriter.pdf(page);
     }
 }

@@ -139,7 +139,7 @@ final class PastedText {
         } else {
             ledger.applied(printed.from() + 1, printed.to());
             String text = "\n".repeat(printed.from()) + String.join("\n", printed.lines()) + (printed.to() == lines.size() ? "" : "\n");
-            files.add(new NamedText(name, Copied.withoutBlanksBefore(text)));
+            files.add(new NamedText(name, PastedTextExtractor.withoutBlanksBefore(text)));
         }
     }
 

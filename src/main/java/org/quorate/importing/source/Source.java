@@ -124,7 +124,7 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
             throw unusable(name, "The file has more than %d million bytes, which no configuration needs.".formatted(MAX_BYTES / 1_000_000));
         }
         TextEncoding.Decoded decoded = DesignFile.decode(Path.of(name), bytes);
-        Source copied = Copied.of(new NamedText(name, decoded.text()));
+        Source copied = PastedTextExtractor.of(new NamedText(name, decoded.text()));
         Source all = new Source(copied.files(),
                 Stream.concat(decoded.notes().stream().map(note -> note.in(name)), copied.told().stream()).toList());
         return all.files().size() < 2 ? all : Report.ofOneCluster(name, all);

@@ -1,8 +1,8 @@
 package org.quorate.rules.resources;
 
 import java.util.stream.Stream;
-import org.quorate.analysis.Companions;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.RequiredResources;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -15,7 +15,7 @@ final class Res56CompanionsAreThere implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return Companions.lacking(facts).map(lack -> Problem
+        return RequiredResources.lacking(facts).map(lack -> Problem
                 .of("%s needs %s, which the cluster does not have.".formatted(lack.user().name(), lack.lacking()), lack.user().id())
                 .because(lack.consequence()));
     }

@@ -36,7 +36,7 @@ final class Feasibility {
                 }
             }
         }
-        Circles.block(work, this);
+        OrderingLoops.block(work, this);
         Orders orders = new Orders(work, this);
         Stops stops = new Stops(work, this, fencing);
         do {

@@ -69,7 +69,7 @@ public final class SchedulingProblem {
         top = List.copyOf(reading.top);
         attributes = reading.attributes;
         orderings = List.copyOf(reading.orderings);
-        circles = Circles.among(top, orderings);
+        circles = OrderingLoops.among(top, orderings);
         tickets = List.copyOf(reading.tickets);
         initial = reading.initial;
         toldByAgents = items.stream().flatMap(item -> item.sets.keySet().stream()).collect(Collectors.toUnmodifiableSet());

@@ -29,8 +29,8 @@ import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.FreshStart;
+import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.Placed;
-import org.quorate.simulate.schedule.Present;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.schedule.Startup;
 import org.quorate.simulate.whatif.Outcome.Death;
@@ -86,11 +86,11 @@ public final class WhatIf {
     }
 
     /// Begins with how a running cluster stands, and not with all of it up.
-    public static WhatIf now(Facts facts, Info info, Engine engine, Present present) {
+    public static WhatIf now(Facts facts, Info info, Engine engine, LiveClusterState present) {
         return new WhatIf(facts, info, present.problem(), engine, whatIf -> whatIf.start(present));
     }
 
-    private ClusterCondition start(Present present) {
+    private ClusterCondition start(LiveClusterState present) {
         Set<String> up = names(facts.nodes().clusterNodes());
         up.removeAll(present.off());
         return new ClusterCondition(Set.of(), present.off(), present.standby(), present.maintenance(), present.granted(), List.of(), Set.of(), up,
@@ -168,7 +168,7 @@ public final class WhatIf {
         Stream<Gap> machines = facts.nodes().clusterNodes().stream().filter(node -> hasHosts && node.machine().isEmpty())
                 .map(node -> new Gap("the machine of " + node.name(), "none of the hosts of the design"));
         return Stream.of(facts.gaps().stream(), order.gap(outcomes).stream(), machines,
-                outcomes.stream().flatMap(outcome -> Stream.concat(machineNames(outcome), Unseen.in(facts, outcome))).distinct())
+                outcomes.stream().flatMap(outcome -> Stream.concat(machineNames(outcome), PredictionCaveats.in(facts, outcome))).distinct())
                 .flatMap(gaps -> gaps).toList();
     }
 

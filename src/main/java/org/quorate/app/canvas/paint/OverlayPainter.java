@@ -12,7 +12,7 @@ import org.quorate.drawing.Drawing;
 import org.quorate.drawing.Ink;
 import org.quorate.drawing.Link;
 import org.quorate.drawing.Palette;
-import org.quorate.drawing.Sought;
+import org.quorate.drawing.SearchMark;
 import org.quorate.drawing.Token;
 import org.quorate.drawing.ZoomedArrangement;
 import org.quorate.layout.Placed;
@@ -136,7 +136,7 @@ public final class OverlayPainter {
 
     private void sought(CanvasModel model) {
         model.sought().stream().filter(id -> !model.selection().contains(id)).flatMap(id -> model.seen().show(id).stream())
-                .filter(placed -> viewport.visible().overlaps(placed.bounds())).map(placed -> Sought.frame(placed, model.view())).distinct()
+                .filter(placed -> viewport.visible().overlaps(placed.bounds())).map(placed -> SearchMark.frame(placed, model.view())).distinct()
                 .limit(MOST_FRAMES).forEach(found -> frame(screen(found.rect()), found.ink(), found.px()));
     }
 

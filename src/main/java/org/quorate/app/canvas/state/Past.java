@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import org.quorate.layout.Arrangement;
-import org.quorate.layout.Seats;
+import org.quorate.layout.PreviousPositions;
 import org.quorate.model.Design;
 
 /// The latest designs that were shown, with where everything stood, so that undo brings back the picture as well.
@@ -16,7 +16,7 @@ final class Past {
     private final Deque<Shown> shown = new ArrayDeque<>();
     private int boxes;
 
-    record Shown(Design design, Arrangement arrangement, Seats seats) {
+    record Shown(Design design, Arrangement arrangement, PreviousPositions seats) {
 
         int size() {
             return arrangement.boxes().size();

@@ -17,8 +17,8 @@ import org.quorate.layout.BoxId;
 import org.quorate.layout.Containment;
 import org.quorate.layout.Packing;
 import org.quorate.layout.Placed;
+import org.quorate.layout.PreviousPositions;
 import org.quorate.layout.Rect;
-import org.quorate.layout.Seats;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.Placement;
@@ -29,11 +29,11 @@ public final class Picture {
     private final Design design;
     private final Facts facts;
     private final Arrangement arrangement;
-    private final Seats seats;
+    private final PreviousPositions seats;
     private final SpatialIndex<Placed> index;
     private final ZoomedArrangement full;
 
-    private Picture(Design design, Facts facts, Arrangement arrangement, Seats seats) {
+    private Picture(Design design, Facts facts, Arrangement arrangement, PreviousPositions seats) {
         this.design = design;
         this.facts = facts;
         this.arrangement = arrangement;
@@ -42,14 +42,14 @@ public final class Picture {
         this.index = new SpatialIndex<>(arrangement.boxes().stream().filter(placed -> placed.kind() != Box.Kind.ROOT).toList(), Placed::bounds);
     }
 
-    private static Picture arranged(Design design, Facts facts, Seats before) {
+    private static Picture arranged(Design design, Facts facts, PreviousPositions before) {
         Arrangement arrangement = Packing.arrange(Containment.of(design, facts, Placement.onceFenced(facts, design.info())), design.diagram(), before);
         return new Picture(design, facts, arrangement, before.after(arrangement, design.diagram()));
     }
 
     /// @param facts of the design
     public static Picture of(Design design, Facts facts) {
-        return arranged(design, facts, Seats.NONE);
+        return arranged(design, facts, PreviousPositions.NONE);
     }
 
     /// The picture of a design that has come out of this one: what did not change stays where it is.
@@ -68,7 +68,7 @@ public final class Picture {
 
     /// The same picture, after which everything is arranged anew.
     Picture loose() {
-        return new Picture(design, facts, arrangement, Seats.NONE);
+        return new Picture(design, facts, arrangement, PreviousPositions.NONE);
     }
 
     /// Whether resources are drawn where they will run only once there is a fence device.

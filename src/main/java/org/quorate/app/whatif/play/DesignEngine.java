@@ -6,7 +6,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.Info;
 import org.quorate.model.Names;
-import org.quorate.simulate.schedule.Present;
+import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.EventWords;
 import org.quorate.simulate.whatif.WhatIf;
@@ -50,6 +50,6 @@ public final class DesignEngine {
 
     /// The same with somebody else who places the resources. Not for the JavaFX thread.
     public WhatIf by(Engine engine) {
-        return status.map(cib -> WhatIf.now(facts, info, engine, Present.of(facts, info, cib))).orElseGet(() -> WhatIf.of(facts, info, engine));
+        return status.map(cib -> WhatIf.now(facts, info, engine, LiveClusterState.of(facts, info, cib))).orElseGet(() -> WhatIf.of(facts, info, engine));
     }
 }

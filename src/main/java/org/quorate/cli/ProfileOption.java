@@ -1,0 +1,34 @@
+package org.quorate.cli;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Design;
+import org.quorate.profile.Places;
+import org.quorate.profile.Profiles;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
+import picocli.CommandLine.Option;
+
+/// The `--profile` option, which selects a team's rules and severities.
+final class ProfileOption {
+
+    @Option(names = "--profile", paramLabel = "FILE",
+            description = "the team's severities and rules (default: the profile that the design names, "
+                    + "else profile.yaml in your configuration folder)")
+    private @Nullable Path profile;
+
+    /// What judges a design.
+    ///
+    /// @param file of the design
+    Checker checker(Rules standard, Design design, String file) throws IOException, UnusableFileException {
+        return new Profiles(standard, Optional.ofNullable(profile), Places.ofUser().profile()).checker(design, Optional.of(Path.of(file)));
+    }
+
+    /// The rules that count for every design.
+    Rules rules() throws IOException, UnusableFileException {
+        return checker(Rules.standard(), Design.EMPTY, "").rules();
+    }
+}

@@ -1,0 +1,64 @@
+package org.quorate.compose;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.Node;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.Machine;
+import org.quorate.model.Pdu;
+import org.quorate.model.Rack;
+import org.quorate.model.Site;
+
+/// Context menu actions of an object. Each action applies one palette item to the object.
+public final class ContextActions {
+
+    private final Draft draft;
+    private final Element element;
+
+    /// @param words `Fence it by its controller`
+    public record Deed(PaletteItem item, String words) {
+    }
+
+    private ContextActions(Draft draft, Element element) {
+        this.draft = draft;
+        this.element = element;
+    }
+
+    public static List<Deed> of(Design design, Facts facts, ElementId id) {
+        return design.topology().find(id).stream().flatMap(element -> new ContextActions(new Draft(design, facts), element).usual())
+                .filter(deed -> !PaletteDrop.of(design, facts, deed.item(), Optional.of(id)).choices().isEmpty()).toList();
+    }
+
+    private Stream<Deed> usual() {
+        return switch (element) {
+            case Site _ -> Stream.of(new Deed(PaletteItem.RACK, "Add a rack"), new Deed(PaletteItem.CLUSTER_NODE, "Add a cluster node"));
+            case Rack _ -> Stream.of(new Deed(PaletteItem.CLUSTER_NODE, "Add a cluster node"),
+                    new Deed(PaletteItem.REMOTE_NODE, "Add a remote node"),
+                    new Deed(PaletteItem.PDU, "Add a PDU"));
+            case Pdu _ -> Stream.of(new Deed(PaletteItem.FENCE_DEVICE, "Fence by its outlets"));
+            case Machine machine when draft.role(machine) == MachineRole.OUTSIDE ->
+                    Stream.of(new Deed(PaletteItem.CLUSTER_NODE, "Make it a cluster node"),
+                            new Deed(PaletteItem.REMOTE_NODE, "Make it a remote node"));
+            case Machine machine ->
+                    Stream.concat(fencing(machine), Stream.of(new Deed(PaletteItem.VIRTUAL_MACHINE, "Add a virtual machine"),
+                            new Deed(PaletteItem.SERVICE, "Add a service")));
+            default -> Stream.empty();
+        };
+    }
+
+    /// where nothing fences it in that way yet
+    private Stream<Deed> fencing(Machine machine) {
+        FenceAgent agent = machine instanceof Host ? FenceAgent.CONTROLLER : FenceAgent.HYPERVISOR;
+        Optional<Node> open = draft.nodeOn(machine).filter(node -> draft.facts().fencing().devices().stream()
+                .noneMatch(device -> device.agent() == agent && device.targets().contains(node.name())));
+        return open.stream().map(_ -> new Deed(PaletteItem.FENCE_DEVICE,
+                machine instanceof Host ? "Fence it by its controller" : "Fence it by its hypervisor"));
+    }
+}

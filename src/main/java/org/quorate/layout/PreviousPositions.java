@@ -1,0 +1,103 @@
+package org.quorate.layout;
+
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.layout.Box.Kind;
+import org.quorate.model.Diagram;
+import org.quorate.model.Diagram.Point;
+import org.quorate.model.Diagram.Size;
+import org.quorate.model.Diagram.Spot;
+
+/// The last shown positions of the boxes in sites, racks and the canvas. The next layout keeps them where it can. They belong to an
+/// editing session, not to the design.
+///
+/// @param diagram what was decided then
+public record PreviousPositions(Map<BoxId, Seat> all, Diagram diagram) {
+
+    /// nothing has been shown yet
+    public static final PreviousPositions NONE = new PreviousPositions(Map.of(), Diagram.EMPTY);
+
+    private static final Set<Kind> PLACES = EnumSet.of(Kind.ROOT, Kind.SITE, Kind.RACK);
+    private static final Size NO_SIZE = new Size(0, 0);
+
+    /// @param bounds relative to the box around it
+    /// @param open   the size that a site or rack has when it is not folded; nothing for other boxes
+    public record Seat(BoxId parent, Rect bounds, Size open) {
+    }
+
+    public PreviousPositions {
+        all = Map.copyOf(all);
+    }
+
+    /// The seats after an arrangement has been shown. What it hides keeps its seat.
+    public PreviousPositions after(Arrangement arrangement, Diagram decided) {
+        Map<BoxId, Seat> seats = new HashMap<>();
+        all.forEach((id, seat) -> {
+            if (arrangement.isHidden(id)) {
+                seats.put(id, seat);
+            }
+        });
+        for (Placed placed : arrangement.boxes()) {
+            if (placed.kind() != Kind.ROOT
+                    && arrangement.find(placed.parent()).filter(parent -> PLACES.contains(parent.kind())).isPresent()) {
+                Point at = arrangement.relative(placed);
+                seats.put(placed.id(), new Seat(placed.parent(),
+                        new Rect(at.x(), at.y(), placed.bounds().width(), placed.bounds().height()), open(placed)));
+            }
+        }
+        return new PreviousPositions(seats, decided);
+    }
+
+    /// What stood in a place that is gone stands in what was around it, where it was. There is no room for all of it when that place
+    /// was folded; what is in the way then has no seat.
+    PreviousPositions within(Box root) {
+        Set<BoxId> present = root.all().map(Box::id).collect(Collectors.toCollection(LinkedHashSet::new));
+        Map<BoxId, Seat> seats = new HashMap<>(all);
+        seats.keySet().retainAll(present);
+        List<BoxId> homeless = present.stream().filter(id -> seats.containsKey(id) && !present.contains(seats.get(id).parent())).toList();
+        homeless.forEach(seats::remove);
+        for (BoxId id : homeless) {
+            Seat stays = Objects.requireNonNull(all.get(id));
+            while (!present.contains(stays.parent()) && all.containsKey(stays.parent())) {
+                Seat gone = Objects.requireNonNull(all.get(stays.parent()));
+                stays = new Seat(gone.parent(), stays.bounds().moved(gone.bounds().x(), gone.bounds().y()), stays.open());
+            }
+            Seat wanted = stays;
+            if (seats.values().stream()
+                    .noneMatch(other -> other.parent().equals(wanted.parent()) && other.bounds().overlaps(wanted.bounds()))) {
+                seats.put(id, wanted);
+            }
+        }
+        return new PreviousPositions(seats, diagram);
+    }
+
+    private Size open(Placed placed) {
+        if (!PLACES.contains(placed.kind())) {
+            return NO_SIZE;
+        }
+        return placed.isClosed() ? open(placed.id()) : new Size(placed.bounds().width(), placed.bounds().height());
+    }
+
+    Size open(BoxId id) {
+        return Optional.ofNullable(all.get(id)).map(Seat::open).orElse(NO_SIZE);
+    }
+
+    /// Whether a place was there, so that what comes into it is new.
+    boolean knows(BoxId id) {
+        return id.equals(BoxId.ROOT) ? !all.isEmpty() : all.containsKey(id);
+    }
+
+    /// Where a box stays in a container, unless somebody has decided otherwise since.
+    Optional<Rect> stay(BoxId id, BoxId container, Optional<Point> decided) {
+        return Optional.ofNullable(all.get(id)).filter(seat -> seat.parent().equals(container)).map(Seat::bounds)
+                .filter(bounds -> decided.isEmpty() || decided.equals(id.element().flatMap(diagram::spot).flatMap(Spot::at))
+                        || Math.abs(decided.get().x() - bounds.x()) < 1 && Math.abs(decided.get().y() - bounds.y()) < 1);
+    }
+}

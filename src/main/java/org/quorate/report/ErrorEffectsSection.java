@@ -1,0 +1,112 @@
+package org.quorate.report;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Node;
+import org.quorate.model.CibBoolean;
+import org.quorate.simulate.Placement;
+import org.quorate.simulate.sweep.SweepResult.Failure;
+import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Outcome.Fate;
+import org.quorate.simulate.whatif.Outcome.Fencing;
+import org.quorate.simulate.whatif.Outcome.PartitionOutcome;
+import org.quorate.simulate.whatif.Outcome.Turn;
+import org.quorate.text.Ranges;
+
+/// Report section showing how unfixed errors affect startup, a split and the worst single failure.
+final class ErrorEffectsSection {
+
+    private final Review review;
+
+    ErrorEffectsSection(Review review) {
+        this.review = review;
+    }
+
+    List<Html> section() {
+        if (!review.isRefused()) {
+            return List.of();
+        }
+        Table table = new Table().column("If this happens", 36).column("this follows", 64);
+        Optional<String> refusal = review.whatIf().refusal();
+        if (refusal.isPresent()) {
+            table.row("The cluster is started", "No node comes up: " + refusal.get() + ".");
+        } else {
+            List<String> alone = Placement.estimate(review.facts(), review.design().info()).unmanaged();
+            boolean isInMaintenance =
+                    review.design().topology().cluster().property("maintenance-mode").filter(CibBoolean::isTrue).isPresent();
+            String follows = review.idle().stream()
+                    .collect(Collectors.groupingBy(name -> isInMaintenance ? ": nothing is started in maintenance mode."
+                            : alone.contains(name) ? ": the cluster does not start what it does not manage, nor what needs that. "
+                                    + "It may run all the same." : " cannot run on any node.", LinkedHashMap::new, Collectors.toList()))
+                    .entrySet().stream().map(each -> Ranges.of(each.getValue()) + each.getKey()).collect(Collectors.joining(" "));
+            if (!follows.isEmpty()) {
+                table.row(event("The cluster starts, and nothing fails"), follows);
+            }
+            split().ifPresent(event -> row(table, event));
+            worst().ifPresent(event -> row(table, event));
+        }
+        return table.isEmpty() ? List.of()
+                : Stream.<Html>concat(Stream.of(Html.of("h2", "What it does today"), table.html("survive")),
+                        review.doubts().map(text -> Html.of("p", text)).stream()).toList();
+    }
+
+    private static List<Html> event(String text) {
+        return List.of(Sign.ERROR.html(), Html.of("span", text));
+    }
+
+    private void row(Table table, Event event) {
+        String follows = follows(review.whatIf().next(review.whatIf().running(), List.of(event)));
+        String phrase = review.whatIf().words().phrase(event);
+        if (!follows.isEmpty()) {
+            boolean isName = review.design().topology().elements().stream().anyMatch(each -> phrase.startsWith(each.name() + " "));
+            table.row(event(isName ? phrase : phrase.substring(0, 1).toUpperCase(java.util.Locale.ROOT) + phrase.substring(1)), follows);
+        }
+    }
+
+    private Optional<Event> split() {
+        List<String> names = review.facts().nodes().clusterNodes().stream().map(Node::name).toList();
+        int half = names.size() / 2;
+        return half == 0 ? Optional.empty()
+                : Optional.of(new Event.Split(List.of(ordered(names.subList(0, half)), ordered(names.subList(half, names.size())))));
+    }
+
+    private static Set<String> ordered(List<String> names) {
+        return names.stream().collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private Optional<Event> worst() {
+        return review.failures().failures().stream()
+                .filter(failure -> !failure.isHarmless())
+                .min(java.util.Comparator.comparingInt((Failure failure) -> -failure.unfenceable().size()).thenComparing(Failure::quorate)
+                        .thenComparingInt(failure -> -failure.lost().size()))
+                .map(failure -> new Event.Fail(failure.failed().getFirst()));
+    }
+
+    private static String follows(Outcome outcome) {
+        List<String> sentences = new ArrayList<>();
+        long acting = outcome.partitions().stream().filter(PartitionOutcome::acts).count();
+        if (outcome.partitions().size() > 1 && acting > 1) {
+            sentences.add(outcome.fenced().isEmpty() ? "All parts go on, and each may start the same services."
+                    : "All parts go on, and fence each other: who survives is chance.");
+        } else if (acting == 0) {
+            sentences.add("Quorum is lost, and everything stops.");
+        }
+        List<String> unfenced = outcome.fenced().stream().filter(fencing -> !fencing.possible()).map(Fencing::node).toList();
+        if (!unfenced.isEmpty()) {
+            sentences.add("%s cannot be fenced: what ran there stays blocked until a person confirms that it is down."
+                    .formatted(Ranges.of(unfenced)));
+        }
+        List<String> lost = outcome.fates(Turn.LOST).map(Fate::resource).distinct().filter(name -> !unfenced.contains(name)).toList();
+        if (!lost.isEmpty() && acting > 0) {
+            sentences.add(Ranges.of(lost) + " cannot run any more.");
+        }
+        return String.join(" ", sentences);
+    }
+}

@@ -1,0 +1,345 @@
+package org.quorate.report;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.quorate.analysis.Durations;
+import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Verdict;
+import org.quorate.finding.Finding;
+import org.quorate.model.Host;
+import org.quorate.model.Primitive;
+import org.quorate.model.Settings;
+import org.quorate.model.Value;
+import org.quorate.rules.CheckResult;
+import org.quorate.simulate.quorum.QuorumTable;
+import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Warning;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+import org.quorate.text.Ranges;
+
+/// Report sections that support the verdict: votes, fencing, accepted findings, missing data, inventory and the drawing.
+final class EvidenceSections {
+
+    private static final int MOST_ROWS = 24;
+    /// so many have a row each
+    private static final int FEW_NODES = 6;
+    private static final int MOST_BLOCKS = 24;
+    /// from so many votes on, their blocks are smaller
+    private static final int SMALL_BLOCKS = 12;
+    /// of the columns for the ways, in per cent: the second way is often two devices, the third one has conditions
+    private static final List<List<Integer>> WIDTHS = List.of(List.of(82), List.of(41, 41), List.of(19, 33, 30), List.of(18, 24, 20, 20));
+    /// losses that are not shown one by one
+    private static final int MOST_LOSSES = 4;
+    private static final int MOST_RULES = 6;
+
+    private final Review review;
+    private final Risks risks;
+    private final Recoveries recoveries;
+
+    EvidenceSections(Review review, Risks risks, Recoveries recoveries) {
+        this.recoveries = recoveries;
+        this.risks = risks;
+        this.review = review;
+    }
+
+    // ---- quorum
+
+    Html quorum() {
+        var votes = review.facts().votes();
+        String device = votes.device() > 0 ? " and %d of the quorum device".formatted(votes.device()) : "";
+        String needed = "%d of %d %s needed%s".formatted(votes.quorum(), votes.expected(), Count.form(votes.quorum(), "is", "are"),
+                votes.twoNode() ? " (two_node)" : "");
+        String tie = votes.tieNode().map(" Exactly half of the votes are enough for the side that has %s (auto_tie_breaker)."::formatted)
+                .orElse("");
+        String text =
+                "The cluster nodes have %d votes%s, and %s: %s.%s".formatted(votes.nodeVotes(), device, needed, review.allowance(), tie);
+        Table table = new Table().column("Lost at once", 28).column("Votes left", 53).column("Result", 19);
+        for (QuorumTable.Row row : telling(review.quorum().byCount())) {
+            table.row(
+                    lost(row),
+                    List.of(blocks(row.left(), votes.expected(), votes.quorum()),
+                            Html.of("span", "%d of %d".formatted(row.left(), votes.expected())).styled("nb")),
+                    List.of((row.quorate() ? Sign.OK : Sign.ERROR).html(), Html.of("span", row.quorate() ? "quorum" : "no quorum")));
+        }
+        return Html.of("section", Html.of("h2", "Quorum"), Html.of("p", text), table.html("narrow"),
+                review.granted().quorum().stream().map(told -> Html.of("p", told)).toList()).styled("keep");
+    }
+
+    /// Each row is of the nodes whose loss hurts most; where others would leave the quorum, it does not say "any".
+    private String lost(QuorumTable.Row row) {
+        var votes = review.facts().votes();
+        boolean isEqual = votes.nodes().values().stream().distinct().count() == 1;
+        if (isEqual && (row.quorate() || votes.tieNode().isEmpty() || 2 * row.left() != votes.expected())) {
+            return row.lost();
+        }
+        if (isEqual) {
+            int others = review.quorum().byCount().indexOf(row) - 1;
+            return votes.tieNode().orElseThrow() + (others == 0 ? "" : " and %d more".formatted(others));
+        }
+        return row.left() == votes.expected() || row.left() == 0 ? row.lost()
+                : row.lost().replace("any cluster node", "one cluster node").replace("any ", "") + ", at worst";
+    }
+
+    /// Down to the first loss of quorum; of many losses the first and the last ones.
+    private static List<QuorumTable.Row> telling(List<QuorumTable.Row> rows) {
+        List<QuorumTable.Row> shown =
+                rows.subList(0, Math.min(rows.size(), 1 + (int) rows.stream().takeWhile(QuorumTable.Row::quorate).count()));
+        return shown.size() <= MOST_LOSSES
+                ? shown
+                : Stream.concat(shown.stream().limit(2), shown.stream().skip(shown.size() - 2L)).toList();
+    }
+
+    /// the votes as blocks, with a line behind those that quorum needs
+    private static Html blocks(int left, int expected, int quorum) {
+        if (expected > MOST_BLOCKS) {
+            return Html.of("span");
+        }
+        StringBuilder shapes = new StringBuilder();
+        int x = 0;
+        for (int i = 0; i < expected; i++) {
+            x += i == quorum ? 9 : 0;
+            shapes.append("<rect x=\"%d\" y=\"4\" width=\"13\" height=\"20\" fill=\"%s\" stroke=\"%s\" stroke-width=\"1.5\"/>".formatted(
+                    x + 1, i < left ? "#0A4FA8" : "#fff", i < left ? "#0A4FA8" : "#8C959F"));
+            x += 19;
+            if (i == quorum - 1) {
+                shapes.append("<path d=\"M%d 0V28\" stroke=\"#1F2328\" stroke-width=\"2.5\"/>".formatted(x + 2));
+            }
+        }
+        String size =
+                String.format(Locale.ROOT, "style=\"width:%.2fem\" viewBox=\"0 0 %d 28\"", x / (expected > SMALL_BLOCKS ? 23.0 : 15.0), x);
+        return new Html.Made(
+                "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"votes\" aria-hidden=\"true\" " + size + ">" + shapes + "</svg>");
+    }
+
+    // ---- fencing
+
+    Html fencing() {
+        List<FencingMatrix.ByDevice> rows = review.facts().fencingMatrix().byDevice().toList();
+        int ways = Math.clamp(rows.stream().mapToInt(row -> row.ways().size()).max().orElse(1), 1, 4);
+        Table table = new Table().column("Node", 18);
+        List<String> heads = List.of("First way", "Second way", "Third way", "Fourth way");
+        for (int i = 0; i < ways; i++) {
+            table.column(heads.get(i), WIDTHS.get(ways - 1).get(i));
+        }
+        List<List<FencingMatrix.ByDevice>> folded = List.copyOf(rows.stream().collect(Collectors.groupingBy(
+                row -> rows.size() > FEW_NODES ? answers(row) : List.of(row.node()), LinkedHashMap::new, Collectors.toList())).values());
+        folded.stream().limit(MOST_ROWS).forEach(alike -> table.row(cells(alike, ways)));
+        List<FencingMatrix.ByDevice> more = folded.stream().skip(MOST_ROWS).flatMap(List::stream).toList();
+        Map<String, List<FencingMatrix.WithHost>> guests = review.facts().fencingMatrix().withHost()
+                .collect(Collectors.groupingBy(row -> row.verdict().kind() == Verdict.Kind.UNKNOWN ? "as sure as the fencing of its hosts"
+                        : row.verdict().text(), LinkedHashMap::new, Collectors.toList()));
+        guests.forEach((text, alike) -> table.row(
+                name(Ranges.of(alike.stream().map(row -> row.node().name()).toList()),
+                        alike.size() == 1 ? Node.Kind.GUEST.term() : Node.Kind.GUEST.term() + "s"),
+                Html.of("td", sign(alike.getFirst().verdict()).html(),
+                        alike.getFirst().verdict().isPossible() ? "its virtual machine is recovered"
+                                + (alike.getFirst().verdict().kind() == Verdict.Kind.WORKS ? "" : ": " + text) : text)
+                        .with("colspan", Integer.toString(ways))));
+        List<Html> section = new ArrayList<>(List.of(
+                Html.of("h2", "Fencing"),
+                Html.of("p",
+                        "A lost node is fenced before anything that ran on it starts elsewhere. "
+                                + "The ways are tried from left to right; devices joined by + must all succeed."),
+                table.html("matrix")));
+        Stream.concat(review.granted().fencing().stream(), delays().stream()).forEach(text -> section.add(Html.of("p", text)));
+        if (!more.isEmpty()) {
+            long broken = more.stream().filter(row -> !row.verdict().isPossible()).count();
+            section.add(Html
+                    .of("p", "And %d more, %s.".formatted(more.size(),
+                            broken == 0 ? "which can all be fenced" : "of which %d cannot be fenced".formatted(broken)))
+                    .styled("small"));
+        }
+        return Html.of("section", section);
+    }
+
+    /// Who wins where two nodes would fence each other.
+    private Optional<String> delays() {
+        List<Node> nodes = review.facts().nodes().clusterNodes();
+        if (nodes.size() != 2 || !review.facts().votes().twoNode() || review.whatIf().refusal().isPresent()) {
+            return Optional.empty();
+        }
+        Outcome split = review.whatIf().next(review.whatIf().running(),
+                List.of(new Event.Split(nodes.stream().map(node -> Set.of(node.name())).toList())));
+        boolean isChance =
+                split.warnings().stream().anyMatch(each -> each instanceof Warning.RandomRace || each instanceof Warning.FencingRace);
+        boolean isByPriority =
+                review.design().topology().cluster().property("priority-fencing-delay").flatMap(Durations::millis).orElse(0L) > 0;
+        List<String> fenced = split.fenced().stream().filter(Outcome.Fencing::possible).map(Outcome.Fencing::node).toList();
+        return fenced.size() != 1 ? Optional.empty()
+                : Optional.of("When the two nodes lose sight of each other, each tries to fence the other. "
+                        + (isChance ? "Which one is left is chance%s.".formatted(
+                                split.warnings().stream().anyMatch(Warning.FencingRace.class::isInstance) ? "; it may be neither" : "")
+                                : isByPriority ? "A delay favours the one whose services have the higher priority."
+                                : "A delay decides: %s is fenced, also if it runs the services."
+                                        .formatted(fenced.getFirst())));
+    }
+
+    /// What nodes of one row have in common: each may have a device that is named after it.
+    private static List<?> answers(FencingMatrix.ByDevice row) {
+        return List.of(row.node().kind(), row.verdict().text(), row.ways().stream().map(way -> List.of(way.verdict().text(),
+                way.cells().stream().map(cell -> cell.device().replace(row.node().name(), " ")).toList())).toList());
+    }
+
+    private static String devices(List<FencingMatrix.ByDevice> alike, int way) {
+        return IntStream.range(0, alike.getFirst().ways().get(way).cells().size())
+                .mapToObj(i -> Ranges.of(alike.stream().map(row -> row.ways().get(way).cells().get(i).device()).distinct().toList()))
+                .collect(Collectors.joining(" + "));
+    }
+
+    private static Object[] cells(List<FencingMatrix.ByDevice> alike, int ways) {
+        FencingMatrix.ByDevice row = alike.getFirst();
+        List<Object> cells = new ArrayList<>();
+        cells.add(name(Ranges.of(alike.stream().map(each -> each.node().name()).toList()),
+                row.node().kind().term() + (alike.size() == 1 ? "" : "s")));
+        if (row.ways().isEmpty() || !row.enabled()) {
+            cells.add(Html.of("td", sign(row.verdict()).html(), row.verdict().text()).with("colspan", Integer.toString(ways)));
+            return cells.toArray();
+        }
+        for (int i = 0; i < ways; i++) {
+            if (i >= row.ways().size()) {
+                cells.add(Html.of("td", "–").styled("none"));
+                continue;
+            }
+            FencingMatrix.Way way = row.ways().get(i);
+            List<Object> cell = new ArrayList<>(List.of(
+                    sign(way.verdict()).html(), devices(alike, i)));
+            if (way.verdict().kind() != Verdict.Kind.WORKS) {
+                cell.add(Html.of("small", way.verdict().text()));
+            }
+            Verdict conditions =
+                    new Verdict(
+                            way.verdict().reasons().stream().filter(reason -> reason.cause().kind() == Verdict.Kind.CONDITIONAL).toList());
+            if (way.verdict().kind() == Verdict.Kind.UNKNOWN && !conditions.reasons().isEmpty()) {
+                cell.add(Html.of("small", conditions.text()));
+            }
+            cells.add(Html.of("td", cell));
+        }
+        return cells.toArray();
+    }
+
+    private static Html name(String name, String kind) {
+        return Table.rowHead(name, Html.of("small", kind));
+    }
+
+    private static Sign sign(Verdict verdict) {
+        return switch (verdict.kind()) {
+            case WORKS -> Sign.OK;
+            case CONDITIONAL -> Sign.ONLY;
+            case UNKNOWN -> Sign.UNKNOWN;
+            case IMPOSSIBLE -> Sign.ERROR;
+        };
+    }
+
+    // ---- what was accepted, and what is not known
+
+    List<Html> accepted() {
+        List<CheckResult.Muted> accepted = review.result().muted().stream().filter(muted -> muted.waiver().isPresent()).toList();
+        if (accepted.isEmpty()) {
+            return List.of();
+        }
+        Table table = new Table().column("Finding", 42).column("Reason", 30).column("Accepted by", 16).column("Until", 12);
+        accepted.forEach(muted -> {
+            Optional<Settings.Waiver> waiver = muted.waiver();
+            table.row(
+                    List.of(Sign.of(muted.finding().severity()).map(Sign::html).stream().toList(),
+                            Html.of("span", muted.finding().message()),
+                            Html.of("small", told(muted.finding().because()), Html.of("span", muted.finding().rule()).styled("rule"))),
+                    muted.reason(),
+                    waiver.map(Settings.Waiver::by).orElse(""),
+                    waiver.flatMap(Settings.Waiver::until).map(Object::toString).orElse("–"));
+        });
+        return List.of(Html.of("h2", "Accepted findings"), table.html("accepted"));
+    }
+
+    /// What is no mistake, and what whoever signs has to know all the same: a line for each rule.
+    List<Html> notes() {
+        List<Html> lines = new ArrayList<>();
+        review.notes().stream()
+                .collect(Collectors.groupingBy(Finding::rule, LinkedHashMap::new, Collectors.toList()))
+                .forEach((rule, alike) -> lines.add(Html.of("li",
+                        alike.getFirst().message() + " " + told(alike.getFirst().because())
+                                + (alike.size() == 1 ? "" : "And %d more like it. ".formatted(alike.size() - 1)),
+                        Html.of("small", "What can be done: " + Wording.remedy(alike.getFirst(), review.rules()) + " ",
+                                Html.of("span", rule).styled("rule")))));
+        passwords().ifPresent(text -> lines.add(Html.of("li", text)));
+        return lines.isEmpty() ? List.of() : List.of(Html.of("h2", "Worth knowing"), Html.of("ul", lines));
+    }
+
+    /// The import has replaced them by names; the cluster still has them.
+    private Optional<List<Object>> passwords() {
+        List<String> owners = review.changes().map(changes -> changes.comparison().before()).orElse(review.design()).topology()
+                .all(Primitive.class).filter(primitive -> primitive.instanceAttributes().stream().flatMap(set -> set.pairs().stream())
+                        .anyMatch(pair -> pair.value() instanceof Value.Secret))
+                .map(Primitive::name).toList();
+        return owners.isEmpty() || !review.isOfCluster() ? Optional.empty()
+                : Optional.of(List.of(("The CIB holds the passwords of %s. Whoever has an unmasked copy of it can read them. "
+                        + "They are not in the design, nor in this report. ").formatted(Ranges.of(owners)),
+                        Html.of("small", "What can be done: Change them if such a copy was sent. Keep the new ones out of the CIB, "
+                                + "with a fence agent's password_script or with cibsecret.")));
+    }
+
+    private static String told(List<String> sentences) {
+        return sentences.stream().map(sentence -> sentence + " ").collect(Collectors.joining());
+    }
+
+    List<Html> unknown() {
+        Map<String, List<String>> unjudged = review.result().unjudged().stream()
+                .collect(Collectors.groupingBy(CheckResult.Unjudged::reason, LinkedHashMap::new,
+                        Collectors.mapping(CheckResult.Unjudged::rule, Collectors.toList())));
+        List<Html> lines = new ArrayList<>();
+        recoveries.gaps().forEach(gap -> lines.add(Html.of("li", gap.text() + ".")));
+        unjudged.forEach(
+                (reason, rules) -> lines.add(Html.of("li", reason + " ", Html.of("span", Names.listed(rules, MOST_RULES)).styled("rule"))));
+        return lines.isEmpty() ? List.of()
+                : List.of(Html.of("h2", "What could not be judged"), Html.of("ul", lines));
+    }
+
+    /// What a verdict takes for granted that does not refuse the design.
+    List<Html> ground() {
+        if (review.isRefused()) {
+            return List.of();
+        }
+        int rules = review.rules().checks().size();
+        long silent = review.result().unjudged().stream().map(CheckResult.Unjudged::rule).distinct().count();
+        boolean isAccepted = review.result().muted().stream().anyMatch(muted -> muted.waiver().isPresent());
+        List<String> lines = new ArrayList<>();
+        lines.add("The design was held against %d rules%s%s. %s".formatted(rules,
+                silent == 0 ? "; none lacked a fact" : "; %d lacked a fact".formatted(silent),
+                isAccepted ? "" : ", and no finding is accepted",
+                risks.tried()));
+        List<String> conditions = review.facts().fencingMatrix().byDevice().flatMap(row -> row.ways().stream())
+                .flatMap(way -> way.cells().stream()).map(FencingMatrix.Cell::verdict)
+                .filter(verdict -> verdict.kind() == Verdict.Kind.CONDITIONAL).flatMap(verdict -> verdict.reasons().stream())
+                .map(Verdict.Reason::text).distinct().toList();
+        if (!conditions.isEmpty()) {
+            lines.add("Fencing takes for granted: %s.".formatted(String.join("; ", conditions)));
+        }
+        if (review.facts().origins().corosync() && review.facts().nodes().clusterNodes().size() > 1 && review.facts().links().count() == 1
+                && Stream.concat(review.result().findings().stream(), review.result().muted().stream().map(CheckResult.Muted::finding))
+                        .noneMatch(finding -> finding.rule().equals("NET-05"))) {
+            lines.add("corosync has a single link. That a bond, the hypervisor or the cloud makes it redundant is taken for granted.");
+        }
+        List<String> unseen = review.design().topology().all(Host.class)
+                .filter(host -> host.cores().isEmpty() && host.memory().isEmpty() && host.ports().isEmpty()).map(Host::name).toList();
+        if (!unseen.isEmpty()) {
+            lines.add("Processors, memory and network cards of %s are not known.".formatted(Ranges.of(unseen)));
+        }
+        lines.add("Times are estimates: what a step mostly takes, and at the latest what the design's timeouts allow.");
+        lines.add(
+                "No rule sees the services themselves, their own configuration, replication, data and backups, "
+                        + "whether a password is right, "
+                        + "and the network beyond what is drawn.");
+        return List.of(Html.of("h2", "What this rests on"), Html.of("ul", lines.stream().map(line -> (Html) Html.of("li", line)).toList()));
+    }
+}

@@ -1,0 +1,153 @@
+package org.quorate.report;
+
+import static org.quorate.export.pcs.ShellQuoting.word;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Part;
+import org.quorate.model.Element;
+import org.quorate.model.Host;
+import org.quorate.model.PowerFeed;
+import org.quorate.model.Primitive;
+import org.quorate.model.QuorumDevice;
+import org.quorate.model.Rack;
+import org.quorate.model.Resource;
+import org.quorate.model.Site;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
+import org.quorate.model.VirtualMachine;
+import org.quorate.report.AcceptanceTest.Deed;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.whatif.Event;
+
+/// Describes the steps that cause an event on a real cluster.
+final class FailureInjection {
+
+    /// the machine dies and keeps its power, so that its management controller answers
+    private static final String CRASH = "echo c > /proc/sysrq-trigger";
+
+    private final Review review;
+    private final ClusterCommands commands;
+    private final NetworkSteps network;
+
+    FailureInjection(Review review) {
+        this.review = review;
+        commands = ClusterCommands.of(review.facts());
+        network = new NetworkSteps(review.facts());
+    }
+
+    /// @param earlier what was done before it, in its order
+    /// @param placement the node of each running instance before it
+    List<Deed> of(Event event, List<Event> earlier, Map<String, String> placement) {
+        return switch (event) {
+            case Event.Return(Part part) when earlier.lastIndexOf(new Event.Shutdown(part)) > earlier.lastIndexOf(event) ->
+                    List.of(Deed.command(commands.start(name(part))));
+            case Event.Crash(Part part, var at) -> crash(part, at, placement);
+            case Event.Fail(Part part) when part.aspect() == Part.Aspect.LINK -> network.cutLink(name(part), part.number());
+            case Event.Fail(Part part) -> List.of(fail(part));
+            case Event.Standby(String node, boolean on) ->
+                    List.of(Deed.command(commands.standby(node, on)));
+            case Event.Maintenance(String node, boolean on) ->
+                    List.of(Deed.command(commands.maintenance(node, on)));
+            case Event.Shutdown(Part node) -> List.of(Deed.command(commands.stop(name(node))));
+            case Event.Ticket(String name, boolean granted) ->
+                    List.of(Deed.command("crm_ticket --ticket %s --%s --force".formatted(word(name), granted ? "grant" : "revoke")));
+            case Event.Split split -> network.split(split, earlier);
+            case Event.Join _ -> network.join(earlier);
+            case Event.Return(Part part) when part.aspect() == Part.Aspect.LINK -> network.restoreLink(name(part), part.number());
+            case Event.Return(Part part) -> restore(part, earlier);
+            case Event.StartFails _, Event.StopFails _ ->
+                    List.of(Deed.byHand("Bring it about that " + review.whatIf().words().phrase(event) + "."));
+        };
+    }
+
+    private List<Deed> restore(Part part, List<Event> earlier) {
+        if (element(part).orElse(null) instanceof QuorumDevice device) {
+            return List.of(Deed.command(device.host().orElse(device.name()), "systemctl start corosync-qnetd"));
+        }
+        if (!isNode(part) && element(part).filter(Host.class::isInstance).isEmpty()) {
+            return List.of(Deed.byHand("Put %s back in service.".formatted(name(part))));
+        }
+        String node = review.facts().nodes().on(part.element()).map(Node::name).orElse(name(part));
+        return Stream.concat(network.afterRestart(node, earlier).stream(), Stream.of(Deed.byHand(
+                "Wait until %s has started again; switch it on if it stays off, and start the cluster on it.".formatted(name(part)))))
+                .toList();
+    }
+
+    private Optional<Element> element(Part part) {
+        return review.design().topology().find(part.element());
+    }
+
+    private String name(Part part) {
+        return element(part).map(Element::name).orElse(part.element().value());
+    }
+
+    private boolean isNode(Part part) {
+        return review.facts().nodes().all().stream().map(Node::element).anyMatch(part.element()::equals);
+    }
+
+    /// Ends each running instance of a resource, or only the one on the given node.
+    private List<Deed> crash(Part part, Optional<String> at, Map<String, String> placement) {
+        Optional<Resource> resource = review.facts().topology().find(part.element(), Resource.class)
+                .filter(each -> !(each instanceof Primitive primitive && primitive.isRemoteConnection()));
+        if (resource.isEmpty()) {
+            return List.of(Deed.command(name(part), CRASH));
+        }
+        return review.facts().resources().primitives(resource.get()).flatMap(service -> {
+            List<String> nodes =
+                    placement.entrySet().stream().filter(instance -> Assignment.resource(instance.getKey()).equals(service.name()))
+                            .map(Map.Entry::getValue).distinct().toList();
+            return at.map(List::of).orElse(nodes.isEmpty() ? List.of("its node") : nodes).stream().map(node -> crash(service, node));
+        }).toList();
+    }
+
+    private Deed crash(Primitive service, String node) {
+        String type = service.agent().type();
+        if (service.guestNode().isPresent()) {
+            return Deed.command(node, "virsh destroy " + word(domain(service)));
+        }
+        // a kill would not do: some units have no process, and systemd starts others again before the monitor looks
+        return service.agent().standard().equals("systemd") ? Deed.command(node, "systemctl stop " + word(type))
+                : ServiceFailure.command(service).map(command -> Deed.command(node, command))
+                        .orElseGet(() -> Deed.byHand("Make %s fail on %s: %s.".formatted(service.name(), node,
+                                type.equals("Dummy") ? "remove its state file" : "end what " + type + " has started there")));
+    }
+
+    /// libvirt's name of the machine that a resource runs, which is that of its file
+    private static String domain(Primitive vm) {
+        return vm.parameter("config").map(file -> file.substring(file.lastIndexOf('/') + 1).replaceFirst("\\.xml$", ""))
+                .or(vm::guestNode).orElse(vm.name());
+    }
+
+    private Deed fail(Part part) {
+        String name = name(part);
+        return switch (part.aspect()) {
+            case CONTROLLER -> Deed.byHand("Unplug the management controller of %s.".formatted(name));
+            case SUPPLY -> Deed.byHand("Pull power cord %d of %s.".formatted(part.number(), name));
+            case PORT -> Deed.byHand("Unplug port %d of %s.".formatted(part.number(), name));
+            case WHOLE, LINK, POWER, SWITCHES -> switch (element(part).orElse(null)) {
+                case Host host -> Deed.command(review.facts().nodes().on(host.id()).map(Node::name).orElse(host.name()), CRASH);
+                case VirtualMachine vm -> Deed.command(vm.host().flatMap(review.design().topology()::find).map(Element::name)
+                        .or(() -> host(vm)).orElse("its host"), "virsh destroy " + word(vm.name()));
+                case Primitive device when device.isFenceDevice() ->
+                        Deed.byHand("Unplug the network of the device that %s talks to.".formatted(name));
+                case Element _ when isNode(part) -> Deed.command(name, CRASH);
+                case QuorumDevice device -> Deed.command(device.host().orElse(name), "systemctl stop corosync-qnetd");
+                case PowerFeed feed -> Deed.byHand("Switch off power feed %s.".formatted(feed.name()));
+                case Rack _, Site _ -> Deed.byHand("Cut the power of everything in %s, at one moment.".formatted(name));
+                case SiteLink _ -> Deed.byHand("Cut the link %s.".formatted(name));
+                case Switch _ -> Deed.byHand("Switch off switch %s.".formatted(name));
+                case null, default -> Deed.byHand("Switch off %s.".formatted(name));
+            };
+        };
+    }
+
+    /// where the cluster runs a machine
+    private Optional<String> host(VirtualMachine vm) {
+        return review.design().topology().all(Primitive.class).filter(each -> each.machine().equals(Optional.of(vm.id()))).findFirst()
+                .flatMap(each -> Optional.ofNullable(review.whatIf().running().placement().get(each.name())));
+    }
+}

@@ -1,0 +1,68 @@
+package org.quorate.simulate.schedule;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.quorate.analysis.Facts;
+import org.quorate.cib.XmlElement;
+import org.quorate.model.Info;
+
+/// The state of a running cluster, read from the `<status>` section of its CIB, after the scheduler's pending actions.
+///
+/// @param start   what is up, and what runs where
+/// @param off     cluster nodes that are down; one that is lost counts as fenced
+/// @param granted the tickets that the cluster has
+/// @param placedAnew the resources that come to run on a node where the status does not have them
+public record LiveClusterState(Startup start, Set<String> off, Set<String> standby, Set<String> maintenance, Set<String> granted,
+        Set<String> placedAnew) {
+
+    /// what a CIB says of itself, and not of its configuration
+    private static final List<String> OF_THE_MOMENT = List.of("have-quorum", "dc-uuid", "execution-date");
+
+    /// @param cib with the status; the configuration is that of the design
+    public static LiveClusterState of(Facts facts, Info info, XmlElement cib) {
+        XmlElement configured = SchedulingProblem.cib(facts, info);
+        Map<String, String> attributes = new HashMap<>(configured.attributes());
+        OF_THE_MOMENT.forEach(name -> cib.attribute(name).ifPresent(value -> attributes.put(name, value)));
+        XmlElement status = new CibTree(cib).status().orElseThrow(() -> new IllegalArgumentException("the CIB has no status"));
+        ClusterState read = StatusReading.of(new XmlElement("cib", attributes, List.of(configured.children().getFirst(), status)));
+        SchedulingProblem problem = read.problem();
+        List<String> lost = names(problem, node -> !node.isRemote() && read.node(node.index()).unclean());
+        ClusterState known = read.without(lost);
+        Startup start = new Settling(problem).settled(known);
+        return new LiveClusterState(start,
+                set(problem, node -> !node.isRemote() && !known.node(node.index()).online()),
+                set(problem, node -> known.node(node.index()).standby()), set(problem, node -> known.node(node.index()).maintenance()),
+                problem.tickets.stream().map(TicketUse::ticket).filter(known::isGranted).collect(Collectors.toSet()),
+                placedAnew(known, start.assignment()));
+    }
+
+    private static Set<String> placedAnew(ClusterState seen, Assignment atRest) {
+        SchedulingProblem problem = seen.problem();
+        Set<List<String>> places = new HashSet<>();
+        for (Item item : problem.items) {
+            seen.activity(item).nodes().forEach(node -> places.add(List.of(item.base, problem.nodes.get(node).name())));
+        }
+        Set<String> anew = new HashSet<>();
+        atRest.places().forEach((instance, placed) -> placed.runsOn().map(node -> List.of(problem.configured(instance), node))
+                .filter(place -> !places.contains(place)).ifPresent(place -> anew.add(place.getFirst())));
+        return anew;
+    }
+
+    private static List<String> names(SchedulingProblem problem, Predicate<SchedulerNode> which) {
+        return problem.nodes.stream().filter(which).map(SchedulerNode::name).toList();
+    }
+
+    private static Set<String> set(SchedulingProblem problem, Predicate<SchedulerNode> which) {
+        return new LinkedHashSet<>(names(problem, which));
+    }
+
+    public SchedulingProblem problem() {
+        return start.state().problem();
+    }
+}

@@ -1,0 +1,91 @@
+package org.quorate.simulate.schedule;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jgrapht.Graph;
+import org.jgrapht.Graphs;
+import org.jgrapht.alg.connectivity.KosarajuStrongConnectivityInspector;
+import org.jgrapht.graph.DefaultDirectedGraph;
+import org.jgrapht.graph.DefaultEdge;
+
+/// Finds resources whose starts wait for each other. Pacemaker schedules them but cannot execute the transition, so none starts, and
+/// none that already runs is stopped.
+///
+/// Source: crm_simulate ("An invalid transition was produced")
+final class OrderingLoops {
+
+    private OrderingLoops() {
+    }
+
+    /// Those among primitives and clones, each once.
+    static List<Set<Item>> among(List<Item> top, List<Ordering> orderings) {
+        Graph<Item, DefaultEdge> graph = new DefaultDirectedGraph<>(DefaultEdge.class);
+        orderings.stream().filter(OrderingLoops::isOfStarts).forEach(ordering -> Graphs.addEdgeWithVertices(graph,
+                members(ordering.firsts().getFirst()).getLast(), members(ordering.then()).getFirst()));
+        if (!graph.edgeSet().isEmpty()) {
+            top.stream().map(OrderingLoops::members).forEach(members -> IntStream.range(1, members.size())
+                    .forEach(at -> Graphs.addEdgeWithVertices(graph, members.get(at - 1), members.get(at))));
+        }
+        return graph.edgeSet().size() < 2 ? List.of()
+                : new KosarajuStrongConnectivityInspector<>(graph).stronglyConnectedSets().stream().filter(set -> set.size() > 1).toList();
+    }
+
+    private static boolean isOfStarts(Ordering ordering) {
+        return (ordering.firstAction() == Ordering.Action.START || ordering.firstAction() == Ordering.Action.PROMOTE)
+                && ordering.thenAction() == Ordering.Action.START
+                && ordering.firsts().size() == 1
+                && !members(ordering.firsts().getFirst()).isEmpty() && !members(ordering.then()).isEmpty()
+                && ordering.firsts().getFirst() != ordering.then();
+    }
+
+    /// A primitive or clone itself, or the members of a group that start one after the other; none of anything else.
+    private static List<Item> members(Item item) {
+        return item.isPrimitive() || item.variant == Variant.CLONE ? List.of(item)
+                : item.variant == Variant.GROUP && item.ordered ? item.children : List.of();
+    }
+
+    /// Blocks those that are all to start now, and those that would all have to stop.
+    static void block(Work work, Feasibility feasibility) {
+        for (Set<Item> circle : work.problem.circles) {
+            List<Rsc> members = circle.stream().map(work::rsc).toList();
+            if (!members.stream().flatMap(OrderingLoops::instances).allMatch(rsc -> rsc.managed)) {
+                continue;
+            }
+            if (isDeadlocked(work, feasibility, circle, members)) {
+                members.forEach(rsc -> {
+                    rsc.reason = Reason.DEADLOCK;
+                    feasibility.block(rsc, Reason.DEADLOCK, Obstacle.NONE);
+                });
+            } else if (members.stream().allMatch(member -> starts(feasibility, member))) {
+                members.forEach(rsc -> feasibility.block(rsc, Reason.CIRCLE, Obstacle.NONE));
+            }
+        }
+    }
+
+    /// All run, and one is to stop: the others have to before it, and it before them. Fencing stands in for the stops on a lost node.
+    private static boolean isDeadlocked(Work work, Feasibility feasibility, Set<Item> circle, List<Rsc> members) {
+        return members.stream().allMatch(rsc -> rsc.item.isPrimitive() && rsc.isActive()
+                && IntStream.of(rsc.runningOn).allMatch(node -> work.standing.online[node] && !work.standing.unclean[node]))
+                && members.stream().anyMatch(rsc -> !feasibility.runs(rsc) || isAnew(feasibility, rsc))
+                && work.problem.orderings.stream().filter(OrderingLoops::isOfStarts)
+                        .filter(ordering -> circle.contains(members(ordering.firsts().getFirst()).getLast())
+                                && circle.contains(members(ordering.then()).getFirst()))
+                        .allMatch(Ordering::symmetrical);
+    }
+
+    /// Of a clone, nothing may run yet.
+    private static boolean starts(Feasibility feasibility, Rsc member) {
+        return member.item.isPrimitive() ? member.assigned >= 0 && isAnew(feasibility, member)
+                : instances(member).noneMatch(Rsc::isActive) && instances(member).anyMatch(rsc -> rsc.assigned >= 0);
+    }
+
+    private static boolean isAnew(Feasibility feasibility, Rsc rsc) {
+        return rsc.stop || !feasibility.isHere(rsc) && !feasibility.migrates(rsc);
+    }
+
+    private static Stream<Rsc> instances(Rsc rsc) {
+        return rsc.children.isEmpty() ? Stream.of(rsc) : rsc.children.stream().flatMap(OrderingLoops::instances);
+    }
+}

@@ -1,0 +1,88 @@
+package org.quorate.simulate.sweep;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.Node;
+import org.quorate.model.Primitive;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.VirtualMachine;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+import org.quorate.text.Ranges;
+
+/// External dependencies of the cluster that a sweep never fails, one sentence each.
+///
+/// @param quorum  the heuristics of the quorum device
+/// @param fencing the tests that a way to fence depends on
+/// @param storage what file systems are mounted from, where the design has no storage
+/// @param hosts   the hypervisors of nodes that are virtual machines, where the design has none
+///
+/// Source: corosync-qdevice(8), "heuristics"; fence_heuristics_ping(8)
+public record SweepAssumptions(List<String> quorum, List<String> fencing, List<String> storage, List<String> hosts) {
+
+    private static final int NAMED = 3;
+    private static final Pattern ADDRESS =
+            Pattern.compile("(?i)[a-z0-9][a-z0-9-]*(\\.[a-z0-9-]+)+|[0-9a-f]*(:[0-9a-f]*){2,}|[a-z][a-z0-9-]*");
+
+    public SweepAssumptions {
+        quorum = List.copyOf(quorum);
+        fencing = List.copyOf(fencing);
+        storage = List.copyOf(storage);
+        hosts = List.copyOf(hosts);
+    }
+
+    public static SweepAssumptions of(Facts facts) {
+        return new SweepAssumptions(ofQuorum(facts).stream().toList(), ofFencing(facts).toList(), ofStorage(facts).stream().toList(),
+                ofHosts(facts).stream().toList());
+    }
+
+    private static Optional<String> ofHosts(Facts facts) {
+        List<String> nodes = facts.nodes().clusterNodes().stream()
+                .filter(node -> facts.topology().find(node.machine(), VirtualMachine.class).isEmpty()).map(Node::name)
+                .filter(node -> facts.fencing().covering(node).anyMatch(device -> device.agent() == FenceAgent.HYPERVISOR)).toList();
+        return nodes.size() < 2 ? Optional.empty()
+                : Optional.of(("%s are fenced as virtual machines, and nothing says that they run on different hypervisors. "
+                        + "The loss of a hypervisor was not tried: it takes all that share it, and may keep them from being fenced.")
+                        .formatted(Ranges.of(nodes)));
+    }
+
+    private static Optional<String> ofStorage(Facts facts) {
+        List<String> devices = facts.topology().all(Primitive.class).filter(service -> service.agent().type().equals("Filesystem"))
+                .flatMap(service -> service.parameter("device").stream()).filter(device -> !device.startsWith("/dev/drbd")).distinct()
+                .toList();
+        return devices.isEmpty() || facts.topology().all(SharedStorage.class).findAny().isPresent() ? Optional.empty()
+                : Optional.of("The storage behind %s is not in the design, and was not tried. Its loss stops what is mounted from it."
+                        .formatted(Names.listed(devices, NAMED)));
+    }
+
+    private static Optional<String> ofQuorum(Facts facts) {
+        List<String> tests = facts.topology().quorumDevice()
+                .filter(device -> !device.heuristics().getOrDefault("mode", "off").equals("off"))
+                .stream().flatMap(device -> device.heuristics().entrySet().stream()).filter(each -> each.getKey().startsWith("exec_"))
+                .map(each -> "%s (%s)".formatted(each.getKey(), command(each.getValue()))).toList();
+        return tests.isEmpty() ? Optional.empty()
+                : Optional.of(("After a split the quorum device prefers the side whose nodes pass the %s %s. "
+                        + "The predictions take for granted that all nodes pass.")
+                        .formatted(Count.form(tests.size(), "heuristic", "heuristics"), Names.listed(tests)));
+    }
+
+    /// The program, and whom a ping asks. Other arguments can hold passwords.
+    private static String command(String line) {
+        List<String> words = List.of(line.strip().split("\\s+"));
+        List<String> asked = words.stream().skip(1).filter(word -> ADDRESS.matcher(word).matches())
+                .filter(word -> !words.get(words.indexOf(word) - 1).equals("-I") && !word.matches("\\d+\\.\\d+")).toList();
+        return words.getFirst().matches("(.*/)?f?ping6?") && !asked.isEmpty() ? "a ping of " + Names.listed(asked) : words.getFirst();
+    }
+
+    private static Stream<String> ofFencing(Facts facts) {
+        return facts.topology().fenceDevices().filter(device -> device.agent().type().equals("fence_heuristics_ping"))
+                .flatMap(device -> device.parameter("ping_targets").stream()
+                        .map(targets -> ("%s switches nothing off: it lets its way go on only if its ping of %s succeeds. "
+                                + "The predictions take that for granted.").formatted(device.name(),
+                                        Names.listed(List.of(targets.strip().split("\\s*,\\s*"))))));
+    }
+}

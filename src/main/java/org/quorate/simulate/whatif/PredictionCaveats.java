@@ -1,0 +1,82 @@
+package org.quorate.simulate.whatif;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Gap;
+import org.quorate.analysis.Part;
+import org.quorate.model.Element;
+import org.quorate.model.Equipment;
+import org.quorate.model.Machine;
+import org.quorate.model.Network;
+import org.quorate.model.Pdu;
+import org.quorate.model.PowerFeed;
+import org.quorate.model.Primitive;
+import org.quorate.model.Topology;
+import org.quorate.simulate.whatif.Outcome.Fate;
+import org.quorate.simulate.whatif.Outcome.Turn;
+import org.quorate.text.Names;
+
+/// Lists what a prediction depends on beyond the configuration: agent decisions, node state, operator actions and client needs.
+final class PredictionCaveats {
+
+    private PredictionCaveats() {
+    }
+
+    static Stream<Gap> in(Facts facts, Outcome outcome) {
+        Stream<Gap> ofAgents = outcome.fates().stream().flatMap(fate -> facts.resources().find(fate.resource()).stream()
+                .flatMap(resource -> resource instanceof Primitive primitive ? ofAgent(primitive, fate).stream() : Stream.empty()));
+        Stream<Gap> ofClients = outcome.dead().stream().filter(death -> death.cause().isEmpty()).map(Outcome.Death::part)
+                .flatMap(part -> network(facts, part).stream()).filter(network -> network.purpose() == Network.Purpose.SERVICE)
+                .map(network -> new Gap("whether clients reach the services without " + network.name(),
+                        "yes; the cluster moves nothing for it unless ping or ethmonitor watches that network"));
+        Stream<Gap> ofOperators = outcome.after().former().stream().filter(each -> outcome.after().up().contains(each.node()))
+                .map(each -> new Gap("whether somebody has seen to the former primary of %s on %s".formatted(each.resource(), each.node()),
+                        "no; it stays stopped until " + each.until()));
+        return Stream.of(ofAgents, ofOperators, ofClients, ofPower(facts.topology(), outcome).stream(), ofCycles(facts, outcome))
+                .flatMap(gaps -> gaps);
+    }
+
+    /// When a feed or a PDU is dead, what hangs on nothing that is known stays alive, perhaps only for that reason.
+    private static Optional<Gap> ofPower(Topology topology, Outcome outcome) {
+        List<Element> causes = outcome.dead().stream().filter(death -> death.cause().isEmpty())
+                .flatMap(death -> topology.find(death.part().element()).stream()).toList();
+        boolean feed = causes.stream().anyMatch(PowerFeed.class::isInstance);
+        if (!feed && causes.stream().noneMatch(Pdu.class::isInstance)) {
+            return Optional.empty();
+        }
+        List<String> open = topology.elements().stream().filter(element -> switch (element) {
+            case Pdu pdu -> feed && pdu.feed().isEmpty();
+            case Equipment equipment -> equipment.supplies().stream().anyMatch(supply -> supply.source().isEmpty());
+            default -> false;
+        }).map(Element::name).toList();
+        return open.isEmpty() ? Optional.empty()
+                : Optional.of(new Gap("what feeds " + Names.listed(open, 4), "something that never fails"));
+    }
+
+    /// Many controllers refuse to cycle a machine that is off.
+    private static Stream<Gap> ofCycles(Facts facts, Outcome outcome) {
+        return outcome.fenced().stream().filter(Outcome.Fencing::possible).flatMap(each -> each.devices().stream()
+                .flatMap(name -> facts.fencing().device(name).stream())
+                .filter(device -> device.primitive().parameter("method").filter("cycle"::equalsIgnoreCase).isPresent())
+                .map(device -> new Gap("whether %s (method=cycle) fences %s while that is off".formatted(device.name(), each.node()),
+                        "yes; many controllers refuse, and then nothing is recovered")));
+    }
+
+    private static Optional<Gap> ofAgent(Primitive primitive, Fate fate) {
+        if (fate.turn() == Turn.RESTARTED && fate.role().before() && fate.role().after()) {
+            return Optional.of(new Gap("which instance of %s its agent prefers after the failure".formatted(primitive.name()),
+                    "the one that was promoted; many agents have another one take over"));
+        }
+        return primitive.parameter("nic").filter(_ -> fate.turn() == Turn.MOVED).flatMap(nic -> fate.to()
+                .map(node -> new Gap("whether %s has the interface %s of %s".formatted(node, nic, primitive.name()), "yes")));
+    }
+
+    /// The network that a part is, or is a port to.
+    private static Optional<Network> network(Facts facts, Part part) {
+        return part.aspect() != Part.Aspect.PORT ? facts.topology().find(part.element(), Network.class)
+                : facts.topology().find(part.element(), Machine.class)
+                        .flatMap(machine -> facts.topology().find(machine.ports().get(part.number() - 1).network(), Network.class));
+    }
+}

@@ -1,0 +1,117 @@
+package org.quorate.drawing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.quorate.RandomShop;
+import org.quorate.export.change.Differences;
+import org.quorate.layout.Placed;
+import org.quorate.layout.Rect;
+import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.Primitive;
+import org.quorate.model.Rack;
+import org.quorate.model.edit.Edit;
+import org.quorate.template.Template;
+import org.quorate.template.Templates;
+
+/// Two designs in one drawing.
+class DiffDrawingsTest {
+
+    private static final ElementId NODE = ElementId.of("node3");
+
+    private static Design before() {
+        return Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+    }
+
+    private static DiffDrawings drawn(Design before, Design after) {
+        List<ElementId> changed = Differences.between(before, after).stream().flatMap(change -> change.element().stream()).toList();
+        return DiffDrawings.of(Scene.of(before), Scene.of(after), changed, new BundledFonts());
+    }
+
+    private static List<String> names(Drawing drawing) {
+        return drawing.list(View.at(1), LinkSet.NONE).groups().stream().map(Group::name).toList();
+    }
+
+    @Test
+    void whatIsGoneStandsWhereItWas() {
+        Design before = before();
+        ElementId rack = before.topology().find(NODE, Host.class).orElseThrow().place().orElseThrow();
+        ElementId other = before.topology().all(Rack.class).map(Rack::id).filter(id -> !id.equals(rack)).findFirst().orElseThrow();
+        Design moved = Edit.put("", before.topology().find(NODE, Host.class).orElseThrow().withPlace(Optional.of(other))).apply(before);
+        DiffDrawings over = drawn(before, Edit.remove("", List.of(rack)).apply(moved));
+
+        assertThat(names(over.over())).anyMatch(name -> name.contains("rack-c, removed")).contains("node3 was here");
+        assertThat(names(over.over())).anyMatch(name -> name.contains("node3") && name.endsWith(", moved"));
+        Rect was = Scene.of(before).arrangement().bounds(rack).orElseThrow();
+        assertThat(over.over().scene().arrangement().bounds(rack).orElseThrow()).isEqualTo(was);
+        assertThat(over.before().scene().arrangement().bounds(rack).orElseThrow()).isEqualTo(was);
+    }
+
+    /// Whatever two designs have in common, they can be drawn over each other at every zoom, and nothing lies over its neighbour.
+    @Test
+    void anyTwoDesignsCanBeLaidOver() {
+        for (int seed = 1; seed <= 25; seed++) {
+            check("seed " + seed, RandomShop.of(seed), RandomShop.of(seed + 1000));
+        }
+        List<Template> templates = Templates.all();
+        for (Template before : templates) {
+            for (Template after : templates) {
+                check(before.name() + " and " + after.name(), before.create(Map.of()), after.create(Map.of()));
+            }
+        }
+    }
+
+    private static void check(String name, Design before, Design after) {
+        DiffDrawings over = drawn(before, after);
+        for (Drawing drawing : List.of(over.over(), over.before(), over.after())) {
+            for (Level level : Level.values()) {
+                assertThat(drawing.list(View.at(level.typical()), LinkSet.all()).groups()).as(name).isNotEmpty();
+            }
+            assertThat(overlaps(drawing)).as(name).isEmpty();
+        }
+    }
+
+    private static Stream<String> overlaps(Drawing drawing) {
+        List<Placed> racks =
+                drawing.scene().arrangement().boxes().stream().filter(placed -> placed.kind() == org.quorate.layout.Box.Kind.HOST
+                        || placed.kind() == org.quorate.layout.Box.Kind.RACK).toList();
+        return racks.stream().flatMap(one -> racks.stream().filter(other -> one != other && one.parent().equals(other.parent())
+                && one.bounds().overlaps(other.bounds())).map(other -> one.id() + " lies over " + other.id()));
+    }
+
+    private static DiffDrawings withoutTwoDevicesAndOthersChanged() {
+        Design before = before();
+        List<Primitive> devices = before.topology().all(Primitive.class).filter(Primitive::isFenceDevice).toList();
+        Design after =
+                Edit.remove("", devices.stream().filter(device -> device.name().startsWith("fence-pdu-c")).map(Primitive::id).toList())
+                        .apply(before);
+        return DiffDrawings.of(Scene.of(before), Scene.of(after), devices.stream().map(Primitive::id).toList(), new BundledFonts());
+    }
+
+    @Test
+    void devicesThatGoWithTheirFrameHaveAMinusAndEverySignCanBeRead() {
+        DiffDrawings over = withoutTwoDevicesAndOthersChanged();
+        for (Drawing drawing : List.of(over.over(), over.before())) {
+            for (double zoom : new double[] {1, 0.6, 0.38}) {
+                List<Group> groups = drawing.list(View.at(zoom), LinkSet.NONE).groups();
+                assertThat(groups).as("at " + zoom).filteredOn(group -> group.name().equals("removed")).hasSize(2);
+                assertThat(groups).filteredOn(group -> group.layer() == Group.Layer.MARKS)
+                        .allMatch(sign -> sign.shapes().stream().anyMatch(Shape.Glyph.class::isInstance));
+            }
+        }
+    }
+
+    @Test
+    void framesAndSignsLeaveTheNamesAlone() {
+        Drawing drawing = withoutTwoDevicesAndOthersChanged().over();
+        assertThat(Arrays.stream(LegibilityTest.ZOOMS).boxed()
+                .flatMap(zoom -> Legibility.faults(drawing.list(View.at(zoom), LinkSet.NONE), new BundledFonts()).stream())).isEmpty();
+    }
+}
