@@ -77,6 +77,10 @@ class ArchitectureTest {
     static final ArchRule NO_CYCLES_IN_THE_INSPECTOR = slices().matching("org.quorate.app.inspector.(*)..").should().beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule OUTPUT_USES_NO_COMMAND = noClasses().that().resideInAPackage("org.quorate.cli.output")
+            .should().dependOnClassesThat().resideInAPackage("org.quorate.cli");
+
+    @ArchTest
     static final ArchRule MODEL_NEEDS_ONLY_THE_JDK = noClasses().that().resideInAPackage("org.quorate.model..")
             .should().dependOnClassesThat().resideOutsideOfPackages("org.quorate.model..", "org.quorate.text..", "java..", "org.jspecify..")
             .because("everything else depends on it");

@@ -11,6 +11,14 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.output.CheckReport;
+import org.quorate.cli.output.Checked;
+import org.quorate.cli.output.GithubReport;
+import org.quorate.cli.output.JsonReport;
+import org.quorate.cli.output.SarifReport;
+import org.quorate.cli.output.Streams;
+import org.quorate.cli.output.TextReport;
+import org.quorate.cli.output.ToolVerdict;
 import org.quorate.export.cib.CibElements;
 import org.quorate.finding.LeftOut;
 import org.quorate.finding.Severity;
@@ -146,8 +154,8 @@ final class CheckCommand implements Callable<Integer> {
                 Optional.empty(), false));
     }
 
-    private List<RealTools.Verdict> verdicts(Design design) throws Refusal, IOException {
-        List<RealTools.Verdict> verdicts = new ArrayList<>(tools ? new RealTools().verdicts(design) : List.of());
+    private List<ToolVerdict> verdicts(Design design) throws Refusal, IOException {
+        List<ToolVerdict> verdicts = new ArrayList<>(tools ? new RealTools().verdicts(design) : List.of());
         if (target != null) {
             verdicts.addAll(upgrade(target, design));
         }
@@ -155,10 +163,10 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     /// What is lost is a warning, what has another name there a note.
-    private static List<RealTools.Verdict> upgrade(String target, Design design) throws Refusal {
+    private static List<ToolVerdict> upgrade(String target, Design design) throws Refusal {
         try {
             return CibElements.inWordsOf(target, design).leftOut().stream().map(LeftOut::message).distinct().map(message ->
-                    new RealTools.Verdict(target, message.contains(" left out") ? Severity.WARNING : Severity.INFO, message)).toList();
+                    new ToolVerdict(target, message.contains(" left out") ? Severity.WARNING : Severity.INFO, message)).toList();
         } catch (IllegalArgumentException unknown) {
             throw new Refusal(unknown.getMessage());
         }

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.output.Streams;
 import org.quorate.rules.Rules;
 import org.quorate.template.Template;
 import org.quorate.template.Templates;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.quorate.cli.output.Version;
 
 /// A defect in Quorate: the details go to a log file, the user gets one line.
 final class Defect {

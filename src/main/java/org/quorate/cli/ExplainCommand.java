@@ -2,6 +2,7 @@ package org.quorate.cli;
 
 import java.io.IOException;
 import java.util.concurrent.Callable;
+import org.quorate.cli.output.Streams;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.rules.RulePage;
 import picocli.CommandLine.Command;

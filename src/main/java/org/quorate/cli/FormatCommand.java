@@ -3,6 +3,8 @@ package org.quorate.cli;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.quorate.cli.output.Streams;
+import org.quorate.cli.output.Terminal;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import picocli.CommandLine.Command;

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.cli.output.Terminal;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 

@@ -11,6 +11,9 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.output.LearnReport;
+import org.quorate.cli.output.Streams;
+import org.quorate.cli.output.Terminal;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.Similar;
@@ -38,12 +41,6 @@ import picocli.CommandLine.Parameters;
 final class LearnCommand implements Callable<Integer> {
 
     /// @see LearnReport
-    enum Format {
-        text,
-        json,
-        csv
-    }
-
     private final Streams streams;
     private final DesignFiles files;
     private final Progress progress;
@@ -68,7 +65,7 @@ final class LearnCommand implements Callable<Integer> {
     private boolean draft;
 
     @Option(names = "--format", defaultValue = "text", description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
-    private Format format = Format.text;
+    private LearnReport.Format format = LearnReport.Format.text;
 
     LearnCommand(Streams streams, DesignFiles files, Progress progress) {
         this.progress = progress;

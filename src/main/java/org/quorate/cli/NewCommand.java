@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.output.Streams;
 import org.quorate.template.Template;
 import org.quorate.template.Templates;
 import picocli.CommandLine.Command;

@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
+import org.quorate.cli.output.ToolVerdict;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.cib.CibExporter;
@@ -32,18 +33,14 @@ final class RealTools {
     /// what corosync-keygen writes; corosync wants to see a key where the configuration asks for encryption
     private static final int KEY_BYTES = 256;
 
-    /// @param tool the command's name
-    record Verdict(String tool, Severity severity, String message) {
-    }
-
     private record Outcome(int code, String text) {
     }
 
     /// @throws Refusal if a tool is not installed or does not end
-    List<Verdict> verdicts(Design design) throws Refusal, IOException {
+    List<ToolVerdict> verdicts(Design design) throws Refusal, IOException {
         Path folder = Files.createTempDirectory("quorate-tools-");
         try {
-            List<Verdict> verdicts = new ArrayList<>(Facts.of(design.topology()).origins().cib() ? cib(design, folder) : List.of());
+            List<ToolVerdict> verdicts = new ArrayList<>(Facts.of(design.topology()).origins().cib() ? cib(design, folder) : List.of());
             verdicts.addAll(corosync(design, folder));
             return verdicts;
         } finally {
@@ -54,7 +51,7 @@ final class RealTools {
         }
     }
 
-    private static List<Verdict> cib(Design design, Path folder) throws Refusal, IOException {
+    private static List<ToolVerdict> cib(Design design, Path folder) throws Refusal, IOException {
         Path cib = Files.writeString(folder.resolve("cib.xml"), new CibExporter().export(design, ExportOptions.DEFAULT).text());
         Path online = folder.resolve("online.xml");
         List<String> simulate = new ArrayList<>(List.of("crm_simulate", "-x", cib.toString(), "-q", "1", "-I", online.toString()));
@@ -64,7 +61,7 @@ final class RealTools {
         return verdicts("crm_verify", verified);
     }
 
-    private static List<Verdict> corosync(Design design, Path folder) throws Refusal, IOException {
+    private static List<ToolVerdict> corosync(Design design, Path folder) throws Refusal, IOException {
         ExportResult configuration = new CorosyncExporter().export(design, ExportOptions.DEFAULT);
         if (configuration.text().isEmpty()) {
             return List.of();
@@ -75,25 +72,25 @@ final class RealTools {
         Outcome tested = run(folder, List.of("corosync", "-t", "-c", file.toString()));
         Matcher name = UNRESOLVED.matcher(tested.text());
         if (tested.code() != 0 && name.find() && Addresses.isPossible(name.group(1)) && !Addresses.isNumeric(name.group(1))) {
-            return List.of(new Verdict("corosync", Severity.INFO,
+            return List.of(new ToolVerdict("corosync", Severity.INFO,
                     "corosync.conf is not judged here, since this machine does not know the name %s.".formatted(name.group(1))));
         }
         // that this machine is none of the cluster's is no fault of the configuration
         boolean fine = tested.code() == 0 || tested.text().contains("No valid name found for local host");
-        return fine ? List.of() : List.of(new Verdict("corosync", Severity.ERROR, tested.text().strip().replaceAll("\\s+", " ")));
+        return fine ? List.of() : List.of(new ToolVerdict("corosync", Severity.ERROR, tested.text().strip().replaceAll("\\s+", " ")));
     }
 
-    private static List<Verdict> verdicts(String tool, Outcome outcome) {
-        List<Verdict> verdicts = new ArrayList<>();
+    private static List<ToolVerdict> verdicts(String tool, Outcome outcome) {
+        List<ToolVerdict> verdicts = new ArrayList<>();
         outcome.text().lines().forEach(line -> {
             Matcher matcher = LINE.matcher(line.strip());
             if (matcher.matches()) {
                 boolean error = matcher.group(1).toLowerCase(Locale.ROOT).equals("error");
-                verdicts.add(new Verdict(tool, error ? Severity.ERROR : Severity.WARNING, matcher.group(2)));
+                verdicts.add(new ToolVerdict(tool, error ? Severity.ERROR : Severity.WARNING, matcher.group(2)));
             }
         });
         if (verdicts.isEmpty() && outcome.code() != 0) {
-            verdicts.add(new Verdict(tool, Severity.ERROR, "exit code %d: %s".formatted(outcome.code(), outcome.text().strip().replaceAll("\\s+", " "))));
+            verdicts.add(new ToolVerdict(tool, Severity.ERROR, "exit code %d: %s".formatted(outcome.code(), outcome.text().strip().replaceAll("\\s+", " "))));
         }
         return verdicts;
     }

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.output.Streams;
+import org.quorate.cli.output.Terminal;
 import org.quorate.compose.Naming;
 import org.quorate.compose.Verdict;
 import org.quorate.designfile.DesignText;

@@ -2,6 +2,8 @@ package org.quorate.cli;
 
 import java.io.IOException;
 import java.util.concurrent.Callable;
+import org.quorate.cli.output.Json;
+import org.quorate.cli.output.Streams;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.rules.Harm;
 import org.quorate.rules.RulePage;

@@ -1,6 +1,7 @@
 package org.quorate.cli;
 
 import java.util.concurrent.Callable;
+import org.quorate.cli.output.Streams;
 import org.quorate.designfile.DesignSchema;
 import picocli.CommandLine.Command;
 

@@ -11,6 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
+import org.quorate.cli.output.Caveats;
+import org.quorate.cli.output.OutcomeJson;
+import org.quorate.cli.output.OutcomeReport;
+import org.quorate.cli.output.OutcomeText;
+import org.quorate.cli.output.RollingReport;
+import org.quorate.cli.output.Streams;
 import org.quorate.finding.Finding;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -152,10 +158,5 @@ final class SimulateCommand implements Callable<Integer> {
         }
         later.forEach(step -> steps.add(listed(step).toList()));
         return new Scenario("", "", steps, Scenario.Expectation.NONE);
-    }
-
-    /// The outcomes of a run, one way or another.
-    interface OutcomeReport {
-        void write(ScenarioRun run, java.io.PrintStream out) throws IOException;
     }
 }

@@ -2,6 +2,7 @@ package org.quorate.cli;
 
 import java.io.PrintStream;
 import java.util.Objects;
+import org.quorate.cli.output.Streams;
 import org.quorate.rules.UnusableRulesException;
 
 /// Tells the shell why no window has opened.

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.cli.output.Streams;
 
 /// What the command answers about the small inputs in `src/test/resources/cases`, which are named by their file names alone.
 public record Answer(int code, String out, String err) {

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.RealTool;
+import org.quorate.cli.output.Streams;
 
 /// The command's contract: what it prints, and how it ends.
 class CommandsTest {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.RealTool;
+import org.quorate.cli.output.Streams;
 import org.xmlunit.assertj3.XmlAssert;
 
 /// What a newcomer does: imports a cluster that exists, sees findings, fixes one, exports, and has real pcs build it.

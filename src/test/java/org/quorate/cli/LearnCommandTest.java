@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.cli.output.LearnCsv;
+import org.quorate.cli.output.Streams;
 import org.quorate.lesson.Progress;
 
 /// `quorate learn`

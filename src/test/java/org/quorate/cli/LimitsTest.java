@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.cli.output.Streams;
 
 /// Input that no analysis could finish is refused with its reason, and any defect ends with 70 and one line.
 class LimitsTest {

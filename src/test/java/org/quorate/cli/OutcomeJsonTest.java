@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Verdict;
+import org.quorate.cli.output.OutcomeJson;
 import org.quorate.simulate.quorum.Reason;
 
 /// Programs know what decides about quorum and fencing by the names of constants, which therefore never change. New ones may come.

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.cli.output.Outlet;
+import org.quorate.cli.output.Streams;
 
 /// What becomes of the output, and of files that are there.
 class OutletTest {

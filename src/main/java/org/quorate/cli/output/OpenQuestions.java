@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,13 +11,13 @@ import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// What an imported design does not say and predictions need, and where it stands: asked for at once, and not after the first check.
-final class OpenQuestions {
+public final class OpenQuestions {
 
     private OpenQuestions() {
     }
 
     /// A sentence for each place where answers are.
-    static List<String> of(Design design) {
+    public static List<String> of(Design design) {
         Map<String, List<String>> byPlace = Facts.of(design.topology()).gaps().stream()
                 .collect(Collectors.groupingBy(OpenQuestions::place, LinkedHashMap::new,
                         Collectors.mapping(Gap::option, Collectors.toList())));

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -6,11 +6,11 @@ import java.io.OutputStream;
 import java.util.Objects;
 
 /// Standard output: a reader that wants no more, as `head` does, is no failure; a disk that is full is one.
-final class Outlet extends FilterOutputStream {
+public final class Outlet extends FilterOutputStream {
 
     private boolean unwanted;
 
-    Outlet(OutputStream out) {
+    public Outlet(OutputStream out) {
         super(out);
     }
 

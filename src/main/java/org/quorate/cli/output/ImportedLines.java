@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,7 +23,7 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.Topology;
 
 /// The lines of a CIB and a corosync.conf that findings speak of.
-final class ImportedLines implements Location.Finder {
+public final class ImportedLines implements Location.Finder {
 
     private static final Pattern OBJECT = Pattern.compile("<([\\w-]+)(?=\\s)[^>]*");
     /// where an object begins in a listing of crmsh or pcs, or in the variables of Ansible
@@ -65,7 +65,7 @@ final class ImportedLines implements Location.Finder {
     private record Line(int index, int weight) {
     }
 
-    ImportedLines(Topology topology, List<NamedText> files) {
+    public ImportedLines(Topology topology, List<NamedText> files) {
         this.topology = topology;
         texts = files.stream().map(file -> new Text(file.name(), Importer.isCib(file), file.text().lines().toList())).toList();
         commands = commandsByWord();

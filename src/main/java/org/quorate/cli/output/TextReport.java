@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Findings for people.
-final class TextReport implements CheckReport {
+public final class TextReport implements CheckReport {
 
     /// a reason that ends with the option that nobody has told
     private static final Pattern OPTION = Pattern.compile("(.*) \\((\\w+)\\)\\.");
@@ -41,7 +41,7 @@ final class TextReport implements CheckReport {
     private final boolean isIncomplete;
 
     /// @param isIncomplete whether a file was refused or lines were skipped
-    TextReport(boolean isIncomplete) {
+    public TextReport(boolean isIncomplete) {
         this.isIncomplete = isIncomplete;
     }
 

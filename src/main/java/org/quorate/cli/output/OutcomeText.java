@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -18,13 +18,13 @@ import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.TimelineStep;
 
 /// Outcomes for people.
-final class OutcomeText implements SimulateCommand.OutcomeReport {
+public final class OutcomeText implements OutcomeReport {
 
     private final EventWords words;
     private final Caveats caveats;
     private final Intentions intentions;
 
-    OutcomeText(EventWords words, Caveats caveats, Intentions intentions) {
+    public OutcomeText(EventWords words, Caveats caveats, Intentions intentions) {
         this.intentions = intentions;
         this.words = words;
         this.caveats = caveats;

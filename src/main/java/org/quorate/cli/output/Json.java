@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -8,16 +8,16 @@ import java.io.IOException;
 import java.io.PrintStream;
 
 /// JSON on a stream, indented, with a line feed at its end.
-final class Json {
+public final class Json {
 
-    interface Content {
+    public interface Content {
         void write(JsonGenerator json) throws IOException;
     }
 
     private Json() {
     }
 
-    static void write(PrintStream out, Content content) throws IOException {
+    public static void write(PrintStream out, Content content) throws IOException {
         JsonGenerator json = new JsonFactory().createGenerator(out);
         json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
         json.setCharacterEscapes(new JsonEscapes());

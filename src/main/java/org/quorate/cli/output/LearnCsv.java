@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import java.io.PrintStream;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.quorate.lesson.Step;
 import org.quorate.model.Design;
 
 /// For spreadsheets, as RFC 4180 has it.
-record LearnCsv(PrintStream out) implements LearnReport {
+public record LearnCsv(PrintStream out) implements LearnReport {
 
     private static final String FORMULA = "=+-@\t\r";
 
@@ -81,7 +81,7 @@ record LearnCsv(PrintStream out) implements LearnReport {
     }
 
     /// An apostrophe keeps a spreadsheet from taking a name for a formula.
-    static String cell(String text) {
+    public static String cell(String text) {
         String safe = Terminal.line(text).strip();
         String cell = !safe.isEmpty() && FORMULA.indexOf(safe.charAt(0)) >= 0 ? "'" + safe : safe;
         return cell.matches("[^\",\r\n]*") ? cell : '"' + cell.replace("\"", "\"\"") + '"';

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
@@ -12,17 +12,17 @@ import org.quorate.simulate.whatif.Outcome.Fate;
 import org.quorate.simulate.whatif.Outcome.Turn;
 
 /// A rolling update, for people and for programs.
-final class RollingReport {
+public final class RollingReport {
 
     private final RollingUpdate update;
     private final Caveats caveats;
 
-    RollingReport(RollingUpdate update, Caveats caveats) {
+    public RollingReport(RollingUpdate update, Caveats caveats) {
         this.update = update;
         this.caveats = caveats;
     }
 
-    void text(PrintStream out) {
+    public void text(PrintStream out) {
         caveats.around(out, () -> steps(out));
     }
 
@@ -58,7 +58,7 @@ final class RollingReport {
         out.printf("   %-10s %s%n", word, Terminal.line(text));
     }
 
-    void json(PrintStream out) throws IOException {
+    public void json(PrintStream out) throws IOException {
         Json.write(out, json -> {
             json.writeStartObject();
             caveats.json(json);

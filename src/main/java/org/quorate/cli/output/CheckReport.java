@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import java.io.IOException;
 import java.io.PrintStream;
@@ -6,7 +6,7 @@ import java.util.List;
 import org.quorate.finding.UnusableFileException;
 
 /// A form in which findings are written.
-interface CheckReport {
+public interface CheckReport {
 
     void write(List<Checked> designs, PrintStream out) throws IOException;
 

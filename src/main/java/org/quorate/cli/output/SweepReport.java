@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// What a sweep has found, for people and for programs, after how quorum and fencing stand before anything fails.
-final class SweepReport {
+public final class SweepReport {
 
     /// so many alike are said in one line
     private static final int MANY = 4;
@@ -42,7 +42,7 @@ final class SweepReport {
     private final boolean inUnits;
     private final List<Pinged> pinged;
 
-    SweepReport(Facts facts, Info info, WhatIf whatIf, Caveats caveats) {
+    public SweepReport(Facts facts, Info info, WhatIf whatIf, Caveats caveats) {
         pinged = Pinged.of(facts, info);
         this.whatIf = whatIf;
         this.caveats = caveats;
@@ -53,7 +53,7 @@ final class SweepReport {
         inUnits = facts.capacity().isByUtilization();
     }
 
-    void text(SweepResult result, PrintStream out) {
+    public void text(SweepResult result, PrintStream out) {
         caveats.around(out, () -> failures(result, out));
     }
 
@@ -187,7 +187,7 @@ final class SweepReport {
         out.println("  " + Terminal.line(what + ": " + text));
     }
 
-    void json(SweepResult result, PrintStream out) throws IOException {
+    public void json(SweepResult result, PrintStream out) throws IOException {
         Json.write(out, json -> {
             json.writeStartObject();
             caveats.json(json);

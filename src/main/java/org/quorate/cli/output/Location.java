@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import java.util.Optional;
 import org.quorate.finding.Finding;
@@ -6,10 +6,10 @@ import org.quorate.finding.Finding;
 /// A place in a file that was read.
 ///
 /// @param column counted from 1; 0: the line as a whole
-record Location(String file, int line, int column) {
+public record Location(String file, int line, int column) {
 
     /// Finds what findings speak of.
-    interface Finder {
+    public interface Finder {
 
         /// @return empty where it is not known, and where it is not in any file
         Optional<Location> of(Finding finding);

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import java.io.IOException;
 import java.io.PrintStream;
@@ -16,7 +16,13 @@ import org.quorate.lesson.Score;
 import org.quorate.model.Design;
 
 /// What `quorate learn` says, for people, programs and spreadsheets.
-interface LearnReport {
+public interface LearnReport {
+
+    enum Format {
+        text,
+        json,
+        csv
+    }
 
     /// A design of a learner.
     ///
@@ -24,19 +30,19 @@ interface LearnReport {
     /// @param trouble why it has none, in a few words
     record Scored(String file, Optional<Score> score, String trouble) {
 
-        static Scored of(String file, Score score) {
+        public static Scored of(String file, Score score) {
             return new Scored(file, Optional.of(score), "");
         }
 
-        static Scored unusable(String file) {
+        public static Scored unusable(String file) {
             return new Scored(file, Optional.empty(), "cannot be used");
         }
 
-        static Scored mistaken(String file) {
+        public static Scored mistaken(String file) {
             return new Scored(file, Optional.empty(), "wrong file");
         }
 
-        boolean isSolved() {
+        public boolean isSolved() {
             return score.filter(Score::isSolved).isPresent();
         }
     }
@@ -45,7 +51,7 @@ interface LearnReport {
     record Missed(String goal, int times) {
 
         /// The most missed one first.
-        static List<Missed> of(List<Scored> designs) {
+        public static List<Missed> of(List<Scored> designs) {
             Map<String, Integer> times = new LinkedHashMap<>();
             designs.stream().flatMap(each -> each.score().stream()).flatMap(score -> score.missed().stream())
                     .forEach(goal -> times.merge(goal.explained(), 1, Integer::sum));
@@ -60,7 +66,7 @@ interface LearnReport {
                 .distinct().toList();
     }
 
-    static LearnReport of(LearnCommand.Format format, PrintStream out) {
+    public static LearnReport of(Format format, PrintStream out) {
         return switch (format) {
             case text -> new LearnText(out);
             case json -> new LearnJson(out);

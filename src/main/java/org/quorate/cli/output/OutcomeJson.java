@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
@@ -15,12 +15,12 @@ import org.quorate.simulate.whatif.TimelineStep;
 import org.quorate.simulate.whatif.Warning;
 
 /// Outcomes for programs, in the documented form: that of the last step; with several steps all of them besides.
-final class OutcomeJson implements SimulateCommand.OutcomeReport {
+public final class OutcomeJson implements OutcomeReport {
 
     private final EventWords words;
     private final Caveats caveats;
 
-    OutcomeJson(EventWords words, Caveats caveats) {
+    public OutcomeJson(EventWords words, Caveats caveats) {
         this.words = words;
         this.caveats = caveats;
     }
@@ -159,7 +159,7 @@ final class OutcomeJson implements SimulateCommand.OutcomeReport {
     }
 
     /// The name that programs know a constant by: `last-man-standing`
-    static String word(Enum<?> constant) {
+    public static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
@@ -16,12 +16,12 @@ import org.quorate.rules.CheckResult;
 import org.quorate.rules.RulePage;
 
 /// Findings for programs, in the documented form.
-final class JsonReport implements CheckReport {
+public final class JsonReport implements CheckReport {
 
     private final Optional<String> shortfall;
 
     /// @param shortfall why the input was not read completely
-    JsonReport(Optional<String> shortfall) {
+    public JsonReport(Optional<String> shortfall) {
         this.shortfall = shortfall;
     }
 
@@ -56,7 +56,7 @@ final class JsonReport implements CheckReport {
             for (Finding finding : design.result().findings()) {
                 write(json, design, finding, names, Objects.requireNonNull(corrections.get(finding)), several);
             }
-            for (RealTools.Verdict verdict : design.verdicts()) {
+            for (ToolVerdict verdict : design.verdicts()) {
                 write(json, design, verdict, several);
             }
         }
@@ -129,7 +129,7 @@ final class JsonReport implements CheckReport {
         json.writeEndArray();
     }
 
-    private static void write(JsonGenerator json, Checked design, RealTools.Verdict verdict, boolean several) throws IOException {
+    private static void write(JsonGenerator json, Checked design, ToolVerdict verdict, boolean several) throws IOException {
         start(json, design, several);
         field(json, verdict.tool(), verdict.severity(), verdict.tool() + " on the exported configuration", verdict.message(), List.of());
         end(json, "", "", false, verdict.tool());

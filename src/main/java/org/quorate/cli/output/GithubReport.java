@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import java.io.PrintStream;
 import java.util.List;
@@ -7,7 +7,7 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 
 /// Findings as annotations of a GitHub workflow.
-final class GithubReport implements CheckReport {
+public final class GithubReport implements CheckReport {
 
     /// what stands in place of a rule for a file that is no design
     static final String NOT_READABLE = "not readable";

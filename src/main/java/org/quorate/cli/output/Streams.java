@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -13,13 +13,13 @@ import java.nio.charset.StandardCharsets;
 /// @param err errors and questions
 /// @param notes what else is worth knowing; `--quiet` leaves it out
 /// @param terminal whether notes go to a terminal, so that progress may be shown
-record Streams(InputStream in, PrintStream out, PrintStream err, PrintStream notes, boolean terminal) {
+public record Streams(InputStream in, PrintStream out, PrintStream err, PrintStream notes, boolean terminal) {
 
-    Streams(InputStream in, PrintStream out, PrintStream err, boolean terminal) {
+    public Streams(InputStream in, PrintStream out, PrintStream err, boolean terminal) {
         this(in, out, err, err, terminal);
     }
 
-    static Streams standard() {
+    public static Streams standard() {
         // System.out itself would keep a failure to itself
         OutputStream out = new Outlet(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
         return new Streams(System.in, new PrintStream(out, true, StandardCharsets.UTF_8), utf8(System.err), isTerminal());
@@ -31,7 +31,7 @@ record Streams(InputStream in, PrintStream out, PrintStream err, PrintStream not
         return told != null ? Boolean.parseBoolean(told) : System.console() != null && System.console().isTerminal();
     }
 
-    Streams quiet() {
+    public Streams quiet() {
         return new Streams(in, out, err, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8), false);
     }
 

@@ -1,7 +1,7 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 /// Text that may come from a file, made harmless for a terminal.
-final class Terminal {
+public final class Terminal {
 
     private Terminal() {
     }
@@ -26,7 +26,7 @@ final class Terminal {
     }
 
     /// On one line.
-    static String line(String text) {
+    public static String line(String text) {
         return safe(text.replace('\n', ' ').replace('\t', ' '));
     }
 }

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.ByteArrayOutputStream;
@@ -24,7 +24,7 @@ import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// What a comparison has found, for people and for programs.
-final class DiffReport {
+public final class DiffReport {
 
     private static final int MOST_CAUSES = 20;
 
@@ -32,18 +32,18 @@ final class DiffReport {
     private final Map<Consequence, List<ObjectChange>> reasons;
     private final List<String> lines = new ArrayList<>();
 
-    DiffReport(Comparison comparison, Map<Consequence, List<ObjectChange>> reasons) {
+    public DiffReport(Comparison comparison, Map<Consequence, List<ObjectChange>> reasons) {
         this.comparison = comparison;
         this.reasons = reasons;
     }
 
     /// When the cluster is the same.
-    static String nothing(Comparison comparison) {
+    public static String nothing(Comparison comparison) {
         return comparison.sameness() + (comparison.elsewhere() == 0 ? ""
                 : " " + Count.of(comparison.elsewhere(), "object stands", "objects stand") + " elsewhere on the canvas.");
     }
 
-    String text() {
+    public String text() {
         section("What Pacemaker does", comparison.moves().stream().map(DiffReport::told).toList());
         section("What gets worse", consequences(false));
         section("What gets better", consequences(true));
@@ -56,7 +56,7 @@ final class DiffReport {
     }
 
     /// An object, and its old and new values below it.
-    static List<String> lines(ObjectChange change) {
+    public static List<String> lines(ObjectChange change) {
         return Stream.concat(Stream.of(change.kind().sign() + " " + change.title()),
                 change.values().stream().map(value -> "    " + told(change, value))).toList();
     }
@@ -104,7 +104,7 @@ final class DiffReport {
         return change.kind() == Kind.CHANGED ? sign + " " + text : text;
     }
 
-    String json() throws IOException {
+    public String json() throws IOException {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         Json.write(new PrintStream(text, true, StandardCharsets.UTF_8), json -> {
             json.writeStartObject();

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import org.quorate.model.ElementId;
 import org.quorate.rules.RulePage;
 
 /// Findings in SARIF 2.1.0, which code review tools read.
-final class SarifReport implements CheckReport {
+public final class SarifReport implements CheckReport {
 
     @Override
     public void write(List<Checked> designs, PrintStream out) throws IOException {
@@ -67,7 +67,7 @@ final class SarifReport implements CheckReport {
                 results.add(new Result(place(design, finding), finding.rule(), finding.severity(), finding.message(),
                         finding.subjects().stream().map(ElementId::value).collect(Collectors.joining(" "))));
             }
-            for (RealTools.Verdict verdict : design.verdicts()) {
+            for (ToolVerdict verdict : design.verdicts()) {
                 results.add(new Result(new Location(design.name(), 0, 0), verdict.tool(), verdict.severity(), verdict.message(),
                         verdict.message()));
             }

@@ -1,19 +1,19 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 /// How far long work has come, in a line of a terminal that is written over and cleared at the end. Elsewhere it writes nothing.
-final class ProgressLine implements AutoCloseable {
+public final class ProgressLine implements AutoCloseable {
 
     private final Streams streams;
     private final String work;
     private String shown = "";
 
     /// @param work a few words, such as "trying failures"
-    ProgressLine(Streams streams, String work) {
+    public ProgressLine(Streams streams, String work) {
         this.streams = streams;
         this.work = Terminal.line(work);
     }
 
-    synchronized void show(long done, long total) {
+    public synchronized void show(long done, long total) {
         if (!streams.terminal() || total <= 0) {
             return;
         }

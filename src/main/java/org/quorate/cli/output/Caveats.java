@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
@@ -23,13 +23,13 @@ import org.quorate.simulate.whatif.WhatIf;
 /// @param refusal why the cluster does not start, and so nothing else is to be told; empty: it does
 /// @param doubts  findings that it may not follow
 /// @param gaps    what it had to assume
-record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> gaps) {
+public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> gaps) {
 
     /// `check` has them all
     private static final int MOST_DOUBTS = 8;
 
     /// @param doubts from [#seek]
-    static Caveats of(CompletableFuture<List<Finding>> doubts, WhatIf whatIf, List<Outcome> outcomes) {
+    public static Caveats of(CompletableFuture<List<Finding>> doubts, WhatIf whatIf, List<Outcome> outcomes) {
         Optional<String> refusal = whatIf.refusal();
         return new Caveats(refusal, refusal.isPresent() ? List.of() : doubts.join(), whatIf.gaps(outcomes));
     }
@@ -37,7 +37,7 @@ record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> gaps) {
     /// Looks for the doubts while the prediction is made, by the rules that `check` would go by.
     ///
     /// @param file of the design
-    static CompletableFuture<List<Finding>> seek(Design design, Facts facts, String file) {
+    public static CompletableFuture<List<Finding>> seek(Design design, Facts facts, String file) {
         return CompletableFuture.supplyAsync(() -> {
             Profiles profiles = new Profiles(Rules.standard(), Optional.empty(), Places.ofUser().profile());
             return Doubts.of(profiles.usable(design, Optional.of(Path.of(file))), profiles.standard(), design, facts);

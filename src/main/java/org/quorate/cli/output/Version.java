@@ -1,10 +1,10 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import java.util.Optional;
 import picocli.CommandLine.IVersionProvider;
 
 /// `quorate --version`
-final class Version implements IVersionProvider {
+public final class Version implements IVersionProvider {
 
     @Override
     public String[] getVersion() {
@@ -12,7 +12,7 @@ final class Version implements IVersionProvider {
     }
 
     /// From the jar's manifest; a run from classes has none.
-    static String text() {
+    public static String text() {
         return Optional.ofNullable(Version.class.getPackage().getImplementationVersion()).orElse("development version");
     }
 }

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.output;
 
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -22,8 +22,8 @@ import org.quorate.rules.Rules;
 /// @param verdicts what the real tools said, if they were asked
 /// @param ifNothingElse where the files give a part of a cluster: what more is found if that part is all of it
 /// @param isBuilt  whether the files build the cluster, so that they fail by what they leave out, too
-record Checked(String name, Design design, Rules rules, CheckResult result, Location.Finder places, List<Cause> causes, List<RealTools.Verdict> verdicts,
-               Optional<Checked> ifNothingElse, boolean isBuilt) {
+public record Checked(String name, Design design, Rules rules, CheckResult result, Location.Finder places, List<Cause> causes,
+                      List<ToolVerdict> verdicts, Optional<Checked> ifNothingElse, boolean isBuilt) {
 
     /// Whether it was read from the files of a cluster, and not from a design file.
     boolean isImported() {
@@ -39,7 +39,7 @@ record Checked(String name, Design design, Rules rules, CheckResult result, Loca
                 .toList();
     }
 
-    boolean reaches(Severity limit) {
+    public boolean reaches(Severity limit) {
         return deciding().stream().anyMatch(finding -> finding.severity().compareTo(limit) <= 0)
                 || verdicts.stream().anyMatch(verdict -> verdict.severity().compareTo(limit) <= 0);
     }
