@@ -77,7 +77,7 @@ public final class ChangeScript {
         corosyncOptions = commands.options();
         Map<String, List<String>> joining = commands.joining();
         Side meanwhile = joining.isEmpty() ? old : side(JoiningNodesDesign.meanwhile(before, after, joining.keySet()));
-        List<Part> first = joining.isEmpty() ? List.of() : parts(old, meanwhile);
+        List<Part> first = joining.isEmpty() ? List.of() : JoinText.withLevelsAsXml(parts(old, meanwhile), meanwhile, joining.keySet());
         parts = parts(meanwhile, now);
         order = parts.isEmpty() ? Optional.empty() : StopOrder.of(corosync, changes, !joining.isEmpty());
         turnover = new ChangeScriptGuards(leaving(old.topology(), now.topology()).map(Resource::name).toList(),

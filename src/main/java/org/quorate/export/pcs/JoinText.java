@@ -4,8 +4,13 @@ import static org.quorate.export.pcs.ScriptText.INDENTATION;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.export.pcs.PcsPlan.Part;
+import org.quorate.model.ElementId;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.FencingLevel.NodeTarget;
 
 /// The function `join` of a change script. One push of what [JoiningNodesDesign] need, then the nodes one by one.
 ///
@@ -16,10 +21,20 @@ import org.quorate.export.pcs.PcsPlan.Part;
 record JoinText(List<Part> parts, Map<String, List<String>> nodes, List<Step> entries, List<String> sbd, Spelling spelling) {
     private static final String HAS_RULE = "grep -q 'id=\"" + JoiningNodesDesign.RULE + "\"' ";
 
+    /// pcs refuses a fencing level for a node that has not joined yet, so these levels are added with cibadmin.
+    static List<Part> withLevelsAsXml(List<Part> parts, Side design, Set<String> joining) {
+        Map<List<ElementId>, List<Step>> inserts = design.topology().all(FencingLevel.class)
+                .filter(level -> level.target() instanceof NodeTarget(String node) && joining.contains(node))
+                .collect(Collectors.toMap(level -> List.of(level.id()), level -> design.pieces().insert("fencing-topology", level.name(),
+                        "a level of a node that has not joined", List.of(level.id()))));
+        return parts.stream().map(part -> !part.section().equals("fencing-topology") ? part
+                : part.withSteps(part.steps().stream().flatMap(step -> inserts.getOrDefault(step.from(), List.of(step)).stream()).toList()))
+                .toList();
+    }
+
     void write(ScriptText text) {
         text.lines("\nfor_joining() {");
-        parts.forEach(part -> text.parts(List.of(part), part.section().equals("fencing-topology") ? spelling.forced() : spelling,
-                INDENTATION));
+        text.parts(parts, spelling, INDENTATION);
         text.lines("""
                 }
 

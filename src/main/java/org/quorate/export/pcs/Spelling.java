@@ -37,11 +37,6 @@ record Spelling(String pcs, String insert, String heading, boolean escapes, Secr
                 Secrets.NONE, version);
     }
 
-    /// For what names a node that pcs does not know yet.
-    Spelling forced() {
-        return new Spelling(pcs + " --force", insert, heading, escapes, secrets, version);
-    }
-
     String headed(String title) {
         return heading.formatted(heading.startsWith("#") ? title : ShellQuoting.word(title));
     }

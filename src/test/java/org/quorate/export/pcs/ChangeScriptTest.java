@@ -91,6 +91,7 @@ class ChangeScriptTest {
                 . ./change.bash push""").run(Map.of());
 
         assertThat(outcome.exit()).as(outcome.said()).isZero();
+        assertThat(folder.resolve("change.bash")).content().doesNotContain("--force stonith");
         assertThat(outcome.output()).contains("cluster node add node3 addr=10.0.0.3 --enable --start --wait=180");
         assertThat(folder.resolve("at-the-start.xml")).content().contains("id=\"f3\"", "target=\"node3\"", "rsc-pattern=\".*\"")
                 .doesNotContain("uname=\"node3\"");
