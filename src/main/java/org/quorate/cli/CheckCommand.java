@@ -24,6 +24,7 @@ import org.quorate.finding.LeftOut;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Form;
+import org.quorate.importing.NamedText;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
@@ -124,7 +125,7 @@ final class CheckCommand implements Callable<Integer> {
             boolean grouped = format == Format.text || format == Format.json;
             boolean isBuilt = design.lines().files().stream().anyMatch(file -> Form.builds(file.text()));
             // skipped lines show that there is more, and 'pcs config' omits node attributes even if there are some
-            boolean mayBeAll = !input.log().hasOmittedLines()
+            boolean mayBeAll = design.lines().files().stream().map(NamedText::name).noneMatch(input.log()::hasOmittedLines)
                     && (isBuilt || !said.topology().cluster().unknown().equals(List.of(ClusterPart.NODE_ATTRIBUTES)));
             checked.add(new Checked(design.name(), said, checker.rules(), result, design.places(), grouped ? Cause.of(checker, said, result) : List.of(),
                     verdicts(said), mayBeAll && (grouped || isBuilt) ? ifNothingElse(design, said, checker, result) : Optional.empty(), isBuilt));

@@ -249,7 +249,7 @@ final class DesignFiles {
     }
 
     void tell(String name, Imported imported) {
-        log.ifPresent(held -> held.omitted(imported.omittedLines()));
+        log.ifPresent(held -> held.omitted(name, imported.omittedLines()));
         tell(name, imported.problems());
     }
 

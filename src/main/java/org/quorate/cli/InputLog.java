@@ -2,6 +2,7 @@ package org.quorate.cli;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ final class InputLog {
 
     private final List<Runnable> messages = new ArrayList<>();
     private final Set<String> refusedFiles = new LinkedHashSet<>();
+    private final Set<String> partlyReadFiles = new HashSet<>();
     private int omittedLines;
 
     void add(Runnable message) {
@@ -26,12 +28,15 @@ final class InputLog {
     }
 
     /// Counts lines that `--partly` skipped.
-    void omitted(int lines) {
+    void omitted(String file, int lines) {
         omittedLines += lines;
+        if (lines > 0) {
+            partlyReadFiles.add(file);
+        }
     }
 
-    boolean hasOmittedLines() {
-        return omittedLines > 0;
+    boolean hasOmittedLines(String file) {
+        return partlyReadFiles.contains(file);
     }
 
     /// Why the input is incomplete, as a sentence.

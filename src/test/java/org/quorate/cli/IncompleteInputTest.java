@@ -32,6 +32,17 @@ class IncompleteInputTest {
     }
 
     @Test
+    void aSkippedLineDoesNotAffectAnotherCluster(@TempDir Path folder) throws IOException {
+        Path whole = Files.writeString(Files.createDirectory(folder.resolve("a")).resolve("whole.sh"),
+                COMMANDS + "pcs resource create ip ocf:heartbeat:IPaddr2 ip=10.0.0.9\npcs resource create www ocf:heartbeat:apache\n");
+        Path partial = Files.writeString(Files.createDirectory(folder.resolve("b")).resolve("partial.sh"),
+                COMMANDS.replace("shop n1 n2", "mail m1 m2") + "./more.sh\n");
+
+        assertThat(Answer.typing("", "check", "--partly", whole.getParent().toString(), partial.getParent().toString()).out())
+                .contains("RES-55");
+    }
+
+    @Test
     void aRefusedFileIsAnnouncedFirst(@TempDir Path folder) throws IOException {
         Path refused = Files.writeString(folder.resolve("commands.sh"), COMMANDS + "./more.sh\n");
         Answer answer = Answer.typing("", "check", refused.toString(), CONF);
