@@ -9,7 +9,7 @@ import org.quorate.importing.pcs.ClusterConfig;
 import org.quorate.importing.pcs.PcsConfig;
 import org.quorate.importing.pcs.PcsJson;
 import org.quorate.importing.pcs.PcsStatus;
-import org.quorate.importing.shell.ShellScript;
+import org.quorate.importing.shell.ShellLines;
 import org.quorate.importing.survey.Domain;
 import org.quorate.importing.survey.MachineText;
 
@@ -53,7 +53,7 @@ public enum Form {
             return DESIGN;
         }
         // a script may contain any other form in a here-document, and a playbook may contain commands
-        Optional<String> program = ShellScript.program(text);
+        Optional<String> program = ShellLines.program(text);
         if (program.isPresent() && !HaClusterVariables.is(text) && (!PcsConfig.is(text) || text.contains("<<"))) {
             return program.get().equals("pcs") ? PCS_COMMANDS : CRMSH;
         }

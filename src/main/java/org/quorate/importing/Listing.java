@@ -16,8 +16,8 @@ import org.quorate.importing.crmsh.CrmConfiguration;
 import org.quorate.importing.draft.CibDraft;
 import org.quorate.importing.pcs.ClusterConfig;
 import org.quorate.importing.pcs.PcsCommands;
-import org.quorate.importing.pcs.PcsConfig;
 import org.quorate.importing.pcs.PcsJson;
+import org.quorate.importing.pcs.PcsSession;
 import org.quorate.importing.pcs.PcsStatus;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ClusterPart;
@@ -93,7 +93,7 @@ record Listing(String cib, String clusterName, String corosync, Optional<Sbd> sb
             case SECTIONS -> Sections.read(text);
             case PCS_STATUS -> PcsStatus.read(text);
             case PCS_COMMANDS -> PcsCommands.read(text);
-            case PCS -> PcsConfig.read(text);
+            case PCS -> PcsSession.read(text);
             case PCS_JSON -> PcsJson.read(text);
             case HA_CLUSTER -> HaClusterVariables.read(text);
             case CRMSH -> CrmConfiguration.read(text);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.importing.draft.CibDraft;
+import org.quorate.importing.shell.ShellLines;
 import org.quorate.importing.shell.ShellScript;
 import org.quorate.model.ClusterPart;
 
@@ -19,12 +20,12 @@ public final class CrmConfiguration {
 
     /// Whether a text is one of these.
     public static boolean is(String text) {
-        return ShellScript.program(text).map("crm"::equals).orElseGet(() -> DEFINITION.matcher(text).find());
+        return ShellLines.program(text).map("crm"::equals).orElseGet(() -> DEFINITION.matcher(text).find());
     }
 
     /// Whether it has commands, and is not what crmsh has printed.
     public static boolean hasCommands(String text) {
-        return ShellScript.is(text) || isCommandFile(Statement.split(text, 1));
+        return ShellLines.changeACluster(text) || isCommandFile(Statement.split(text, 1));
     }
 
     private static boolean isCommandFile(List<Statement> statements) {
@@ -37,7 +38,7 @@ public final class CrmConfiguration {
         StatementLog log = new StatementLog(draft);
         Shadows shadows = new Shadows();
         boolean hasCommands = hasCommands(text);
-        if (ShellScript.is(text)) {
+        if (ShellLines.changeACluster(text)) {
             ShellScript.commands(text, draft.lines()).forEach(new CrmSession(log, shadows)::run);
         } else if (hasCommands) {
             new CrmSession(log, shadows).runFile(Statement.split(text, 1));

@@ -5,12 +5,15 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.quorate.importing.draft.CibDraft;
 import org.quorate.importing.draft.LineLedger;
 import org.quorate.importing.pcs.command.PcsInterpreter;
 import org.quorate.importing.pcs.command.Refusal;
+import org.quorate.importing.shell.KnownCommands;
 import org.quorate.importing.shell.ShellCommand;
 import org.quorate.importing.shell.ShellScript;
 import org.quorate.model.ClusterPart;
@@ -23,26 +26,28 @@ public final class PcsCommands {
     private PcsCommands() {
     }
 
-    public static boolean is(String text) {
-        return ShellScript.program(text).filter("pcs"::equals).isPresent();
+    public static CibDraft read(String text) {
+        return read(text, CibDraft.ofParts(), new TreeMap<>());
     }
 
-    public static CibDraft read(String text) {
-        CibDraft draft = CibDraft.ofParts();
+    /// @param listings the configuration that the text prints between its commands, by line
+    static CibDraft read(String text, CibDraft draft, NavigableMap<Integer, CibDraft> listings) {
         List<ShellCommand> all = ShellScript.commands(text, draft.lines());
         WorkFiles files = new WorkFiles(all);
         List<ShellCommand> commands = new ArrayList<>();
         for (ShellCommand command : all) {
             if (!command.words().getFirst().equals("pcs")) {
                 reject(draft, command, "crm commands cannot be mixed with pcs commands", LineLedger.ALL_PARTS);
+            } else if (!listings.isEmpty() && KnownCommands.CHANGES_COROSYNC.has(command.words())) {
+                reject(draft, command, "a listing does not show all of corosync.conf", LineLedger.ALL_PARTS);
             } else if (files.isChange(command, draft.lines())) {
                 commands.add(command);
             }
         }
-        Run run = Run.of(commands, Set.of());
+        Run run = Run.of(commands, listings, Set.of());
         // Only the whole text shows that a resource is never created. After an error, the rejected line may have created it.
         if (run.refusals().isEmpty() && draft.lines().errors().isEmpty() && !run.pcs().missingResources().isEmpty()) {
-            run = Run.of(commands, run.pcs().missingResources());
+            run = Run.of(commands, listings, run.pcs().missingResources());
         }
         run.pcs().writeTo(draft);
         files.warnOfLostChanges(draft, account(draft, commands, run));
@@ -52,15 +57,19 @@ public final class PcsCommands {
     /// The result of applying commands in sequence.
     private record Run(PcsInterpreter pcs, Map<ShellCommand, String> refusals) {
 
-        static Run of(List<ShellCommand> commands, Set<String> neverCreated) {
+        static Run of(List<ShellCommand> commands, NavigableMap<Integer, CibDraft> listings, Set<String> neverCreated) {
             Run run = new Run(PcsInterpreter.forScript(neverCreated), new IdentityHashMap<>());
+            int line = 0;
             for (ShellCommand command : commands) {
+                listings.subMap(line, command.firstLine()).values().forEach(run.pcs()::observe);
+                line = command.firstLine();
                 try {
                     run.pcs().apply(command.firstLine(), arguments(command));
                 } catch (Refusal refusal) {
                     run.refusals().put(command, refusal.reason());
                 }
             }
+            listings.tailMap(line).values().forEach(run.pcs()::observe);
             return run;
         }
     }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,12 +20,6 @@ import org.quorate.importing.shell.Variables.UnknownValueException;
 /// Finds the pcs and crm commands of a shell script, and accounts for all its other lines.
 public final class ShellScript {
 
-    /// `crm(live/node1)configure# primitive ...`: the level, and the statement
-    private static final Pattern CRM_PROMPT = Pattern.compile("\\s*crm\\([^)]{0,80}\\) ?([\\w /]{0,40})[#>]\\s*(.*)");
-
-    private static final Pattern TOOL_CALL = Pattern.compile(
-            "(?m)(?:^(?![ \\t]*#)|(?<=[;&|] )|(?<=\\bdo )|(?<=\\bthen ))"
-                    + "[ \\t]*+(?:sudo +(?:-\\w+ +){0,3})?(?:/usr/s?bin/)?((?:pcs|crm)\\b.*)");
     private static final Pattern VARIABLE_USE = Pattern.compile("\\$\\{?(\\w+)");
     private static final Pattern OPENS_BLOCK = Pattern.compile("for|while|until|if|case|select|\\{|[\\w-]*\\(\\)\\{");
     private static final Pattern CLOSES_BLOCK = Pattern.compile("done|fi|esac|\\}");
@@ -53,62 +46,6 @@ public final class ShellScript {
         this.ledger = ledger;
     }
 
-    /// Whether a text has pcs or crm commands that change a cluster. A listing has none.
-    public static boolean is(String text) {
-        return program(text).isPresent();
-    }
-
-    /// `pcs` or `crm`: the program of the first command that changes the cluster.
-    public static Optional<String> program(String text) {
-        if (!text.contains("pcs") && !text.contains("crm")) {
-            return Optional.empty();
-        }
-        return TOOL_CALL.matcher(text).results().filter(call -> !isInComment(text, call)).map(call -> call.group(1))
-                .map(ShellScript::outline).filter(KnownCommands::configures)
-                .map(List::getFirst).findFirst();
-    }
-
-    private static boolean isInComment(String text, MatchResult call) {
-        return text.substring(text.lastIndexOf('\n', call.start()) + 1, call.start()).contains("#");
-    }
-
-    /// The words of the first command of a line, without expansion. The line may be the start of a longer command.
-    public static List<String> outline(String line) {
-        Matcher prompt = CRM_PROMPT.matcher(line);
-        String start = (prompt.matches() ? "crm " + prompt.group(1) + " " + prompt.group(2) : line)
-                .replaceAll("['\"`]|\\$[({]|<<.*|\\\\\\s*$", "");
-        return ShellLexer.read(List.of(start), 0).commands().stream().findFirst().map(SimpleCommand::outline).orElse(List.of());
-    }
-
-    /// Whether a line starts with a pcs or crm command, and not with a sentence or a package list that names these programs.
-    public static boolean isClusterCommand(String line) {
-        if (!line.contains("pcs") && !line.contains("crm") || hasCrmPrompt(line)) {
-            return false;
-        }
-        List<String> words = outline(line);
-        return KnownCommands.CHANGES_THE_CLUSTER.has(words)
-                || words.size() > 1 && KnownCommands.isClusterTool(words) && KnownCommands.isQuery(words);
-    }
-
-    public static boolean hasCrmPrompt(String line) {
-        return CRM_PROMPT.matcher(line).matches();
-    }
-
-    /// The number of the last line of the command that starts at an index, including quotes and here-documents.
-    public static int lastLine(List<String> lines, int index) {
-        return ShellLexer.read(lines, index).lastLine();
-    }
-
-    /// The number of the first line, from an index on, that does not end with a backslash.
-    public static int lastContinuedLine(List<String> lines, int index) {
-        return ShellLexer.lastContinuedLine(lines, index);
-    }
-
-    /// Whether a shell would ask for another line.
-    public static boolean isUnfinished(List<String> lines) {
-        return ShellLexer.read(lines, 0).error().isPresent();
-    }
-
     /// Returns the pcs and crm commands that may change the cluster, in order. Every other line is recorded in the ledger.
     public static List<ShellCommand> commands(String text, LineLedger ledger) {
         ShellScript script = new ShellScript(text, ledger);
@@ -121,13 +58,13 @@ public final class ShellScript {
     /// @return the index of the next line to read
     private int read(int index) {
         String text = lines.get(index).strip();
-        Matcher prompt = CRM_PROMPT.matcher(text);
+        Matcher prompt = ShellLines.CRM_PROMPT.matcher(text);
         if (text.isEmpty() || text.startsWith("#")) {
             ledger.skipped(index + 1, index + 1, SkipReason.COMMENT);
             return index + 1;
         } else if (prompt.matches()) {
             return promptedStatement(index, prompt);
-        } else if (blockDepth == 0 && isCrmStatement(text)) {
+        } else if (blockDepth == 0 && ShellLines.isCrmStatement(text)) {
             return bareStatements(index);
         }
         LogicalLine line = ShellLexer.read(lines, index);
@@ -143,16 +80,12 @@ public final class ShellScript {
         return line.lastLine();
     }
 
-    public static boolean isCrmStatement(String line) {
-        return KnownCommands.CRM_STATEMENT.has(List.of(line.strip().split("\\s", 2)[0]));
-    }
-
     private int promptedStatement(int index, Matcher prompt) {
         int last = ShellLexer.lastContinuedLine(lines, index);
         List<String> statement = new ArrayList<>(lines.subList(index, last));
         statement.set(0, prompt.group(2));
         List<String> words = List.of(("crm " + prompt.group(1)).strip().split("[ /]+"));
-        if (prompt.group(2).isBlank() || KnownCommands.isQuery(outline(lines.get(index)))) {
+        if (prompt.group(2).isBlank() || KnownCommands.isQuery(ShellLines.outline(lines.get(index)))) {
             ledger.skipped(index + 1, last, SkipReason.HARMLESS_COMMAND);
         } else {
             commands.add(new ShellCommand(index + 1, last, words, Optional.of(new Input(index + 1, String.join("\n", statement)))));
@@ -163,7 +96,7 @@ public final class ShellScript {
     private int bareStatements(int index) {
         int last = index;
         for (int next = index; next < lines.size();) {
-            if (isCrmStatement(lines.get(next))) {
+            if (ShellLines.isCrmStatement(lines.get(next))) {
                 last = ShellLexer.lastContinuedLine(lines, next);
                 next = last;
             } else if (lines.get(next).isBlank()) {

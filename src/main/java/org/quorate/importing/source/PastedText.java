@@ -14,7 +14,7 @@ import org.quorate.importing.NamedText;
 import org.quorate.importing.draft.LineLedger;
 import org.quorate.importing.draft.SkipReason;
 import org.quorate.importing.shell.KnownCommands;
-import org.quorate.importing.shell.ShellScript;
+import org.quorate.importing.shell.ShellLines;
 import org.quorate.importing.source.PrintedTexts.Printed;
 import org.quorate.importing.source.Transcript.Entry;
 import org.quorate.importing.source.Transcript.Kind;
@@ -118,7 +118,7 @@ final class PastedText {
             return !changes.isEmpty();
         }
         long created = changes.stream().flatMap(entry -> lines.subList(entry.from(), entry.to()).stream())
-                .filter(line -> line.contains("primitive ") || KnownCommands.CREATES.has(ShellScript.outline(line))).count();
+                .filter(line -> line.contains("primitive ") || KnownCommands.CREATES.has(ShellLines.outline(line))).count();
         long listed = configurations.stream().filter(Printed::isComplete).mapToLong(Printed::resources).max()
                 .orElseGet(() -> configurations.stream().mapToLong(Printed::resources).sum());
         return created > 0 && created >= listed
@@ -130,7 +130,7 @@ final class PastedText {
         return file.lines().stream().noneMatch(line -> line.matches("\\s*(?:nodelist\\b.*|Nodes:)"))
                 || file.lines().stream().anyMatch(line -> line.matches("\\s*\\[?\\.\\.\\.\\]?\\s*"))
                 || changes.stream().anyMatch(entry -> entry.from() > file.from()
-                        && KnownCommands.CHANGES_COROSYNC.has(ShellScript.outline(lines.get(entry.from()))));
+                        && KnownCommands.CHANGES_COROSYNC.has(ShellLines.outline(lines.get(entry.from()))));
     }
 
     private void use(Printed printed) {
@@ -151,14 +151,14 @@ final class PastedText {
         }
     }
 
-    /// The crmsh reader applies the command, and the reader of any other listing rejects it. A CIB has no such reader.
+    /// The readers of crmsh and pcs listings apply the command, and other readers reject it. A CIB has no such reader.
     private void useChangeAfterListing(Entry entry, Form form) {
         if (form.isListing()) {
             keep(form, entry.from(), lines.subList(entry.from(), entry.to()));
         } else {
             skipRest(entry, SkipReason.COMMAND_BESIDE_LISTING);
         }
-        if (form != Form.CRMSH && warnings.isEmpty()) {
+        if (form != Form.CRMSH && form != Form.PCS && warnings.isEmpty()) {
             warnings.add(new FileProblem(Severity.WARNING, entry.from() + 1, 0, "From here on, commands change the configuration that the "
                     + "text has printed, and cannot be applied to it. Print the configuration again, and import only that.", name));
         }

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.importing.shell.KnownCommands;
-import org.quorate.importing.shell.ShellScript;
+import org.quorate.importing.shell.ShellLines;
 
 /// Recognises the shell prompts of one text.
 final class Prompts {
@@ -26,11 +26,11 @@ final class Prompts {
     Prompts(List<String> lines) {
         List<String> found = lines.stream().filter(line -> line.contains("pcs") || line.contains("crm")).map(SHORT::matcher)
                 .filter(prompt -> prompt.matches() && !KnownCommands.isProgram(prompt.group(1).replaceFirst(" ?.$", ""))
-                        && ShellScript.isClusterCommand(prompt.group(2)))
+                        && ShellLines.isClusterCommand(prompt.group(2)))
                 .map(prompt -> prompt.group(1)).toList();
         // in a script, # starts a comment
         boolean isScript = lines.getFirst().startsWith("#!")
-                || lines.stream().filter(ShellScript::isClusterCommand).count() >= found.stream().filter(HASH::equals).count();
+                || lines.stream().filter(ShellLines::isClusterCommand).count() >= found.stream().filter(HASH::equals).count();
         confirmed = found.stream().filter(prompt -> !isScript || !prompt.equals(HASH)).collect(Collectors.toSet());
     }
 
@@ -52,18 +52,18 @@ final class Prompts {
     /// Whether the line has a prompt that a here-document or a quoted text is unlikely to contain.
     boolean isCertain(String line) {
         return FULL.matcher(line).matches()
-                || !line.stripLeading().startsWith(">") && typed(line).filter(ShellScript::isClusterCommand).isPresent();
+                || !line.stripLeading().startsWith(">") && typed(line).filter(ShellLines::isClusterCommand).isPresent();
     }
 
     /// Whether the line is a pcs or crm command behind a comment sign.
     static boolean isCommentedCommand(String line) {
-        return line.stripLeading().startsWith(HASH) && KnownCommands.configures(ShellScript.outline(line.replaceFirst("[\\s#]+", "")));
+        return line.stripLeading().startsWith(HASH) && KnownCommands.configures(ShellLines.outline(line.replaceFirst("[\\s#]+", "")));
     }
 
     private static boolean isCommand(String text) {
-        List<String> words = ShellScript.outline(text);
+        List<String> words = ShellLines.outline(text);
         if (KnownCommands.isClusterTool(words)) {
-            return ShellScript.isClusterCommand(text);
+            return ShellLines.isClusterCommand(text);
         }
         boolean isSentence = text.matches("[^'\"]*\\w'\\w[^']*");
         return SHELL_SYNTAX.matcher(text).matches() || !words.isEmpty() && KnownCommands.isProgram(words.getFirst()) && !isSentence;

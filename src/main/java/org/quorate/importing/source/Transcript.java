@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.quorate.importing.Form;
 import org.quorate.importing.shell.KnownCommands;
-import org.quorate.importing.shell.ShellScript;
+import org.quorate.importing.shell.ShellLines;
 
 /// Divides a script, a terminal session or a guide into commands and the text between them, and removes the prompts.
 final class Transcript {
@@ -70,8 +70,9 @@ final class Transcript {
     private Transcript(List<String> text) {
         lines = new ArrayList<>(text);
         prompts = new Prompts(text);
-        int first = IntStream.range(0, text.size()).filter(index -> ShellScript.isClusterCommand(text.get(index))).findFirst().orElse(0);
-        hasBareCommands = ShellScript.is(String.join("\n", text.stream().filter(line -> prompts.typed(line).isEmpty()).toList()));
+        int first = IntStream.range(0, text.size()).filter(index -> ShellLines.isClusterCommand(text.get(index))).findFirst().orElse(0);
+        hasBareCommands =
+                ShellLines.changeACluster(String.join("\n", text.stream().filter(line -> prompts.typed(line).isEmpty()).toList()));
         String before = String.join("\n", text.subList(0, first));
         boolean startsWithListing = !before.contains("<<") && Form.of(before) == Form.PCS;
         boolean hasFences = text.stream().anyMatch(FENCE.asMatchPredicate());
@@ -109,9 +110,9 @@ final class Transcript {
             entries.add(new Entry(Kind.TEXT, index + 1, index + 1));
             return index + 1;
         }
-        if (ShellScript.hasCrmPrompt(line)) {
+        if (ShellLines.hasCrmPrompt(line)) {
             context = Context.SESSION;
-            return command(index, withoutContinuationPrompts(index, ShellScript.lastContinuedLine(lines, index)));
+            return command(index, withoutContinuationPrompts(index, ShellLines.lastContinuedLine(lines, index)));
         }
         Optional<String> typed = prompts.typed(line);
         if (typed.isPresent()) {
@@ -126,17 +127,17 @@ final class Transcript {
     private int withoutPrompt(int index) {
         String line = lines.get(index);
         boolean followsChange = !entries.isEmpty() && entries.getLast().kind() == Kind.CONFIGURING;
-        if (ShellScript.isClusterCommand(line)) {
+        if (ShellLines.isClusterCommand(line)) {
             context = context == Context.SESSION || !hasBareCommands ? context : Context.SCRIPT;
             return command(index, end(index));
         }
-        if (ShellScript.isCrmStatement(line) && acceptsCrmStatements()) {
-            entries.add(new Entry(Kind.CONFIGURING, index, ShellScript.lastContinuedLine(lines, index)));
+        if (ShellLines.isCrmStatement(line) && acceptsCrmStatements()) {
+            entries.add(new Entry(Kind.CONFIGURING, index, ShellLines.lastContinuedLine(lines, index)));
             return entries.getLast().to();
         }
         Matcher labelled = LABELLED.matcher(line);
         boolean hidesCommand = !line.stripLeading().startsWith("#") && labelled.matches()
-                && KnownCommands.configures(ShellScript.outline(labelled.group(1)));
+                && KnownCommands.configures(ShellLines.outline(labelled.group(1)));
         if (followsChange && WRAPPED.matcher(line).matches() || hidesCommand || isScriptLine(line)) {
             context = context == Context.SCRIPT_OUTPUT ? Context.SCRIPT : context;
             return command(index, end(index));
@@ -151,13 +152,13 @@ final class Transcript {
         if (context != Context.SCRIPT && context != Context.SCRIPT_OUTPUT) {
             return hasBareCommands && line.stripLeading().startsWith("sudo ");
         }
-        List<String> words = ShellScript.outline(line);
+        List<String> words = ShellLines.outline(line);
         boolean isKnown = !words.isEmpty() && KnownCommands.isProgram(words.getFirst());
         boolean hasShape = COMMAND_SHAPE.matcher(line).matches();
         if (context == Context.SCRIPT_OUTPUT || KnownCommands.EDITOR.has(latest)) {
             return isKnown && hasShape || context == Context.SCRIPT && line.stripLeading().startsWith("#");
         }
-        return line.stripLeading().startsWith("#") || isKnown || hasShape && !(ShellScript.isCrmStatement(line) && printsOrOpensFile());
+        return line.stripLeading().startsWith("#") || isKnown || hasShape && !(ShellLines.isCrmStatement(line) && printsOrOpensFile());
     }
 
     /// Statements follow a call of crm without a command, stand between crm commands, or are the content of a file that crm loads.
@@ -187,22 +188,22 @@ final class Transcript {
     }
 
     private boolean isUnfinished(int index, int end) {
-        return prompts.typed(lines.get(end)).isEmpty() || ShellScript.isUnfinished(lines.subList(index, end));
+        return prompts.typed(lines.get(end)).isEmpty() || ShellLines.isUnfinished(lines.subList(index, end));
     }
 
     private int end(int index) {
         while (nextPrompt <= index || nextPrompt < lines.size() && !prompts.isCertain(lines.get(nextPrompt))) {
             nextPrompt++;
         }
-        return ShellScript.lastLine(lines.subList(0, nextPrompt), index);
+        return ShellLines.lastLine(lines.subList(0, nextPrompt), index);
     }
 
     private int command(int from, int to) {
         String first = lines.get(from);
         if (!first.stripLeading().startsWith("#")) {
-            latest = ShellScript.outline(first);
+            latest = ShellLines.outline(first);
         }
-        boolean configures = ShellScript.is(String.join("\n", lines.subList(from, to)));
+        boolean configures = ShellLines.changeACluster(String.join("\n", lines.subList(from, to)));
         boolean interrupted = lines.get(to - 1).stripTrailing().endsWith("^C");
         entries.add(new Entry(interrupted ? Kind.FAILED : configures ? Kind.CONFIGURING : Kind.COMMAND, from, to));
         return to;

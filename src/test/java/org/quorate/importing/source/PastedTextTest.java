@@ -97,22 +97,43 @@ class PastedTextTest {
     }
 
     @Test
-    void aChangeAfterTheListingIsNotDropped() throws IOException {
-        assertThat(imported(file("config-with-status.txt") + "$ sudo pcs resource delete web\n").code()).isEqualTo(2);
+    void aChangeAfterTheListingIsApplied() throws IOException {
+        Answer answer = imported(file("config-with-status.txt") + "$ sudo pcs resource delete web\n");
+
+        assertThat(answer.code()).isZero();
+        assertThat(answer.out()).contains("stonith-enabled", "n2").doesNotContain("web");
     }
 
     @Test
-    void aChangeBetweenTwoPartialListingsIsNotDropped() {
+    void aChangeOfCorosyncAfterTheListingIsRefused() throws IOException {
+        assertThat(imported(file("config-with-status.txt") + "$ sudo pcs quorum update wait_for_all=1\n").code()).isEqualTo(2);
+    }
+
+    @Test
+    void listingsAndChangesAreReadInSequence() {
         Answer answer = imported("""
                 $ pcs resource config
+                 Group: g
+                  Resource: a (class=ocf provider=pacemaker type=Dummy)
+                   Attributes: fake=first
+                 Resource: b (class=ocf provider=pacemaker type=Dummy)
+                $ pcs resource update a fake=second
+                $ pcs resource config a
                  Resource: a (class=ocf provider=pacemaker type=Dummy)
-                $ pcs resource update a fake=new
-                $ pcs constraint
-                Location Constraints:
+                  Attributes: fake=second state=listed
+                $ pcs constraint order g then b
+                $ pcs constraint location b prefers n1
+                $ pcs constraint order
+                Ordering Constraints:
+                  start g then start b (kind:Mandatory)
+                $ pcs resource update a state=last
+                $ pcs property set no-quorum-policy=freeze
                 """);
 
-        assertThat(answer.code()).isEqualTo(2);
-        assertThat(answer.err()).contains("standard input:3: From here on, commands change the configuration");
+        assertThat(answer.code()).isZero();
+        assertThat(answer.out()).containsOnlyOnce("primitive: a").containsOnlyOnce("first: g")
+                .contains("members: [a]", "node: n1", "freeze")
+                .contains("fake: second, state: last").containsPattern("unknown: .*properties");
     }
 
     @Test

@@ -13,7 +13,7 @@ import org.quorate.importing.draft.Part;
 /// The configuration section of a CIB under construction, with the ids that are in use.
 final class Cib {
 
-    private static final List<String> SECTIONS = List.of("crm_config", "nodes", "resources", "constraints", "fencing-topology", "tags",
+    static final List<String> SECTIONS = List.of("crm_config", "nodes", "resources", "constraints", "fencing-topology", "tags",
             "acls", "alerts", "rsc_defaults", "op_defaults");
     /// Elements that mean nothing when they are empty.
     private static final Set<String> CONTAINERS =
@@ -81,6 +81,20 @@ final class Cib {
         return identify(element, specified, stem);
     }
 
+    /// Adds a copy of a listed object, and records its ids. `<master>` becomes a promotable clone, as in pcs 0.10.
+    Element copy(Part source, Element parent) {
+        boolean isMaster = source.name().equals("master");
+        Element copy = parent.add(isMaster ? "clone" : source.name()).set(source.element().attributes());
+        if (!copy.id().isEmpty() && !copy.is("node", "obj_ref", "resource_ref")) {
+            journal.put(byId, copy.id(), copy);
+        }
+        source.children().forEach(child -> copy(child, copy));
+        if (isMaster) {
+            copy.update("meta_attributes", Map.of("promotable", "true"));
+        }
+        return copy;
+    }
+
     private String freeId(String stem) {
         String base = sanitized(stem);
         String id = base;
@@ -108,7 +122,11 @@ final class Cib {
         boolean mixed = root.descendants("op", "rule", "resource_set", "rsc_location", "rsc_colocation", "rsc_ticket").stream()
                 .flatMap(element -> element.attributes().entrySet().stream())
                 .anyMatch(attribute -> attribute.getKey().endsWith("role") && CURRENT_ROLES.containsValue(attribute.getValue()));
-        root.children().forEach(section -> copyChildren(section, draft.section(section.name()), mixed));
+        for (Element section : root.children()) {
+            Part target = draft.section(section.name());
+            List.copyOf(target.children()).forEach(target::remove);
+            copyChildren(section, target, mixed);
+        }
     }
 
     private void copyChildren(Element source, Part target, boolean renameRoles) {

@@ -120,6 +120,10 @@ final class Element {
         return this;
     }
 
+    XmlElement xml() {
+        return new XmlElement(name, attributes(), children.stream().map(Element::xml).toList());
+    }
+
     /// Moves an element to the end of this one.
     void append(Element child) {
         child.remove();

@@ -50,6 +50,12 @@ public final class PcsInterpreter {
         }
     }
 
+    /// Updates the configuration with the objects that a listing shows.
+    public void observe(CibDraft listing) {
+        ListedObjects.merge(listing, state.cib());
+        state.journal().commit();
+    }
+
     /// Returns the parts of the configuration that a command can change.
     public Set<ClusterPart> affectedBy(List<String> arguments) {
         Set<ClusterPart> everything = EnumSet.allOf(ClusterPart.class);
