@@ -6,8 +6,6 @@ import xml.etree.ElementTree as ET
 RUN_TIME_PROPERTIES = {"cluster-infrastructure", "cluster-name", "dc-version", "have-watchdog", "last-lrm-refresh"}
 # Options that operators switch in daily work
 SWITCHES = {"target-role", "is-managed", "maintenance", "standby", "maintenance-mode"}
-# Utilization that the VirtualDomain agent writes at its VM
-MEASURED_UTILIZATION = {"cpu", "host_memory", "hv_memory"}
 # Sets of name-value pairs, each with the prefix of its values in the plan
 SETS = {
     "instance_attributes": "",

@@ -1,11 +1,14 @@
 """Completes the work copy with the secrets, and with values of the cluster that the design does not specify."""
 import copy
+import os
 import re
+import subprocess
 import sys
 import xml.etree.ElementTree as ET
 
 import cib
 import masking
+import runtime
 
 
 def finish(old_file, new_file, salt):
@@ -21,13 +24,29 @@ def finish(old_file, new_file, salt):
     if leftover:
         sys.exit("A placeholder of a secret is left in the configuration: " + leftover.group())
     keep_nodes(new, old)
-    new_owners = owners_of_values(new)
+    new_owners, written = owners_of_values(new), runtime.pairs_in(old)
     for key, old_owner in owners_of_values(old).items():
         if key in new_owners:
-            keep_values(new_owners[key], old_owner, key[1] or "cluster")
+            keep_values(new_owners[key], old_owner, key[1] or "cluster", written)
             keep_paused_monitors(new_owners[key], old_owner)
     keep_moves_and_bans(new, old)
     tree.write(new_file)
+    require_writable(new, new_file)
+
+
+def require_writable(configuration, file):
+    """Some releases of Pacemaker escape nothing after a non-ASCII character, and then cannot read their own CIB."""
+    risky = re.compile(r'[^\x00-\x7f].*[&<"]', re.DOTALL)
+    ids = [each.get("id") or each.tag for each in configuration.iter() if any(map(risky.search, each.attrib.values()))]
+    if not ids:
+        return
+    try:
+        ET.fromstring(subprocess.check_output(["cibadmin", "--query"], env=dict(os.environ, CIB_file=file)))
+    except (ET.ParseError, subprocess.CalledProcessError):
+        sys.exit(
+            f"This Pacemaker cannot store the value of {', '.join(ids)}: "
+            'a non-ASCII character is followed by &, < or ". Change the value.'
+        )
 
 
 def fill_in_secrets(new, old, salt):
@@ -74,17 +93,18 @@ def owners_of_values(configuration):
     return owners
 
 
-def keep_values(new_owner, old_owner, owner_name):
-    """Keeps what operators have switched, and what the cluster and VirtualDomain have written."""
+def keep_values(new_owner, old_owner, owner_name, written):
+    """Keeps what operators have switched, and what the cluster and its agents have written."""
     for old_set in old_owner:
-        has_measurements = old_set.tag == "utilization" and old_owner.get("type") == "VirtualDomain"
         for pair in old_set.findall("nvpair"):
             name, value = pair.get("name"), pair.get("value", "")
             is_switch = name in cib.SWITCHES and not cib.is_removal_stop(pair)
-            is_automatic = name in cib.RUN_TIME_PROPERTIES or has_measurements and name in cib.MEASURED_UTILIZATION
+            is_automatic = name in cib.RUN_TIME_PROPERTIES or pair in written
             if not (is_switch or is_automatic) or new_owner.find(f"{old_set.tag}/nvpair[@name='{name}']") is not None:
                 continue
-            new_set = new_owner.find(old_set.tag)
+            # agents look for their properties in a set of their own
+            is_own_set = pair in written and old_set.tag == "cluster_property_set"
+            new_set = new_owner.find(f"{old_set.tag}[@id='{old_set.get('id')}']" if is_own_set else old_set.tag)
             if new_set is None:
                 new_set = ET.SubElement(new_owner, old_set.tag, old_set.attrib)
             new_set.append(pair)

@@ -111,8 +111,12 @@ def drop_default_address(name, values):
 
 
 def read_objects(file):
+    return objects_in(cib.read_configuration(file))
+
+
+def objects_in(configuration):
     objects = {}
-    for section in sorted(cib.read_configuration(file), key=section_rank):
+    for section in sorted(configuration, key=section_rank):
         for element in in_plan_order(section):
             read_element(element, objects, cib.SETTING_SECTIONS.get(section.tag) or object_name(element))
     for name, values in objects.items():

@@ -4,8 +4,9 @@ import re
 
 import cib
 import constraints
+import runtime
 from masking import is_secret, is_secret_of_alert, printable
-from objects import id_of, object_name, read_objects
+from objects import id_of, object_name, objects_in, read_objects
 
 NO_CHANGE, ONLY_ADDS, CHANGES, REMOVES = 0, 3, 4, 5
 VERBS = collections.OrderedDict([("+", "add"), ("~", "change"), ("-", "remove")])
@@ -166,17 +167,15 @@ def show(old_file, new_file):
     return Plan(old_file, new_file).show()
 
 
-def is_written_automatically(values, label, joined_nodes):
-    """Whether VirtualDomain writes a value, or pcs when a guest node joins."""
-    if values.get("agent", "").endswith(":VirtualDomain") and label.startswith("utilization "):
-        return id_of(label) in cib.MEASURED_UTILIZATION
+def is_written_at_join(values, label, joined_nodes):
+    """Whether pcs writes a value when a guest node joins."""
     return label.startswith("meta remote-") and values.get("meta remote-node") in joined_nodes
 
 
 def read_without_joined(file, nodes):
     return {
-        name: {label: value for label, value in values.items() if not is_written_automatically(values, label, nodes)}
-        for name, values in read_objects(file).items()
+        name: {label: value for label, value in values.items() if not is_written_at_join(values, label, nodes)}
+        for name, values in objects_in(runtime.remove_from(cib.read_configuration(file))).items()
         if id_of(name) not in nodes
     }
 

@@ -21,14 +21,18 @@ public final class Runner {
             "checks/remote-port.bash", "checks/remote-firewall.bash", FOLDER + "apply.bash");
 
     private static final List<String> PYTHON_FILES = List.of("helper.py", "cib.py", "workcopy.py", "completion.py", "objects.py", "plan.py",
-            "constraints.py", "masking.py", "agents.py", "prediction.py", "removal.py", "joining.py", "corosync.py", "status.py");
+            "constraints.py", "masking.py", "agents.py", "prediction.py", "removal.py", "joining.py", "corosync.py", "status.py",
+            "runtime.py");
+
+    private static final List<String> PYTHON_FILES_AND_DATA =
+            Stream.concat(PYTHON_FILES.stream().map(FOLDER::concat), Stream.of("/agents/runtime-values.txt")).toList();
 
     /// Ends with the call of `main`, so it comes last.
     private static final String MAIN_FILE = FOLDER + "main.bash";
 
     private static final String TEXT = Stream
             .concat(BASH_FILES.stream().map(ScriptSnippet::read),
-                    Stream.of(ScriptSnippet.fileWriter("write_python_modules", FOLDER, PYTHON_FILES), ScriptSnippet.read(MAIN_FILE)))
+                    Stream.of(ScriptSnippet.fileWriter("write_python_modules", PYTHON_FILES_AND_DATA), ScriptSnippet.read(MAIN_FILE)))
             .collect(Collectors.joining("\n"));
 
     private Runner() {

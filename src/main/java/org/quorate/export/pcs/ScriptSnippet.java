@@ -24,14 +24,17 @@ final class ScriptSnippet {
         text.lines("\n%s() { cat <<'PROGRAM'\n%sPROGRAM\n}".formatted(function, read(file)));
     }
 
-    /// A bash function that writes files of a resource folder into the current directory.
-    static String fileWriter(String function, String folder, List<String> files) {
-        return files.stream().map(file -> "    cat >%s <<'END_OF_FILE'\n%sEND_OF_FILE\n".formatted(file, read(folder + file)))
+    /// A bash function that writes resource files into the current directory.
+    static String fileWriter(String function, List<String> files) {
+        return files.stream().map(
+                file -> "    cat >%s <<'END_OF_FILE'\n%sEND_OF_FILE\n".formatted(file.substring(file.lastIndexOf('/') + 1), read(file)))
                 .collect(Collectors.joining("\n", function + "() {\n", "}\n"));
     }
 
+    /// @param file relative to the folder `export`, unless it starts with a slash
     static String read(String file) {
-        try (InputStream stream = Objects.requireNonNull(ScriptSnippet.class.getResourceAsStream("/export/" + file), file)) {
+        String path = file.startsWith("/") ? file : "/export/" + file;
+        try (InputStream stream = Objects.requireNonNull(ScriptSnippet.class.getResourceAsStream(path), file)) {
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);

@@ -21,6 +21,7 @@ final class RunnerFiles {
 
     /// Makes `python3 helper.py` work in a folder.
     static void copyPythonTo(Path folder) throws IOException {
+        Files.writeString(folder.resolve("runtime-values.txt"), ScriptSnippet.read("/agents/runtime-values.txt"));
         for (Path file : all()) {
             if (file.toString().endsWith(".py")) {
                 Files.writeString(folder.resolve(file.getFileName()), Files.readString(file));

@@ -65,6 +65,42 @@ class RunnerTest {
         assertThat(plan.output()).contains("path: /bin/post", "value: (secret)").doesNotContain("T0KEN42");
     }
 
+    @Test
+    void keepsTheValuesThatAgentsWrite() throws IOException {
+        RunnerFiles.copyPythonTo(folder);
+        String cib = """
+                <cib validate-with="pacemaker-3.9"><configuration><crm_config><cluster_property_set id="options"/>%s</crm_config>
+                <nodes><node id="1" uname="n1">%s</node></nodes><resources><primitive id="db" class="ocf" type="pgsql"/>
+                <primitive id="my" class="ocf" type="mysql"/></resources><constraints/></configuration></cib>""";
+        String property = "<cluster_property_set id='mysql_replication'><nvpair name='my_REPL_INFO' value='n1'/></cluster_property_set>";
+        String attribute = "<instance_attributes><nvpair name='%s' value='LATEST'/></instance_attributes>";
+        Files.writeString(folder.resolve("old.xml"), cib.formatted(property, attribute.formatted("db-data-status")));
+        Files.writeString(folder.resolve("other.xml"), cib.formatted(property, attribute.formatted("web-data-status")));
+        Files.writeString(folder.resolve("designed.xml"), cib.formatted("", ""));
+        Files.copy(folder.resolve("designed.xml"), folder.resolve("new.xml"));
+        RealTool python = RealTool.require("python3");
+
+        python.run(folder, "helper.py", "finish", "old.xml", "new.xml", "salt");
+
+        assertThat(folder.resolve("new.xml")).content().contains("db-data-status", "\"mysql_replication\"><nvpair name=\"my_REPL_INFO");
+        assertThat(python.run(folder, "helper.py", "unchanged", "designed.xml", "old.xml").exit()).isZero();
+        assertThat(python.run(folder, "helper.py", "unchanged", "designed.xml", "other.xml").exit()).isOne();
+    }
+
+    @Test
+    void neverProducesACibThatPacemakerCorrupts() throws IOException {
+        RunnerFiles.copyPythonTo(folder);
+        Files.writeString(folder.resolve("old.xml"), Comparison.withNodes(1));
+        Files.writeString(folder.resolve("new.xml"), Comparison.withNodes(1).replace("<resources/>",
+                "<resources><primitive id='web' class='lsb' type='web' description='&#252;&amp;x'/></resources>"));
+
+        Outcome finished = RealTool.require("python3").run(folder, "helper.py", "finish", "old.xml", "new.xml", "salt");
+        Outcome stored = RealTool.require("bash").run(folder, "-c", "CIB_file=new.xml cibadmin --query | xmllint --noout -");
+
+        assertThat(finished.exit() == 0).as(finished.said()).isEqualTo(stored.exit() == 0);
+        assertThat(finished.said()).doesNotContain("Traceback", "&x");
+    }
+
     private ScriptRun scriptWithoutRunner() {
         Design design = Designs.cluster().nodes(1).property("stonith-enabled", "false").resource("web").design();
         String text = new PcsExporter().export(design, ExportOptions.DEFAULT.withBuild("cib").withRunner(FILE)).text();
