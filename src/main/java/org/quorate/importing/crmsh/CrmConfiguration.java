@@ -25,7 +25,7 @@ public final class CrmConfiguration {
 
     /// Whether it has commands, and is not what crmsh has printed.
     public static boolean hasCommands(String text) {
-        return ShellLines.changeACluster(text) || isCommandFile(Statement.split(text, 1));
+        return ShellLines.hasClusterChanges(text) || isCommandFile(Statement.split(text, 1));
     }
 
     private static boolean isCommandFile(List<Statement> statements) {
@@ -38,7 +38,7 @@ public final class CrmConfiguration {
         StatementLog log = new StatementLog(draft);
         Shadows shadows = new Shadows();
         boolean hasCommands = hasCommands(text);
-        if (ShellLines.changeACluster(text)) {
+        if (ShellLines.hasClusterChanges(text)) {
             ShellScript.commands(text, draft.lines()).forEach(new CrmSession(log, shadows)::run);
         } else if (hasCommands) {
             new CrmSession(log, shadows).runFile(Statement.split(text, 1));

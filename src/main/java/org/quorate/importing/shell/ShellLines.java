@@ -20,7 +20,7 @@ public final class ShellLines {
     }
 
     /// Whether a text has pcs or crm commands that change a cluster. A listing has none.
-    public static boolean changeACluster(String text) {
+    public static boolean hasClusterChanges(String text) {
         return program(text).isPresent();
     }
 

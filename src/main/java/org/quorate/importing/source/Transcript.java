@@ -72,7 +72,7 @@ final class Transcript {
         prompts = new Prompts(text);
         int first = IntStream.range(0, text.size()).filter(index -> ShellLines.isClusterCommand(text.get(index))).findFirst().orElse(0);
         hasBareCommands =
-                ShellLines.changeACluster(String.join("\n", text.stream().filter(line -> prompts.typed(line).isEmpty()).toList()));
+                ShellLines.hasClusterChanges(String.join("\n", text.stream().filter(line -> prompts.typed(line).isEmpty()).toList()));
         String before = String.join("\n", text.subList(0, first));
         boolean startsWithListing = !before.contains("<<") && Form.of(before) == Form.PCS;
         boolean hasFences = text.stream().anyMatch(FENCE.asMatchPredicate());
@@ -203,7 +203,7 @@ final class Transcript {
         if (!first.stripLeading().startsWith("#")) {
             latest = ShellLines.outline(first);
         }
-        boolean configures = ShellLines.changeACluster(String.join("\n", lines.subList(from, to)));
+        boolean configures = ShellLines.hasClusterChanges(String.join("\n", lines.subList(from, to)));
         boolean interrupted = lines.get(to - 1).stripTrailing().endsWith("^C");
         entries.add(new Entry(interrupted ? Kind.FAILED : configures ? Kind.CONFIGURING : Kind.COMMAND, from, to));
         return to;

@@ -84,15 +84,19 @@ final class Cib {
     /// Adds a copy of a listed object, and records its ids. `<master>` becomes a promotable clone, as in pcs 0.10.
     Element copy(Part source, Element parent) {
         boolean isMaster = source.name().equals("master");
-        Element copy = parent.add(isMaster ? "clone" : source.name()).set(source.element().attributes());
-        if (!copy.id().isEmpty() && !copy.is("node", "obj_ref", "resource_ref")) {
-            journal.put(byId, copy.id(), copy);
-        }
-        source.children().forEach(child -> copy(child, copy));
+        Element copy = parent.add(isMaster ? "clone" : source.name()).fill(source.element());
+        recordIds(copy);
         if (isMaster) {
             copy.update("meta_attributes", Map.of("promotable", "true"));
         }
         return copy;
+    }
+
+    private void recordIds(Element element) {
+        if (!element.id().isEmpty() && !element.is("node", "obj_ref", "resource_ref")) {
+            journal.put(byId, element.id(), element);
+        }
+        element.children().forEach(this::recordIds);
     }
 
     private String freeId(String stem) {
