@@ -72,7 +72,7 @@ class EmbeddedCibTest {
 
     @Test
     void fillsInSecretsAndKeepsTextAsText() throws IOException {
-        Design design = unfenced().resource("web").param("web", "fake", "$(touch hacked)'\"\\\u202e x=QUORATE-SECRET(bmc);").design();
+        Design design = unfenced().resource("web").param("web", "fake", "$(touch hacked)'\"\\ x=QUORATE-SECRET(bmc);\u202e").design();
         ScriptRun script = script(design, FROM_CIB);
 
         assertThat(script.run(Map.of(), "--offline", "cib.xml").error()).contains("SECRET_BMC is not set");
