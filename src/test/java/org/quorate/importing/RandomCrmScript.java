@@ -199,9 +199,20 @@ final class RandomCrmScript {
             // crm_resource 2.1.5 reuses a freed ID when it deletes an option from several members of a group
             case 6 -> chance(2) ? "meta %s set %s".formatted(resource, pick("priority 5", "target-role Started"))
                     : "meta %s delete %s".formatted(pick(ids(Set.of("primitive", "clone"))), pick("priority", "target-role"));
-            default -> pick("param %s set fake new~value", "param %s delete fake", "utilization %s set cpu 4", "utilization %s delete cpu")
-                    .formatted(pick(ids(Set.of("primitive"))));
+            default -> {
+                String command =
+                        pick("param %s set %s new~value", "param %s delete %s", "utilization %s set cpu 4", "utilization %s delete cpu");
+                String primitive = pick(ids(Set.of("primitive")));
+                yield command.formatted(primitive, declaredParameter(primitive));
+            }
         };
+    }
+
+    /// crmsh refuses later changes to a resource with an undeclared parameter. Quorate imports them, and `check` reports the parameter.
+    private String declaredParameter(String primitive) {
+        String agent = cib.all().filter(each -> each.attribute("id").filter(primitive::equals).isPresent())
+                .flatMap(each -> each.attribute("type").stream()).findFirst().orElseThrow();
+        return Map.of("Stateful", "state", "ping", "name", "IPaddr2", "nic").getOrDefault(agent, "fake");
     }
 
     private String nodeCommand() {

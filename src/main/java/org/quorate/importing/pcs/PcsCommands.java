@@ -100,7 +100,7 @@ public final class PcsCommands {
         String start =
                 words.stream().takeWhile(word -> word.matches("(?!-p)[\\w.:-]+")).limit(QUOTED_WORDS).collect(Collectors.joining(" "));
         draft.lines().rejected(command.firstLine(), command.lastLine(),
-                "Cannot apply '%s': %s. Correct the command, or import the output of 'pcs cluster cib'.".formatted(start, reason),
+                "Cannot apply '%s': %s. Correct the command, or import the cluster's CIB and corosync.conf.".formatted(start, reason),
                 affected);
     }
 

@@ -50,6 +50,9 @@ class PcsEffectsTest {
             +a; +b; +c; resource delete a b                                       | +c
             +a; +b; resource op remove a stop; resource op remove b-start-interval-0s | +a; +b
             +a; resource move a n2; resource clear a                              | +a
+            +a; resource ban a n2; constraint rule add cli-ban-a-on-n2 defined x; resource clear a | +a
+            +a; resource move-with-constraint a n2; constraint rule add cli-prefer-a defined x; resource clear a | \
+                    +a; resource move-with-constraint a n2; constraint rule add cli-prefer-a defined x
             +a; resource move a; constraint remove cli-prefer-a                   | +a
             +a; resource ban a; resource ban a n1 lifetime=PT1H; resource clear a | +a
             +a --master; resource move a-master n1 --master | +a --master; resource move-with-constraint a-master n1 --promoted
@@ -143,6 +146,14 @@ class PcsEffectsTest {
             assertThat(problem.message()).contains(warning);
         });
         assertThat(configuration(read(commands))).isEqualTo(configuration(read(simpler)));
+    }
+
+    @Test
+    void permissionOnAnUndefinedIdHasAWarning() {
+        assertThat(read("+a; acl role create r read id a; acl role create s read id b").problems()).singleElement().satisfies(problem -> {
+            assertThat(problem.severity()).isEqualTo(Severity.WARNING);
+            assertThat(problem.line()).isEqualTo(3);
+        });
     }
 
     @Test

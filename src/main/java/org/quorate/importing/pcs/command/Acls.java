@@ -31,6 +31,9 @@ final class Acls {
             boolean byId = words.nextIf("(?i)xpath|id").orElseThrow(() -> new Refusal("pcs expects xpath or id")).equalsIgnoreCase("id");
             String scope = words.next(byId ? "an id" : "an XPath expression");
             Refusal.unless(!byId || !state.cib().wasDeleted(scope), "an earlier command deleted %s", scope);
+            if (byId && state.cib().find(scope).isEmpty()) {
+                state.notes().warn(ClusterState.undefinedReference(scope));
+            }
             state.cib().identifyInternally(role.add("acl_permission"), "", role.id() + "-" + kind).set("kind", kind)
                     .set(byId ? "reference" : "xpath", scope);
         }

@@ -179,9 +179,12 @@ final class ClusterState {
         }
         firstReferences.forEach((id, line) -> {
             if (line > 0) {
-                draft.tell(Severity.WARNING, line, "The text does not create %s. pcs refuses this reference unless the cluster has %s."
-                        .formatted(id, id));
+                draft.tell(Severity.WARNING, line, undefinedReference(id));
             }
         });
+    }
+
+    static String undefinedReference(String id) {
+        return "The text does not create %s. pcs refuses this reference unless the cluster has %s.".formatted(id, id);
     }
 }

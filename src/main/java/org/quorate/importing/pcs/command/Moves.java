@@ -105,12 +105,22 @@ final class Moves {
 
     private void removeConstraints() {
         for (Element location : state.cib().section("constraints").children("rsc_location")) {
-            String constrained = location.get("node");
-            boolean fromMove = location.has("id", "cli-prefer-" + resource) || location.has("id", banId(constrained));
-            if (fromMove && node.map(constrained::equals).orElse(true)) {
+            if (clearedWith(location).filter(constrained -> node.map(constrained::equals).orElse(true)).isPresent()) {
                 location.remove();
             }
         }
+    }
+
+    /// Returns the node for which crm_resource deletes a constraint. A move that was edited into another rule has none.
+    private Optional<String> clearedWith(Element location) {
+        if (location.id().startsWith(banId(""))) {
+            return Optional.of(location.id().substring(banId("").length()));
+        }
+        if (!location.has("id", "cli-prefer-" + resource)) {
+            return Optional.empty();
+        }
+        return Optional.of(location.get("node")).filter(name -> !name.isEmpty()).or(() -> location.find("id", "cli-prefer-rule-" + resource)
+                .flatMap(rule -> rule.find("attribute", "#uname")).map(expression -> expression.get("value")));
     }
 
     private String banId(String banned) {
