@@ -5,7 +5,7 @@ require_key() {
     local settings key python status=0
     settings=$(cat /etc/sysconfig/pacemaker /etc/default/pacemaker 2>/dev/null || true)
     key=$(sed -n 's/^PCMK_authkey_location=//p' <<<"$settings" | tr -d "\"'")
-    key=${key:-/etc/pacemaker/authkey}
+    key=${PCMK_authkey_location:-${key:-/etc/pacemaker/authkey}}
     python=$(command -v python3 || echo /usr/libexec/platform-python)
     if grep -q '^PCMK_cert_file=' <<<"$settings"; then status=1; fi
     ((status)) || handshake_program | "$python" - "$2" "$3" "$key" 2>/dev/null || status=$?
@@ -14,6 +14,7 @@ require_key() {
         echo "Copy $key to $1, restart pacemaker_remote there, and push again." >&2
         exit 1
     elif ((status)); then
-        echo "Warning: the key of $1 was not checked. The check needs $key, Python 3 and GnuTLS, and no certificates." >&2
+        echo "Warning: the key of $1 was not checked." \
+            "The check needs $key, Python 3 and GnuTLS, and no certificates." >&2
     fi
 }

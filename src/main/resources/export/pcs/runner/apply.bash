@@ -45,7 +45,7 @@ push() {
     keep_former
     if [[ -n $LEAVING ]]; then stop_leaving; fi
     # Earlier steps take time, during which a new node may have gone down.
-    if [[ -n $CHANGED && -z $OFFLINE ]]; then require_ports new.xml; fi
+    if [[ -n $CHANGED && -z $OFFLINE ]]; then require_connections new.xml; fi
     CHANGED="Stopped while the configuration was put in place: \
 all of it is there, or nothing${LEAVING:+ but the stop of $LEAVING and what depends on it}. --plan tells."
     if [[ -z $OFFLINE ]]; then

@@ -7,14 +7,19 @@ find_joining() {
     mapfile -t JOINING <output
 }
 
-# require_ports FILE [EXCEPT-NODE]...: stops unless each node answers to which FILE makes Pacemaker connect.
-require_ports() {
-    local name address port
+# require_connections FILE [EXCEPT-NODE]...: stops unless each connection that FILE starts can succeed.
+require_connections() {
+    local name address port depth
     if is_live; then crm_mon -1r --output-as=xml >state.xml; fi
     must helper new-connections before.xml "$1" state.xml "${@:2}"
     mv output connections
-    while read -r name && read -r address && read -r port; do
+    while read -r name && read -r address && read -r port && read -r depth; do
         must_pass require_port "$name" "$address" "$port"
+        if [[ $depth == key ]]; then
+            must_pass require_key "$name" "$address" "$port"
+        else
+            say "Warning: the key of $name was not checked, because the cluster may be connected to that host." >&2
+        fi
     done <connections
 }
 
@@ -39,6 +44,9 @@ wait_for_port() {
 require_joinable() {
     local patience=${REMOTE_TIMEOUT:-120}
     if [[ $MODE == --check ]]; then patience=0; fi
+    if ((patience)) && ! port_answers "$NODE_ADDRESS" 2224; then
+        say "Waiting up to $patience s for pcsd of $1 at $NODE_ADDRESS, port 2224." >&2
+    fi
     wait_for_port "$NODE_ADDRESS" 2224 "$patience" ||
         stop "pcsd of $1 does not answer at $NODE_ADDRESS, port 2224. \
 Start it there, or copy the key, start pacemaker_remote (port $NODE_PORT) and use --keys-in-place."
@@ -55,7 +63,7 @@ check_new_nodes() {
         read_joining_node "$name"
         if [[ $NODE_KIND == remote ]]; then require_joinable "$name"; fi
     done
-    if phase configure; then require_ports new.xml "${JOINING[@]}"; fi
+    if phase configure; then require_connections new.xml "${JOINING[@]}"; fi
 }
 
 # Pushes what the nodes need and a rule that keeps them empty, and then adds the nodes one by one.
@@ -63,7 +71,7 @@ check_new_nodes() {
 join_nodes() {
     local name
     must helper joining before.xml new.xml joining.xml "${JOINING[@]}"
-    require_ports joining.xml
+    require_connections joining.xml
     keep_former
     CHANGED='Stopped while nodes joined. Those that have joined are kept empty; run this again to go on.'
     live_pcs cluster cib-push joining.xml diff-against=before.xml

@@ -9,7 +9,7 @@ import status
 DEFAULT_PORT = "3121"
 
 # resource is the connection of a remote node, or the VM of a guest node. command holds the arguments of pcs.
-Node = collections.namedtuple("Node", "kind resource address port command")
+Node = collections.namedtuple("Node", "kind resource address port is_enabled command")
 
 
 def assignments(values, names):
@@ -19,6 +19,10 @@ def assignments(values, names):
 def values_of(layers, set_tag):
     pairs = [pair for layer in layers for pair in layer.findall(set_tag + "/nvpair[@value]")]
     return {pair.get("name"): pair.get("value") for pair in pairs}
+
+
+def is_enabled(meta):
+    return meta.get("target-role", "").lower() != "stopped"
 
 
 def remote_node(primitive, parameters, meta):
@@ -32,14 +36,15 @@ def remote_node(primitive, parameters, meta):
     options = assignments(meta, set(meta) - cib.SWITCHES)
     if options:
         command += ["meta"] + options
-    return Node("remote", name, address, parameters.get("port", DEFAULT_PORT), command)
+    return Node("remote", name, address, parameters.get("port", DEFAULT_PORT), is_enabled(meta), command)
 
 
 def guest_node(primitive, meta):
     address = meta.setdefault("remote-addr", meta["remote-node"])
     command = ["cluster", "node", "add-guest", "--", meta["remote-node"], primitive.get("id")]
     command += assignments(meta, ("remote-addr", "remote-port", "remote-connect-timeout"))
-    return Node("guest", primitive.get("id"), address, meta.get("remote-port", DEFAULT_PORT), command)
+    port = meta.get("remote-port", DEFAULT_PORT)
+    return Node("guest", primitive.get("id"), address, port, is_enabled(meta), command)
 
 
 def read_nodes(file):
@@ -64,17 +69,25 @@ def show_new_nodes(old_file, new_file):
             print(name)
 
 
-def show_new_connections(old_file, new_file, state_file, *ignored_nodes):
-    """Prints name, address and port of each node that is new or has a new address or port.
+def socket_of(node):
+    return node and (node.address, node.port)
 
-    A guest node whose VM does not run yet cannot answer, and is left out.
+
+def show_new_connections(old_file, new_file, state_file, *ignored_nodes):
+    """Prints name, address, port and the depth of the check for each node that is added, readdressed or enabled.
+
+    A guest node whose VM does not run yet cannot answer, and is left out. The depth is "key" unless the cluster may
+    be connected to the same daemon under another name or address: a second TLS client would end that connection.
     """
-    present = {(name, node.address, node.port) for name, node in read_nodes(old_file).items()}
+    old, new = read_nodes(old_file), read_nodes(new_file)
     running = status.active_resources(state_file) if os.path.exists(state_file) else set()
-    for name, node in read_nodes(new_file).items():
-        is_new = (name, node.address, node.port) not in present and name not in ignored_nodes
-        if is_new and (node.kind == "remote" or node.resource in running):
-            print(name, node.address, node.port, sep="\n")
+    connected = {name: socket_of(node) for name, node in old.items() if node.resource in running}
+    all_remain = all(socket == socket_of(new.get(name)) for name, socket in connected.items())
+    for name, node in new.items():
+        is_new = socket_of(node) != socket_of(old.get(name)) or node.is_enabled and not old[name].is_enabled
+        if is_new and name not in ignored_nodes and (node.kind == "remote" or node.resource in running):
+            is_unconnected = all_remain and socket_of(node) not in connected.values()
+            print(name, node.address, node.port, "key" if is_unconnected else "port", sep="\n")
 
 
 def describe_node(file, name):

@@ -38,6 +38,7 @@ show() {
 # Runs one of the shared checks, which exit when they fail, and logs its message.
 must_pass() {
     ("$@") 2>output || stop "$(<output)"
+    if [[ -s output ]]; then say "$(<output)" >&2; fi
 }
 
 # Runs a pcs command that changes hosts or the cluster. Ctrl-C also ends tee, which hides the traceback of pcs.

@@ -17,9 +17,11 @@ def read_table():
         return [line.split() for line in table if not line.startswith("#")]
 
 
-def written_by(primitive, agent, table):
-    """Yields the place and name of each value that a resource writes."""
-    parameters = {pair.get("name"): pair.get("value", "") for pair in primitive.findall("instance_attributes/nvpair")}
+def written_by(primitive, template, table):
+    """Yields the place and name of each value that a resource writes. A resource can be its own template."""
+    agent = template.get("type")
+    pairs = template.findall("instance_attributes/nvpair") + primitive.findall("instance_attributes/nvpair")
+    parameters = {pair.get("name"): pair.get("value", "") for pair in pairs}
     variables = dict({name: value.lower() for name, value in parameters.items()}, id=primitive.get("id"))
     for listed_agent, place, name, switch in table:
         parameter, _, default = switch.partition("=")
@@ -30,10 +32,9 @@ def written_by(primitive, agent, table):
 def pairs_in(configuration):
     """Returns the set of name-value pairs that agents have written."""
     table, names = read_table(), {}
-    templates = {template.get("id"): template.get("type") for template in configuration.iter("template")}
+    templates = {template.get("id"): template for template in configuration.iter("template")}
     for primitive in configuration.iter("primitive"):
-        agent = primitive.get("type") or templates.get(primitive.get("template"))
-        for place, name in written_by(primitive, agent, table):
+        for place, name in written_by(primitive, templates.get(primitive.get("template"), primitive), table):
             names.setdefault((place, primitive if place == "resource-utilization" else None), set()).add(name)
     return {
         pair

@@ -13,8 +13,8 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.pcs.PcsExporter;
 import org.quorate.export.pcs.Runner;
 
-/// A script with an embedded CIB and a separate runner builds a cluster with a remote and a guest node. A remote node that does not answer
-/// is never fenced.
+/// A script with an embedded CIB and a separate runner builds a cluster with a remote and a guest node. A remote node that does not answer,
+/// or lacks the key, is never fenced.
 @Tag("realcluster")
 @Tag("full")
 class RunnerOnAClusterTest {
@@ -73,6 +73,7 @@ class RunnerOnAClusterTest {
             assertThat(byPcs.said()).doesNotContain("corosync.conf");
 
             assertSilentNodeChangesNothing(cluster);
+            assertNodeJoinsOnlyWithTheKey(cluster);
             assertThat(cluster.events()).noneMatch(event -> event.contains("\"power\"") && event.contains("fence_ipmilan"));
         }
     }
@@ -89,6 +90,26 @@ class RunnerOnAClusterTest {
                 "Nothing has been changed.");
 
         assertThat(configuration(cluster)).isEqualTo(before);
+    }
+
+    private static void assertNodeJoinsOnlyWithTheKey(RealCluster cluster) {
+        String before = configuration(cluster);
+        restartDaemon(cluster, "rm -f /etc/pacemaker/authkey");
+        assertEnded(run(cluster, withRemote(tiny(), 2), FROM_CIB, "--keys-in-place --replace"), 1, "does not accept this node's key",
+                "Nothing has been changed.");
+        assertThat(configuration(cluster)).isEqualTo(before);
+
+        cluster.write("remote2", "/root/key", cluster.run("node1", Map.of(), "base64", "/etc/pacemaker/authkey").output());
+        restartDaemon(cluster, "mkdir -p /etc/pacemaker; base64 -d /root/key >/etc/pacemaker/authkey");
+        Outcome joined = run(cluster, withRemote(tiny(), 2), FROM_CIB, "--keys-in-place --replace");
+        assertEnded(joined, 0, "Everything runs.");
+        assertThat(joined.said()).doesNotContain("not checked", "has failed");
+    }
+
+    private static void restartDaemon(RealCluster cluster, String preparation) {
+        assertEnded(cluster.run("remote2", Map.of(), "sh", "-ec", preparation + "; systemctl restart pacemaker_remote"), 0);
+        cluster.until("port 3121 listens", () -> cluster.run("remote2", Map.of(), "ss", "-ltn").output(),
+                sockets -> sockets.contains(":3121"));
     }
 
     private static String configuration(RealCluster cluster) {

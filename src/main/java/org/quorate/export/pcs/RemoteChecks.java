@@ -108,8 +108,7 @@ final class RemoteChecks {
             ScriptSnippet.functions(text, "checks/remote-port.bash");
         }
         if (checks.stream().anyMatch(check -> check.depth() == Depth.PORT_AND_KEY)) {
-            ScriptSnippet.functions(text, "checks/remote-key.bash");
-            ScriptSnippet.program(text, "handshake_program", "checks/handshake.py");
+            text.lines("\n" + ScriptSnippet.keyCheck());
         }
     }
 }

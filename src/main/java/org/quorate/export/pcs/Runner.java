@@ -32,7 +32,8 @@ public final class Runner {
 
     private static final String TEXT = Stream
             .concat(BASH_FILES.stream().map(ScriptSnippet::read),
-                    Stream.of(ScriptSnippet.fileWriter("write_python_modules", PYTHON_FILES_AND_DATA), ScriptSnippet.read(MAIN_FILE)))
+                    Stream.of(ScriptSnippet.keyCheck(), ScriptSnippet.fileWriter("write_python_modules", PYTHON_FILES_AND_DATA),
+                            ScriptSnippet.read(MAIN_FILE)))
             .collect(Collectors.joining("\n"));
 
     private Runner() {

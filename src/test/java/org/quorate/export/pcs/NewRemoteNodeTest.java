@@ -23,8 +23,8 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.model.Design;
 
-/// No script pushes a remote node whose port does not answer. The cluster is a file behind a stand-in for pcs, and the node is a socket
-/// of this test. `RunnerOnAClusterTest` covers nodes that join through pcsd.
+/// No script pushes a remote node whose port does not answer, and the guarded script none that rejects the key. The cluster is a file
+/// behind a stand-in for pcs, and the node is a socket of this test. `RunnerOnAClusterTest` covers nodes that join through pcsd.
 class NewRemoteNodeTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
@@ -42,7 +42,7 @@ class NewRemoteNodeTest {
         silent.bind(new InetSocketAddress(LOOPBACK, 0));
         Files.createDirectory(folder.resolve("bin"));
         standIn("pcs", Files.readString(Path.of("src/test/resources/export/pcs/pcs-on-a-file.bash")));
-        standIn("crm_mon", "#!/bin/sh\necho '<crm_mon><resources><resource id=\"vm1\" active=\"true\"/></resources></crm_mon>'\n");
+        isActive("vm1");
         standIn("crm_resource", "#!/bin/sh\n");
         Files.writeString(folder.resolve("corosync.conf"), "totem {\n    cluster_name: lab\n}\n");
         runs(withoutRemote().design());
@@ -59,6 +59,25 @@ class NewRemoteNodeTest {
                 PosixFilePermissions.fromString("rwx------"));
     }
 
+    private void isActive(String resource) throws IOException {
+        standIn("crm_mon",
+                "#!/bin/sh\necho '<crm_mon><resources><resource id=\"%s\" active=\"true\"/></resources></crm_mon>'\n".formatted(resource));
+    }
+
+    /// Gives the cluster a key, and makes the node close each connection, as pacemaker_remote does when it has another key.
+    private void rejectKey() throws IOException {
+        Files.writeString(folder.resolve("authkey"), "key");
+        Thread.ofVirtual().start(() -> {
+            try {
+                while (!listening.isClosed()) {
+                    listening.accept().close();
+                }
+            } catch (IOException _) {
+                // The test has closed the socket.
+            }
+        });
+    }
+
     private static String cib(Design design) {
         return new CibExporter().export(design, ExportOptions.DEFAULT).text();
     }
@@ -72,16 +91,21 @@ class NewRemoteNodeTest {
         return Designs.cluster().named("lab").nodes(1).property("stonith-enabled", "false");
     }
 
-    private static Design withRemote(int port) {
+    private static Designs remoteAt(int port) {
         return withoutRemote().remote("remote1").param("remote1", "server", LOOPBACK.getHostAddress())
-                .param("remote1", "port", String.valueOf(port)).design();
+                .param("remote1", "port", String.valueOf(port));
+    }
+
+    private static Design withRemote(int port) {
+        return remoteAt(port).design();
     }
 
     private Outcome run(Design design, ExportOptions options, String... arguments) {
         String text = new PcsExporter().export(design, options).text().replace("=/etc/corosync/", "=" + folder + "/");
         return new ScriptRun(folder, text)
                 .run(Map.of("PATH", folder.resolve("bin") + ":" + System.getenv("PATH") + ":/usr/sbin", "CLUSTER_DIR",
-                        folder.toString(), "CIB_file", folder.resolve("live.xml").toString(), "EUID", "0"), arguments);
+                        folder.toString(), "CIB_file", folder.resolve("live.xml").toString(), "EUID", "0", "PCMK_authkey_location",
+                        folder.resolve("authkey").toString()), arguments);
     }
 
     private Outcome guarded(Design design, String... arguments) {
@@ -132,6 +156,40 @@ class NewRemoteNodeTest {
 
         assertThat(outcome.exit()).as(outcome.said()).isZero();
         assertThat(folder.resolve("pushed.xml")).content().contains("id=\"remote1\"");
+        assertThat(outcome.error()).contains("the key of remote1 was not checked");
+    }
+
+    private void assertKeyRejected(Outcome outcome) {
+        assertThat(outcome.exit()).as(outcome.said()).isEqualTo(1);
+        assertThat(outcome.error()).contains("does not accept this node's key");
+        assertThat(folder.resolve("pushed.xml")).doesNotExist();
+    }
+
+    @Test
+    void aNewNodeThatRejectsTheKeyIsNotPushed() throws IOException {
+        rejectKey();
+
+        assertKeyRejected(guarded(withRemote(listening.getLocalPort()), "--keys-in-place"));
+    }
+
+    @Test
+    void aNodeThatRejectsTheKeyIsNotEnabled() throws IOException {
+        rejectKey();
+        runs(remoteAt(listening.getLocalPort()).meta("remote1", "target-role", "Stopped").design());
+
+        assertKeyRejected(guarded(remoteAt(listening.getLocalPort()).meta("remote1", "target-role", "Started").design(), "--replace"));
+    }
+
+    @Test
+    void noHandshakeReachesADaemonThatMayBeConnected() throws IOException {
+        rejectKey();
+        runs(remoteAt(listening.getLocalPort()).param("remote1", "server", "localhost").design());
+        isActive("remote1");
+
+        Outcome outcome = guarded(withRemote(listening.getLocalPort()), "--check");
+
+        assertThat(outcome.exit()).as(outcome.said()).isZero();
+        assertThat(outcome.error()).contains("the cluster may be connected");
     }
 
     @Test

@@ -71,15 +71,19 @@ class RunnerTest {
         String cib = """
                 <cib validate-with="pacemaker-3.9"><configuration><crm_config><cluster_property_set id="options"/>%s</crm_config>
                 <nodes><node id="1" uname="n1">%s</node></nodes><resources><primitive id="db" class="ocf" type="pgsql"/>
-                <primitive id="my" class="ocf" type="mysql"/><primitive id="vm" class="ocf" type="VirtualDomain">%s</primitive>
+                <primitive id="my" class="ocf" type="mysql"/><template id="xen" class="ocf" type="Xen"><instance_attributes>
+                <nvpair name="autoset_utilization_cpu" value="true"/></instance_attributes></template>
+                <primitive id="vm" class="ocf" type="VirtualDomain">%s</primitive><primitive id="domU" template="xen">%s</primitive>
                 </resources><constraints/></configuration></cib>""";
         String property = "<cluster_property_set id='mysql_replication'><nvpair name='my_REPL_INFO' value='n1'/></cluster_property_set>";
         String attribute = "<instance_attributes><nvpair name='%s' value='LATEST'/></instance_attributes>";
         String measured = "<utilization><nvpair name='cpu' value='2'/><nvpair name='host_memory' value='8'/>"
                 + "<nvpair name='hv_memory' value='8'/></utilization>";
-        Files.writeString(folder.resolve("old.xml"), cib.formatted(property, attribute.formatted("db-data-status"), measured));
-        Files.writeString(folder.resolve("other.xml"), cib.formatted(property, attribute.formatted("web-data-status"), measured));
-        Files.writeString(folder.resolve("designed.xml"), cib.formatted("", "", ""));
+        String inherited = "<utilization><nvpair name='cpu' value='4'/></utilization>";
+        Files.writeString(folder.resolve("old.xml"), cib.formatted(property, attribute.formatted("db-data-status"), measured, inherited));
+        Files.writeString(folder.resolve("other.xml"),
+                cib.formatted(property, attribute.formatted("web-data-status"), measured, inherited));
+        Files.writeString(folder.resolve("designed.xml"), cib.formatted("", "", "", ""));
         Files.copy(folder.resolve("designed.xml"), folder.resolve("new.xml"));
         RealTool python = RealTool.require("python3");
 
