@@ -22,10 +22,17 @@
     <junit.version>5.14.4</junit.version>
     <!-- JavaFX's own headless platform; for Xvfb: -Dglass="-Dprism.order=sw" -->
     <glass>-Dglass.platform=Headless -Dprism.order=sw</glass>
-    <!-- "required" makes tests that need a real tool fail where it is missing, instead of being skipped -->
+    <!-- A test that needs a real tool: "optional" skips it if the tool is missing, "required" fails it, "none" always skips it. -->
     <quorate.tools>optional</quorate.tools>
     <!-- the largest designs, a real cluster, a real display: .ci/run and .ci/full ask for these -->
     <quorate.excludedGroups>full,realcluster,xvfb,corpus</quorate.excludedGroups>
+    <!-- "mvn test" runs the quick tier; "mvn verify" then runs all tests. See also the profiles. -->
+    <quick.tools>none</quick.tools>
+    <quick.excludedGroups>slow,${quorate.excludedGroups}</quick.excludedGroups>
+    <quick.excludes>org/quorate/app/**</quick.excludes>
+    <quick.forks>2</quick.forks>
+    <quick.skip>${skipTests}</quick.skip>
+    <skipTests>false</skipTests>
   </properties>
 
   <dependencyManagement>
@@ -131,9 +138,31 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <argLine>${glass} -Xmx2g -Dquorate.tools=${quorate.tools} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
-          <excludedGroups>${quorate.excludedGroups}</excludedGroups>
+          <argLine>${glass} -Xmx2g -XX:+UseSerialGC -Djqwik.database=target/jqwik-database-${surefire.forkNumber} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+          <runOrder>alphabetical</runOrder>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <skipTests>${quick.skip}</skipTests>
+              <forkCount>${quick.forks}</forkCount>
+              <excludedGroups>${quick.excludedGroups}</excludedGroups>
+              <excludes><exclude>**/*$*</exclude><exclude>${quick.excludes}</exclude></excludes>
+              <systemPropertyVariables><quorate.tools>${quick.tools}</quorate.tools></systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <id>all-tests</id>
+            <phase>integration-test</phase>
+            <goals><goal>test</goal></goals>
+            <configuration>
+              <forkCount>2</forkCount>
+              <excludedGroups>${quorate.excludedGroups}</excludedGroups>
+              <systemPropertyVariables><quorate.tools>${quorate.tools}</quorate.tools></systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -166,4 +195,28 @@
       </plugin>
     </plugins>
   </build>
+
+  <!-- Tests selected with -Dtest or -Dgroups run whatever their tier, and in one fork: they may share a display or a cluster. -->
+  <profiles>
+    <profile>
+      <id>tests-by-name</id>
+      <activation><property><name>test</name></property></activation>
+      <properties>
+        <quick.tools>${quorate.tools}</quick.tools>
+        <quick.excludedGroups>${quorate.excludedGroups}</quick.excludedGroups>
+        <quick.excludes/>
+        <quick.forks>1</quick.forks>
+      </properties>
+    </profile>
+    <profile>
+      <id>tests-by-tag</id>
+      <activation><property><name>groups</name></property></activation>
+      <properties>
+        <quick.tools>${quorate.tools}</quick.tools>
+        <quick.excludedGroups>${quorate.excludedGroups}</quick.excludedGroups>
+        <quick.excludes/>
+        <quick.forks>1</quick.forks>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -57,6 +57,8 @@ public final class WindowExtension implements ParameterResolver, BeforeEachCallb
     }
 
     private static TestWindow window(ExtensionContext context) {
-        return context.getRoot().getStore(NAMESPACE).getOrComputeIfAbsent(TestWindow.class, _ -> TestWindow.create(), TestWindow.class);
+        // with several forks, Surefire gives each test class its own root context
+        return context.getStore(ExtensionContext.StoreScope.LAUNCHER_SESSION, NAMESPACE)
+                .getOrComputeIfAbsent(TestWindow.class, _ -> TestWindow.create(), TestWindow.class);
     }
 }
