@@ -1,27 +1,22 @@
 package org.quorate.agents;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.events.Event;
-import org.yaml.snakeyaml.events.MappingStartEvent;
-import org.yaml.snakeyaml.events.ScalarEvent;
-import org.yaml.snakeyaml.parser.Parser;
-import org.yaml.snakeyaml.parser.ParserImpl;
-import org.yaml.snakeyaml.reader.StreamReader;
 
 /// Reads the metadata that come with the program.
-///
-/// As the YAML that they also are: a check from a cold start has just compiled that parser, and would have to load Jackson's.
 final class MetadataJson {
+
+    private static final JsonFactory JSON = new JsonFactory();
 
     private MetadataJson() {
     }
@@ -34,35 +29,34 @@ final class MetadataJson {
             if (in == null) {
                 return Optional.empty();
             }
-            Parser parser = new ParserImpl(new StreamReader(new String(in.readAllBytes(), StandardCharsets.UTF_8)), new LoaderOptions());
-            // the stream begins, and the document
-            parser.getEvent();
-            parser.getEvent();
-            return Optional.of(value(parser));
+            try (JsonParser parser = JSON.createParser(in)) {
+                parser.nextToken();
+                return Optional.of(value(parser));
+            }
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
     }
 
-    private static Object value(Parser parser) {
-        return switch (parser.getEvent()) {
-            case ScalarEvent scalar -> scalar.getValue();
-            case MappingStartEvent _ -> {
+    /// Reads the value that begins at the current token.
+    private static Object value(JsonParser parser) throws IOException {
+        return switch (parser.currentToken()) {
+            case START_OBJECT -> {
                 Map<Object, Object> map = new LinkedHashMap<>();
-                while (!parser.checkEvent(Event.ID.MappingEnd)) {
-                    map.put(value(parser), value(parser));
+                for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                    parser.nextToken();
+                    map.put(name, value(parser));
                 }
-                parser.getEvent();
                 yield map;
             }
-            default -> {
+            case START_ARRAY -> {
                 List<Object> list = new ArrayList<>();
-                while (!parser.checkEvent(Event.ID.SequenceEnd)) {
+                while (parser.nextToken() != JsonToken.END_ARRAY) {
                     list.add(value(parser));
                 }
-                parser.getEvent();
                 yield list;
             }
+            default -> parser.getText();
         };
     }
 
