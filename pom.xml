@@ -26,11 +26,11 @@
     <quorate.tools>optional</quorate.tools>
     <!-- the largest designs, a real cluster, a real display: .ci/run and .ci/full ask for these -->
     <quorate.excludedGroups>full,realcluster,xvfb,corpus</quorate.excludedGroups>
+    <quorate.forks>2</quorate.forks>
     <!-- "mvn test" runs the quick tier; "mvn verify" then runs all tests. See also the profiles. -->
     <quick.tools>none</quick.tools>
     <quick.excludedGroups>slow,${quorate.excludedGroups}</quick.excludedGroups>
     <quick.excludes>org/quorate/app/**</quick.excludes>
-    <quick.forks>2</quick.forks>
     <quick.skip>${skipTests}</quick.skip>
     <skipTests>false</skipTests>
   </properties>
@@ -139,6 +139,7 @@
         <version>3.5.4</version>
         <configuration>
           <argLine>${glass} -Xmx2g -XX:+UseSerialGC -Djqwik.database=target/jqwik-database-${surefire.forkNumber} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+          <forkCount>${quorate.forks}</forkCount>
           <runOrder>alphabetical</runOrder>
         </configuration>
         <executions>
@@ -146,7 +147,6 @@
             <id>default-test</id>
             <configuration>
               <skipTests>${quick.skip}</skipTests>
-              <forkCount>${quick.forks}</forkCount>
               <excludedGroups>${quick.excludedGroups}</excludedGroups>
               <excludes><exclude>**/*$*</exclude><exclude>${quick.excludes}</exclude></excludes>
               <systemPropertyVariables><quorate.tools>${quick.tools}</quorate.tools></systemPropertyVariables>
@@ -157,7 +157,6 @@
             <phase>integration-test</phase>
             <goals><goal>test</goal></goals>
             <configuration>
-              <forkCount>2</forkCount>
               <excludedGroups>${quorate.excludedGroups}</excludedGroups>
               <systemPropertyVariables><quorate.tools>${quorate.tools}</quorate.tools></systemPropertyVariables>
             </configuration>
@@ -205,7 +204,7 @@
         <quick.tools>${quorate.tools}</quick.tools>
         <quick.excludedGroups>${quorate.excludedGroups}</quick.excludedGroups>
         <quick.excludes/>
-        <quick.forks>1</quick.forks>
+        <quorate.forks>1</quorate.forks>
       </properties>
     </profile>
     <profile>
@@ -215,7 +214,7 @@
         <quick.tools>${quorate.tools}</quick.tools>
         <quick.excludedGroups>${quorate.excludedGroups}</quick.excludedGroups>
         <quick.excludes/>
-        <quick.forks>1</quick.forks>
+        <quorate.forks>1</quorate.forks>
       </properties>
     </profile>
   </profiles>
