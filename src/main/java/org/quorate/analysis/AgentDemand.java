@@ -31,12 +31,15 @@ public final class AgentDemand {
     private static final AgentDemand ONE_PROMOTED = start("promoted-max=1", it -> it.promoted() > 1);
 
     private final String text;
+    private final Optional<String> parameter;
     private final Predicate<AgentSetting> broken;
     private final Optional<String> otherwise;
     private final OptionalInt promoted;
 
-    private AgentDemand(String text, Predicate<AgentSetting> broken, Optional<String> otherwise, OptionalInt promoted) {
+    private AgentDemand(String text, Optional<String> parameter, Predicate<AgentSetting> broken, Optional<String> otherwise,
+            OptionalInt promoted) {
         this.text = text;
+        this.parameter = parameter;
         this.broken = broken;
         this.otherwise = otherwise;
         this.promoted = promoted;
@@ -45,6 +48,11 @@ public final class AgentDemand {
     /// What is needed, after "needs".
     public String text() {
         return text;
+    }
+
+    /// Returns the parameter whose value has the wrong form; empty for other demands.
+    public Optional<String> parameter() {
+        return parameter;
     }
 
     /// What goes wrong although the resource starts, as a sentence; empty: it does not start.
@@ -83,7 +91,7 @@ public final class AgentDemand {
             case "azure-lb" -> List.of(number("port"));
             case "Filesystem" -> List.of(start("a cluster or network file system in a clone",
                     it -> it.isCloned() && it.is("fstype", "ext3|ext4|reiserfs|xfs|jfs") && it.isOff("force_clones")),
-                    start("server:/path as device for NFS", it -> it.is("fstype", "nfs4?") && it.isOther("device", ".*:.*")));
+                    value("device", "server:/path as device for NFS", it -> it.is("fstype", "nfs4?") && it.isOther("device", ".*:.*")));
             case "drbd" -> List.of(ONE_A_NODE, form("drbd_resource", "[-%+./0-9:=@A-Z_a-z]+", "the name of a DRBD resource"),
                     start("promoted-max=2 at most", it -> it.promoted() > 2));
             case "LVM" -> List.of(start("exclusive=false in a clone", it -> it.isCloned() && it.isOn("exclusive")));
@@ -95,7 +103,7 @@ public final class AgentDemand {
             case "nfsserver" -> List.of(start("to stand outside of a clone for nfs_shared_infodir",
                     it -> it.isCloned() && it.has("nfs_shared_infodir")));
             case "exportfs" -> List.of(form("fsid", "[^,]*", "a value without a comma"),
-                    start("a whole number as fsid for several directories",
+                    value("fsid", "a whole number as fsid for several directories",
                             it -> it.is("directory", "/\\S*(\\s+/\\S*)+") && it.isOther("fsid", NUMBER)));
             case "iSCSITarget" -> List.of(ISCSI);
             case "iSCSILogicalUnit" -> List.of(ISCSI,
@@ -123,11 +131,11 @@ public final class AgentDemand {
 
     private static List<AgentDemand> address() {
         return List.of(number("arp_interval"), number("arp_count"),
-                start("the address alone as ip, and its length as cidr_netmask", it -> it.is("ip", ".+/\\d+")),
-                start("an address and not a name as ip", it -> it.is("ip", "[A-Za-z][A-Za-z0-9.-]*")),
-                start("1 to 32 or a dotted mask as cidr_netmask",
+                value("ip", "the address alone as ip, and its length as cidr_netmask", it -> it.is("ip", ".+/\\d+")),
+                value("ip", "an address and not a name as ip", it -> it.is("ip", "[A-Za-z][A-Za-z0-9.-]*")),
+                value("cidr_netmask", "1 to 32 or a dotted mask as cidr_netmask",
                         it -> it.is("ip", IPV4) && it.isOther("cidr_netmask", " *(0*([1-9]|[12]\\d|3[0-2])|\\d+(\\.\\d+){3}) *")),
-                start("1 to 128 as cidr_netmask",
+                value("cidr_netmask", "1 to 128 as cidr_netmask",
                         it -> it.is("ip", IPV6) && it.isOther("cidr_netmask", " *(0*([1-9]\\d?|1[01]\\d|12[0-8])|\\d+(\\.\\d+){3}) *")),
                 start("nic for a link-local address", it -> it.is("ip", "(?i)fe80::.*") && it.lacks("nic")),
                 start("an IPv4 address for lvs_support", it -> it.is("ip", IPV6) && it.isOn("lvs_support")),
@@ -152,19 +160,23 @@ public final class AgentDemand {
     }
 
     private AgentDemand orElse(String consequence) {
-        return new AgentDemand(text, broken, Optional.of(consequence), promoted);
+        return new AgentDemand(text, parameter, broken, Optional.of(consequence), promoted);
     }
 
     private AgentDemand promoting(int most) {
-        return new AgentDemand(text, broken, otherwise, OptionalInt.of(most));
+        return new AgentDemand(text, parameter, broken, otherwise, OptionalInt.of(most));
     }
 
     private static AgentDemand start(String text, Predicate<AgentSetting> broken) {
-        return new AgentDemand(text, broken, Optional.empty(), OptionalInt.empty());
+        return new AgentDemand(text, Optional.empty(), broken, Optional.empty(), OptionalInt.empty());
     }
 
     private static AgentDemand form(String parameter, String pattern, String words) {
-        return start(words + " as " + parameter, it -> it.isOther(parameter, pattern));
+        return value(parameter, words + " as " + parameter, it -> it.isOther(parameter, pattern));
+    }
+
+    private static AgentDemand value(String parameter, String text, Predicate<AgentSetting> broken) {
+        return new AgentDemand(text, Optional.of(parameter), broken, Optional.empty(), OptionalInt.empty());
     }
 
     private static AgentDemand number(String parameter) {

@@ -68,6 +68,10 @@ final class CorosyncNumbers {
         return List.copyOf(numbers.unread);
     }
 
+    static boolean isSwitch(String option) {
+        return QUORUM_SWITCHES.contains(option) || option.equals("master_wins");
+    }
+
     private void lookForWord(String option, String value, boolean isCorosync2) {
         Optional<List<String>> all = Optional.ofNullable(WORDS.get(option))
                 .or(() -> Optional.of(RRP_MODES).filter(_ -> isCorosync2 && option.equals("rrp_mode")));
@@ -95,7 +99,7 @@ final class CorosyncNumbers {
         boolean read = NUMBER.matcher(value).matches() && new BigInteger(value).signum() >= 0
                 && new BigInteger(value).compareTo(BigInteger.valueOf(most)) <= 0;
         if (!read) {
-            String expected = most == SWITCH && !LINK.containsKey(option) ? "0 or 1" : "a whole number up to " + most;
+            String expected = isSwitch(option) ? "0 or 1" : "a whole number up to " + most;
             unread.add(new Unread(subjects, owner, option, value, expected, Optional.empty(), false));
         }
     }

@@ -30,82 +30,92 @@ public final class CorosyncRefusals {
         corosync = facts.topology().cluster().corosync();
     }
 
-    /// What is wrong, each as a clause.
-    public static Stream<String> of(Facts facts) {
+    /// Describes an option with which corosync does not start.
+    ///
+    /// @param text a clause
+    public record Refusal(String option, String text) {
+    }
+
+    public static Stream<Refusal> of(Facts facts) {
         CorosyncRefusals all = new CorosyncRefusals(facts);
         return Stream.of(all.version(), all.names(), all.times(), all.family(), all.multicast(),
                 all.corosync.links().stream().flatMap(all::link),
                 all.logging()).flatMap(each -> each);
     }
 
-    private Stream<String> version() {
+    private Stream<Refusal> version() {
         return when(corosync.leavesOut("totem.version", "2") || OTHER_VERSION.matcher(corosync.layout()).find(),
-                "totem does not say version: 2");
+                "version", "totem does not say version: 2");
     }
 
-    private Stream<String> names() {
+    private Stream<Refusal> names() {
         return facts.topology().all(ClusterNode.class).filter(_ -> facts.links().isKnet() && facts.links().count() > 1)
                 .filter(node -> Links.countOf(node) > 1 && corosync.leavesOut("name", node.name()))
-                .limit(1).map(node -> "with several links each node needs a name, and %s has none".formatted(node.name()));
+                .limit(1).map(node -> new Refusal("name",
+                        "with several links each node needs a name, and %s has none".formatted(node.name())));
     }
 
-    private Stream<String> times() {
+    private Stream<Refusal> times() {
         Totem totem = facts.totem();
         int tries = number("token_retransmits_before_loss_const").orElse(4);
         return Stream.concat(
                 when(!corosync.totem().containsKey("token_retransmit") && totem.effective() / (tries + 0.2) < SHORTEST,
+                        "token",
                         "a token timeout of %d ms leaves less than %d ms for each of %d retransmits".formatted(totem.effective(), SHORTEST,
                                 tries)),
                 number("join").filter(join -> join > totem.consensus()).stream()
-                        .map(join -> "join (%d ms) is longer than consensus (%d ms)".formatted(join, totem.consensus())));
+                        .map(join -> new Refusal("join",
+                                "join (%d ms) is longer than consensus (%d ms)".formatted(join, totem.consensus()))));
     }
 
-    private Stream<String> family() {
+    private Stream<Refusal> family() {
         String version = corosync.totem().getOrDefault("ip_version", "");
         return facts.topology().all(ClusterNode.class).flatMap(node -> node.addresses().stream()).filter(Addresses::isNumeric)
                 .filter(address -> version.equals(address.contains(":") ? "ipv4" : "ipv6")).limit(1)
-                .map(address -> "ip_version is %s, and a node has the address %s".formatted(version, address));
+                .map(address -> new Refusal("ip_version",
+                        "ip_version is %s, and a node has the address %s".formatted(version, address)));
     }
 
     /// Where no address is written, corosync makes one of the cluster's name.
-    private Stream<String> multicast() {
+    private Stream<Refusal> multicast() {
         String name = facts.topology().cluster().name();
         return when(facts.origins().corosync() && facts.links().transport().equals("udp")
                 && (name.isBlank() || corosync.leavesOut("totem.cluster_name", name))
                 && corosync.links().stream().map(Corosync.Link::options)
                         .noneMatch(options -> options.containsKey("mcastaddr") || "yes".equals(options.get("broadcast"))),
+                "mcastaddr",
                 "the transport udp needs a multicast address, and there is neither mcastaddr nor a cluster_name to make one of");
     }
 
-    private Stream<String> link(Corosync.Link link) {
+    private Stream<Refusal> link(Corosync.Link link) {
         boolean isMulticast = facts.links().transport().equals("udp");
         List<ClusterNode> nodes = facts.topology().all(ClusterNode.class).toList();
         int place = corosync.links().indexOf(link);
         return Stream.of(
                 when(!isMulticast && Numbers.integer(link.options().get("ttl")).filter(ttl -> ttl != 1).isPresent(),
-                        "link %d has a ttl, which only the transport udp takes".formatted(link.number())),
+                        "ttl", "link %d has a ttl, which only the transport udp takes".formatted(link.number())),
                 Stream.ofNullable(link.options().get("mcastaddr"))
                         .filter(address -> isMulticast && !"yes".equals(link.options().get("broadcast"))
                                 && Addresses.isIn(address, address.contains(":") ? "ff00::/8" : "224.0.0.0/4").equals(Optional.of(false)))
-                        .map("mcastaddr %s is no multicast address"::formatted),
+                        .map(address -> new Refusal("mcastaddr", "mcastaddr %s is no multicast address".formatted(address))),
                 when(facts.links().isKnet() && !corosync.layout().isEmpty() && place > 0 && !nodes.isEmpty()
                         && nodes.stream().allMatch(node -> node.addresses().size() > place && node.addresses().get(place).isEmpty()),
-                        "link %d has an interface section, and no node has an address on it".formatted(link.number())))
+                        "linknumber", "link %d has an interface section, and no node has an address on it".formatted(link.number())))
                 .flatMap(each -> each);
     }
 
-    private Stream<String> logging() {
+    private Stream<Refusal> logging() {
         return corosync.logging().entrySet().stream().flatMap(option -> Stream.ofNullable(LOGGING.get(option.getKey()))
                 .filter(words -> !words.contains(option.getValue()))
-                .map(words -> "%s in logging is \"%s\", and none of %s".formatted(option.getKey(), option.getValue(),
-                        Names.listed(words, words.size()))));
+                .map(words -> new Refusal(option.getKey(), "%s in logging is \"%s\", and none of %s".formatted(option.getKey(),
+                        option.getValue(), Names.listed(words, words.size())))));
     }
 
     private Optional<Integer> number(String option) {
         return Numbers.integer(corosync.totem().get(option));
     }
 
-    private static Stream<String> when(boolean isSo, String text) {
-        return isSo ? Stream.of(text) : Stream.empty();
+    private static Stream<Refusal> when(boolean isSo, String option, String text) {
+        return isSo ? Stream.of(new Refusal(option, text)) : Stream.empty();
     }
 }

@@ -83,7 +83,7 @@ public final class FencePaths {
         if (ignored.isPresent()) {
             return Verdict.of(Cause.DEVICE_IGNORED, ignored.get());
         }
-        Optional<String> refused = FenceValues.refused(device, timeouts).findFirst();
+        Optional<String> refused = FenceValues.refused(device, timeouts).map(FenceValues.Refusal::text).findFirst();
         if (refused.isPresent()) {
             return Verdict.of(Cause.WRONG_VALUE, refused.get());
         }

@@ -23,23 +23,33 @@ public final class FenceValues {
     private FenceValues() {
     }
 
-    /// What is wrong, each as a sentence without its full stop.
-    public static Stream<String> refused(FenceDevice device, FenceTimeouts timeouts) {
+    /// Describes a refused value.
+    ///
+    /// @param text a sentence without its full stop
+    public record Refusal(Kind kind, String parameter, String text) {
+    }
+
+    /// Distinguishes the reasons for a refusal.
+    public enum Kind { NOT_A_NUMBER, UNKNOWN_WORD, LONG_WAIT, URL }
+
+    public static Stream<Refusal> refused(FenceDevice device, FenceTimeouts timeouts) {
         Primitive primitive = device.primitive();
-        Stream<String> numbers = NUMBERS.stream()
+        Stream<Refusal> numbers = NUMBERS.stream()
                 .filter(name -> read(primitive, name).filter(value -> !value.matches("[+-]?[\\d.]+")).isPresent())
-                .map(name -> "%s needs a number without a unit as %s".formatted(device.name(), name));
-        Stream<String> words = WORDS.stream().filter(option -> read(primitive, option.getKey())
+                .map(name -> new Refusal(Kind.NOT_A_NUMBER, name, "%s needs a number without a unit as %s".formatted(device.name(), name)));
+        Stream<Refusal> words = WORDS.stream().filter(option -> read(primitive, option.getKey())
                 .filter(value -> option.getValue().stream().noneMatch(value::equalsIgnoreCase)).isPresent())
-                .map(option -> "%s needs one of %s as %s".formatted(device.name(), String.join(", ", option.getValue()), option.getKey()));
+                .map(option -> new Refusal(Kind.UNKNOWN_WORD, option.getKey(),
+                        "%s needs one of %s as %s".formatted(device.name(), String.join(", ", option.getValue()), option.getKey())));
         FenceTimeouts.Limit limit = timeouts.ofPacemaker(device);
-        Stream<String> late = Stream.of("delay", "power_wait").flatMap(name -> read(primitive, name).flatMap(Numbers::integer)
+        Stream<Refusal> late = Stream.of("delay", "power_wait").flatMap(name -> read(primitive, name).flatMap(Numbers::integer)
                 .filter(delay -> delay * 1000L >= limit.millis() && primitive.parameter("pcmk_off_timeout").isEmpty())
-                .map(delay -> "%s waits %ds (%s), and is given up after %s (%s)".formatted(device.name(), delay, name,
-                        Durations.seconds(limit.millis()), limit.option())).stream());
-        Stream<String> urls =
+                .map(delay -> new Refusal(Kind.LONG_WAIT, name, "%s waits %ds (%s), and is given up after %s (%s)"
+                        .formatted(device.name(), delay, name, Durations.seconds(limit.millis()), limit.option()))).stream());
+        Stream<Refusal> urls =
                 Stream.of("ip", "ipaddr").filter(name -> read(primitive, name).filter(value -> value.contains("://")).isPresent())
-                        .map(name -> "%s needs an address or a name, and no URL, as %s".formatted(device.name(), name));
+                        .map(name -> new Refusal(Kind.URL, name,
+                                "%s needs an address or a name, and no URL, as %s".formatted(device.name(), name)));
         return Stream.of(numbers, words, late, urls).flatMap(each -> each);
     }
 

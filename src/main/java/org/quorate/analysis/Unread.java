@@ -17,4 +17,9 @@ public record Unread(List<ElementId> subjects, String owner, String option, Stri
     public Unread {
         subjects = List.copyOf(subjects);
     }
+
+    /// Whether the option is one of corosync that takes 0 or 1.
+    public boolean isSwitch() {
+        return CorosyncNumbers.isSwitch(option);
+    }
 }

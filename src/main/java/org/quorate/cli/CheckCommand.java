@@ -20,7 +20,6 @@ import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.TextReport;
 import org.quorate.cli.output.ToolVerdict;
 import org.quorate.export.cib.CibElements;
-import org.quorate.finding.LeftOut;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Form;
@@ -166,8 +165,9 @@ final class CheckCommand implements Callable<Integer> {
     /// What is lost is a warning, what has another name there a note.
     private static List<ToolVerdict> upgrade(String target, Design design) throws Refusal {
         try {
-            return CibElements.inWordsOf(target, design).leftOut().stream().map(LeftOut::message).distinct().map(message ->
-                    new ToolVerdict(target, message.contains(" left out") ? Severity.WARNING : Severity.INFO, message)).toList();
+            return CibElements.changesFor(target, design).stream()
+                    .map(change -> new ToolVerdict(target, change.isLoss() ? Severity.WARNING : Severity.INFO, change.message()))
+                    .distinct().toList();
         } catch (IllegalArgumentException unknown) {
             throw new Refusal(unknown.getMessage());
         }

@@ -9,7 +9,6 @@ import org.quorate.designfile.Draft;
 import org.quorate.designfile.yaml.Place;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Finding;
-import org.quorate.finding.Mention;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.NamedText;
@@ -37,12 +36,11 @@ final class Misspelt {
     }
 
     private static boolean speaksOf(Set<String> lost, Finding finding) {
-        Mention mention = new Mention(finding.message(), Set.of());
-        return lost.stream().anyMatch(mention::has);
+        return finding.target().value().filter(lost::contains).isPresent();
     }
 
     private static FileProblem problem(Finding finding, Place place) {
-        String meant = finding.fixes().stream().map(fix -> fix.label() + ".").filter(label -> !label.startsWith("Remove")).findFirst()
+        String meant = finding.fixes().stream().map(fix -> fix.label() + ".").findFirst()
                 .or(() -> finding.because().stream().findFirst()).map(" "::concat).orElse("");
         return new FileProblem(Severity.ERROR, place.line(), place.column(), finding.rule() + " " + finding.message() + meant);
     }

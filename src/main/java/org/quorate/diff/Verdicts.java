@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.Drift;
 import org.quorate.analysis.Facts;
@@ -28,8 +27,6 @@ import org.quorate.text.Ranges;
 /// and how many nodes may fail; and what failures do to it.
 final class Verdicts {
 
-    private static final Pattern NUMBER = Pattern.compile("\\b\\d[\\d.,]*");
-
     private final Map<String, Verdict> all = new LinkedHashMap<>();
     private final Facts facts;
     /// what rules speak of
@@ -41,11 +38,15 @@ final class Verdicts {
     private final Design design;
 
     /// @param weight how much it counts against the design, for those that have a degree; else 1
-    private record Verdict(String topic, Severity severity, String text, int weight, List<ElementId> subjects) {
+    /// @param fault  equal for verdicts that differ only in their numbers
+    private record Verdict(String topic, Severity severity, String text, int weight, List<ElementId> subjects, String fault) {
+
+        Verdict(String topic, Severity severity, String text, int weight, List<ElementId> subjects) {
+            this(topic, severity, text, weight, subjects, topic);
+        }
 
         boolean isButForNumbers(Verdict other) {
-            return topic.equals(other.topic) && severity == other.severity
-                    && NUMBER.matcher(text).replaceAll("").equals(NUMBER.matcher(other.text).replaceAll(""));
+            return fault.equals(other.fault) && severity == other.severity;
         }
     }
 
@@ -60,7 +61,8 @@ final class Verdicts {
         found.findings().forEach(finding -> {
             points(finding.rule(), finding.subjects()).forEach(points::add);
             findings.putIfAbsent(key(finding), finding);
-            all.putIfAbsent(key(finding), new Verdict(finding.rule(), finding.severity(), finding.message(), 1, finding.subjects()));
+            all.putIfAbsent(key(finding),
+                    new Verdict(finding.rule(), finding.severity(), finding.message(), 1, finding.subjects(), finding.topic()));
         });
         found.muted().stream().map(CheckResult.Muted::finding).forEach(finding -> {
             points(finding.rule(), finding.subjects()).forEach(points::add);

@@ -14,8 +14,15 @@ import org.quorate.model.edit.Edit;
 /// @param fixes    what would remove it, the best one first
 /// @param meant    what its author probably meant, where that is no remedy because it does harm as long as something else is wrong
 /// @param each     whether it holds for each of the subjects by itself, so that one of them can be accepted and the others not
+/// @param caseId   which of the rule's cases it is; selects items of the rule's page
+/// @param target   the object and option that it concerns
 public record Finding(String rule, Severity severity, String message, List<ElementId> subjects, List<String> because,
-                      List<Fix> fixes, Optional<Edit> meant, boolean each) {
+                      List<Fix> fixes, Optional<Edit> meant, boolean each, Optional<String> caseId, FindingTarget target) {
+
+    public Finding(String rule, Severity severity, String message, List<ElementId> subjects, List<String> because, List<Fix> fixes,
+            Optional<Edit> meant, boolean each) {
+        this(rule, severity, message, subjects, because, fixes, meant, each, Optional.empty(), FindingTarget.of(subjects));
+    }
 
     public Finding(String rule, Severity severity, String message, List<ElementId> subjects, List<String> because, List<Fix> fixes) {
         this(rule, severity, message, subjects, because, fixes, Optional.empty(), false);
@@ -28,6 +35,25 @@ public record Finding(String rule, Severity severity, String message, List<Eleme
     }
 
     public Finding withBecause(List<String> newBecause) {
-        return new Finding(rule, severity, message, subjects, newBecause, fixes, meant, each);
+        return new Finding(rule, severity, message, subjects, newBecause, fixes, meant, each, caseId, target);
+    }
+
+    public Finding withMessage(String newMessage) {
+        return new Finding(rule, severity, newMessage, subjects, because, fixes, meant, each, caseId, target);
+    }
+
+    public Finding withoutFixes() {
+        return new Finding(rule, severity, message, subjects, because, List.of(), Optional.empty(), each, caseId, target);
+    }
+
+    /// Identifies the same finding in two checks. The records themselves differ, because edits are never equal.
+    public String key() {
+        return rule + " " + message + " " + subjects;
+    }
+
+    /// Identifies the same fault in two designs, even if its numbers differ. A finding without subject, case and option has only its key.
+    public String topic() {
+        return subjects.isEmpty() && caseId.isEmpty() && target.isWhole() ? key()
+                : rule + " " + caseId.orElse("") + " " + subjects + " " + target.option().or(target::value).orElse("");
     }
 }

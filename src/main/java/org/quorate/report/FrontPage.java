@@ -297,7 +297,7 @@ final class FrontPage {
             return Prevention.of(review.design(), review.facts())
                     .against(List.of(events), List.of(review.whatIf().next(review.whatIf().running(), events)), () -> false).suggestions()
                     .stream().findFirst().map(suggestion -> Html.of("small", suggestion.sentence(),
-                            suggestion.sentence().startsWith("Allow ") ? " That needs its software and its data there." : ""));
+                            suggestion.caveat().map(" "::concat).orElse("")));
         });
     }
 

@@ -60,7 +60,7 @@ public record Cause(Finding finding, List<Finding> consequences) {
 
     private static Cause tried(Finding finding, Checker checker, Design design, List<Finding> findings, Set<String> rules) {
         List<Finding> left = checker.findings(correction(finding).orElseThrow().apply(design), rules);
-        if (left.stream().map(Correction::key).anyMatch(Correction.key(finding)::equals)) {
+        if (left.stream().map(Finding::key).anyMatch(finding.key()::equals)) {
             return new Cause(finding, List.of());
         }
         Set<String> open = left.stream().map(Cause::about).collect(Collectors.toSet());

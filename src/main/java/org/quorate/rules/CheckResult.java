@@ -37,10 +37,10 @@ public record CheckResult(List<Finding> findings, List<Muted> muted, List<Unjudg
 
     /// Without what another result has found or accepted too.
     public CheckResult beyond(CheckResult other) {
-        Set<String> told = Stream.concat(other.findings.stream(), other.muted.stream().map(Muted::finding)).map(Correction::key)
+        Set<String> told = Stream.concat(other.findings.stream(), other.muted.stream().map(Muted::finding)).map(Finding::key)
                 .collect(Collectors.toSet());
-        return new CheckResult(findings.stream().filter(finding -> !told.contains(Correction.key(finding))).toList(),
-                muted.stream().filter(each -> !told.contains(Correction.key(each.finding()))).toList(), unjudged);
+        return new CheckResult(findings.stream().filter(finding -> !told.contains(finding.key())).toList(),
+                muted.stream().filter(each -> !told.contains(each.finding().key())).toList(), unjudged);
     }
 
     /// The errors as an exported text tells them, a sentence each.

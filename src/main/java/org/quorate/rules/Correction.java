@@ -29,9 +29,10 @@ public record Correction(Finding finding, Fix fix, List<Finding> settled, List<F
 
     static Correction of(Finding finding, Fix fix, List<Finding> before, List<Finding> after) {
         List<Finding> shown = without(after, before);
-        List<String> staying = shown.stream().map(Correction::butForNumbers).toList();
+        // a finding that comes back with other numbers is not fixed
+        List<String> staying = shown.stream().map(Finding::topic).toList();
         return new Correction(finding, fix, without(before, after).stream()
-                .filter(other -> !other.equals(finding) && !staying.contains(butForNumbers(other)))
+                .filter(other -> !other.equals(finding) && !staying.contains(other.topic()))
                 .filter(other -> !RuleSuppression.hides(shown, other)).toList(), shown);
     }
 
@@ -46,11 +47,6 @@ public record Correction(Finding finding, Fix fix, List<Finding> settled, List<F
                                 && !Collections.disjoint(known.subjects(), fresh.subjects())));
     }
 
-    /// A finding that comes back with other numbers is not settled.
-    private static String butForNumbers(Finding finding) {
-        return words(finding).replaceAll("(?<= )\\d+", "") + finding.subjects();
-    }
-
     private static List<Finding> without(List<Finding> findings, List<Finding> others) {
         List<String> known = others.stream().map(Correction::words).toList();
         return findings.stream().filter(finding -> !known.contains(words(finding))).toList();
@@ -59,10 +55,5 @@ public record Correction(Finding finding, Fix fix, List<Finding> settled, List<F
     /// A finding that reads as before is neither settled nor new, although it may have another subject by now.
     private static String words(Finding finding) {
         return finding.rule() + " " + finding.message();
-    }
-
-    /// What makes two findings the same in two designs: their remedies are never equal.
-    static String key(Finding finding) {
-        return finding.rule() + " " + finding.message() + " " + finding.subjects();
     }
 }

@@ -51,8 +51,8 @@ public final class Fixer {
         List<Finding> findings = checker.check(design).findings();
         for (List<Finding> round = round(current, findings, only, decided); !round.isEmpty(); round = round(current, findings, only, decided)) {
             for (Finding planned : round) {
-                Optional<Finding> open = findings.stream().filter(each -> Correction.key(each).equals(Correction.key(planned))).findFirst();
-                if (open.isEmpty() || open.get().fixes().isEmpty() || !decided.add(Correction.key(planned))) {
+                Optional<Finding> open = findings.stream().filter(each -> each.key().equals(planned.key())).findFirst();
+                if (open.isEmpty() || open.get().fixes().isEmpty() || !decided.add(planned.key())) {
                     continue;
                 }
                 Optional<Fix> fix = decision.on(open.get());
@@ -61,7 +61,7 @@ public final class Fixer {
                     List<Finding> after = checker.check(changed).findings();
                     Correction correction = Correction.of(open.get(), fix.orElseThrow(), findings, after);
                     if (!asked && correction.harmsFencing(findings)) {
-                        withheld.add(Correction.key(planned));
+                        withheld.add(planned.key());
                         continue;
                     }
                     applied.add(correction);
@@ -71,20 +71,20 @@ public final class Fixer {
             }
         }
         return new Fixed(current, applied, findings.stream().filter(finding -> isMeant(finding, only))
-                .filter(finding -> isChoice(finding) || withheld.contains(Correction.key(finding))).toList());
+                .filter(finding -> isChoice(finding) || withheld.contains(finding.key())).toList());
     }
 
     /// those that offer remedies, the one whose remedy settles most first; see [ActivatingFixes] for those that wait unless their rule is named
     private List<Finding> round(Design design, List<Finding> findings, List<String> only, Set<String> decided) {
         List<Finding> open = findings.stream().filter(finding -> !finding.fixes().isEmpty() && isMeant(finding, only))
-                .filter(finding -> !decided.contains(Correction.key(finding)))
+                .filter(finding -> !decided.contains(finding.key()))
                 .filter(finding -> !only.isEmpty() || ActivatingFixes.awaited(finding, findings).isEmpty()).toList();
         if (open.size() < 2) {
             return open;
         }
         Map<String, Integer> left = new HashMap<>();
-        open.forEach(finding -> left.put(Correction.key(finding), left(design, finding)));
-        return open.stream().sorted(ActivatingFixes.LAST.thenComparingInt(finding -> left.get(Correction.key(finding)))).toList();
+        open.forEach(finding -> left.put(finding.key(), left(design, finding)));
+        return open.stream().sorted(ActivatingFixes.LAST.thenComparingInt(finding -> left.get(finding.key()))).toList();
     }
 
     private int left(Design design, Finding finding) {

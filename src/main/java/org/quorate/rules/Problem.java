@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.quorate.finding.Finding;
+import org.quorate.finding.FindingTarget;
 import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.model.Element;
@@ -21,8 +23,16 @@ import org.quorate.model.edit.Edit;
 /// @param severity where the rule itself departs from its page's severity
 /// @param meant    what its author probably meant, where that is no remedy
 /// @param part     the same for some of the subjects; empty: they belong together
+/// @param caseId   which of the rule's cases it is
+/// @param target   the object and option that it concerns
 public record Problem(String message, List<ElementId> subjects, List<String> because, List<Fix> fixes,
-                      Optional<Severity> severity, Optional<Edit> meant, Optional<Function<Predicate<ElementId>, Optional<Problem>>> part) {
+                      Optional<Severity> severity, Optional<Edit> meant, Optional<Function<Predicate<ElementId>, Optional<Problem>>> part,
+                      Optional<String> caseId, FindingTarget target) {
+
+    public Problem(String message, List<ElementId> subjects, List<String> because, List<Fix> fixes, Optional<Severity> severity,
+            Optional<Edit> meant, Optional<Function<Predicate<ElementId>, Optional<Problem>>> part) {
+        this(message, subjects, because, fixes, severity, meant, part, Optional.empty(), FindingTarget.of(subjects));
+    }
 
     public Problem(String message, List<ElementId> subjects, List<String> because, List<Fix> fixes, Optional<Severity> severity,
             Optional<Edit> meant) {
@@ -39,7 +49,7 @@ public record Problem(String message, List<ElementId> subjects, List<String> bec
             return some.isEmpty() ? Optional.empty() : Optional.of(alike(some, words));
         };
         return new Problem(problem.message(), problem.subjects(), problem.because(), problem.fixes(), problem.severity(), problem.meant(),
-                Optional.of(part));
+                Optional.of(part), problem.caseId(), problem.target());
     }
 
     public Problem(String message, List<ElementId> subjects, List<String> because, List<Fix> fixes, Optional<Severity> severity) {
@@ -62,14 +72,14 @@ public record Problem(String message, List<ElementId> subjects, List<String> bec
 
     /// With one more fact that it follows from.
     public Problem because(String fact) {
-        return new Problem(message, subjects, appended(because, fact), fixes, severity, meant);
+        return with(appended(because, fact), fixes, severity, meant);
     }
 
     /// With one more remedy.
     ///
     /// @param label a verb and its object
     public Problem fix(String label, Edit edit) {
-        return new Problem(message, subjects, because, appended(fixes, new Fix(label, edit, false)), severity, meant);
+        return with(because, appended(fixes, new Fix(label, edit, false)), severity, meant);
     }
 
     /// With a remedy whose edit names it.
@@ -80,7 +90,7 @@ public record Problem(String message, List<ElementId> subjects, List<String> bec
     /// With one more of the answers between which a person has to choose: nothing says which node is to survive, an administrator may
     /// have meant what is there, or the remedy needs work outside of the files.
     public Problem choice(String label, Edit edit) {
-        return new Problem(message, subjects, because, appended(fixes, new Fix(label, edit, true)), severity, meant);
+        return with(because, appended(fixes, new Fix(label, edit, true)), severity, meant);
     }
 
     /// With an answer whose edit names it.
@@ -90,15 +100,59 @@ public record Problem(String message, List<ElementId> subjects, List<String> bec
 
     /// With what was probably meant and cannot be offered. It shows which other findings have the same cause.
     public Problem meant(Edit edit) {
-        return new Problem(message, subjects, because, fixes, severity, Optional.of(edit));
+        return with(because, fixes, severity, Optional.of(edit));
     }
 
     public Problem as(Severity other) {
-        return new Problem(message, subjects, because, fixes, Optional.of(other), meant);
+        return with(because, fixes, Optional.of(other), meant);
+    }
+
+    /// With the id of its case, which selects the items of *Why* and *Remedy* on the rule's page.
+    public Problem withCase(String id) {
+        return new Problem(message, subjects, because, fixes, severity, meant, mapped(each -> each.withCase(id)), Optional.of(id), target);
+    }
+
+    /// Concerning an option of the first subject, or of the cluster if there is no subject.
+    public Problem at(String option) {
+        return concerning(subjects.stream().findFirst(), Optional.of(option), Optional.empty());
+    }
+
+    /// The same for an option that can occur several times, such as the timeout of an operation.
+    public Problem at(String option, String value) {
+        return concerning(subjects.stream().findFirst(), Optional.of(option), Optional.of(value));
+    }
+
+    /// Concerning a name or an address in the first subject, whichever option contains it.
+    public Problem atValue(String value) {
+        return concerning(subjects.stream().findFirst(), Optional.empty(), Optional.of(value));
+    }
+
+    /// Concerning an operation of the first subject.
+    public Problem atOperation(String name) {
+        return at(FindingTarget.OPERATION, name);
+    }
+
+    /// Concerning an option of the cluster, although it has subjects.
+    public Problem atCluster(String option) {
+        return concerning(Optional.empty(), Optional.of(option), Optional.empty());
+    }
+
+    private Problem concerning(Optional<ElementId> object, Optional<String> option, Optional<String> value) {
+        return new Problem(message, subjects, because, fixes, severity, meant,
+                mapped(each -> each.concerning(object.flatMap(_ -> each.subjects.stream().findFirst()), option, value)), caseId,
+                new FindingTarget(object, option, value));
+    }
+
+    private Optional<Function<Predicate<ElementId>, Optional<Problem>>> mapped(UnaryOperator<Problem> change) {
+        return part.map(split -> which -> split.apply(which).map(change));
+    }
+
+    private Problem with(List<String> facts, List<Fix> answers, Optional<Severity> judged, Optional<Edit> intended) {
+        return new Problem(message, subjects, facts, answers, judged, intended, Optional.empty(), caseId, target);
     }
 
     Finding finding(String rule, Severity judged) {
-        return new Finding(rule, judged, message, subjects, because, fixes, meant, part.isPresent());
+        return new Finding(rule, judged, message, subjects, because, fixes, meant, part.isPresent(), caseId, target);
     }
 
     private static <T> List<T> appended(List<T> list, T last) {

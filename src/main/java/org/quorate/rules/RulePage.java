@@ -8,21 +8,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 
 /// What a rule says to people: the one place for its title, severity, reason, remedy and source.
 ///
 /// The text is Markdown in a fixed form: a heading with id and title, a list with severity, kind and harm, a summary of one line,
-/// then the sections `Why`, `Remedy`, `When to ignore`, `Examples` (two items, `Bad:` and `Good:`) and `Source`.
+/// then the sections `Why`, `Remedy` (or `Fix`), `When to ignore`, `Examples` (two items, `Bad:` and `Good:`) and `Source`.
 ///
 /// @param harm     what follows when the rule is not kept; a rule of others may not say it
 /// @param sections texts by heading, in their order
-/// @param markdown the whole page
+/// @param markdown the whole page, without case ids
 public record RulePage(String id, String title, Severity severity, Kind kind, Optional<Harm> harm, String summary,
                        Map<String, String> sections, String markdown) {
 
@@ -32,7 +30,6 @@ public record RulePage(String id, String title, Severity severity, Kind kind, Op
             "# (?<id>[A-Z]{3}-\\d\\d) (?<title>.+)\n\n- Severity: (?<severity>\\w+)\n- Kind: (?<kind>[\\w ]+)\n"
                     + "(?:- Harm: (?<harm>[\\w-]+)\n)?\n(?<summary>.+)\n");
     private static final Pattern SECTION = Pattern.compile("^## (.+)\n\n([\\s\\S]*?)(?=\n*^## |\\s*\\z)", Pattern.MULTILINE);
-    private static final Pattern CASE = Pattern.compile("(?m)^- \"(?<words>[^\"]+(?:\", \"[^\"]+)*)\": (?<text>.+)");
     private static final Pattern EXAMPLES = Pattern.compile("- Bad: (?<bad>.+)\n- Good: (?<good>.+)");
 
     /// Who looks after the rule.
@@ -69,13 +66,14 @@ public record RulePage(String id, String title, Severity severity, Kind kind, Op
         Map<String, String> sections = new LinkedHashMap<>();
         Matcher section = SECTION.matcher(markdown);
         while (section.find()) {
-            sections.put(section.group(1), section.group(2).strip());
+            sections.put(section.group(1).equals("Fix") ? "Remedy" : section.group(1), section.group(2).strip());
         }
         if (!List.copyOf(sections.keySet()).equals(SECTIONS)) {
             throw new IllegalArgumentException(id + " has the sections " + sections.keySet() + " and not " + SECTIONS);
         }
         return new RulePage(id, head.group("title"), severity(id, head.group("severity")), kind(id, head.group("kind")),
-                Optional.ofNullable(head.group("harm")).map(word -> harm(id, word)), head.group("summary"), sections, markdown);
+                Optional.ofNullable(head.group("harm")).map(word -> harm(id, word)), head.group("summary"), sections,
+                PageSection.withoutCaseIds(markdown));
     }
 
     /// The page of a rule, `/rules/ID.md` where the class comes from.
@@ -108,32 +106,21 @@ public record RulePage(String id, String title, Severity severity, Kind kind, Op
     }
 
     public String why() {
-        return section("Why");
+        return PageSection.withoutCaseIds(section("Why"));
     }
 
     public String fix() {
-        return section("Remedy");
+        return PageSection.withoutCaseIds(section("Remedy"));
     }
 
     /// Why one finding matters.
     public String why(Finding finding) {
-        return forCase(why(), finding);
+        return new PageSection(section("Why")).of(finding);
     }
 
     /// What to do about one finding.
     public String fix(Finding finding) {
-        return forCase(fix(), finding);
-    }
-
-    /// Where a rule finds different things, a section has a list, and each item begins with words of the findings that it is for:
-    /// `- "is never promoted", "no role": Have a clone…`. A finding gets the first item that fits, or else what stands outside of the list.
-    private static String forCase(String section, Finding finding) {
-        String said = finding.message() + " " + String.join(" ", finding.because());
-        List<MatchResult> cases = CASE.matcher(section).results().toList();
-        String common = CASE.matcher(section).replaceAll("").strip();
-        Optional<String> own = cases.stream().filter(item -> Stream.of(item.group("words").split("\", \"")).anyMatch(said::contains))
-                .map(item -> item.group("text")).findFirst();
-        return own.orElse(common.isEmpty() ? section : common);
+        return new PageSection(section("Remedy")).of(finding);
     }
 
     public String whenToIgnore() {

@@ -23,6 +23,11 @@ public final class Unmanaged {
                 || NvSet.text(meta, MAINTENANCE).filter(CibBoolean::isTrue).isPresent();
     }
 
+    /// Returns the option that makes a resource unmanaged.
+    public static String option(List<NvSet> meta) {
+        return NvSet.text(meta, IS_MANAGED).filter(CibBoolean::isFalse).isPresent() ? IS_MANAGED : MAINTENANCE;
+    }
+
     /// The same without what keeps the cluster from it.
     public static List<NvSet> without(List<NvSet> meta) {
         return NvSet.with(NvSet.with(meta, IS_MANAGED, Optional.empty()), MAINTENANCE, Optional.empty());

@@ -135,7 +135,7 @@ final class RemedyLaw {
 
     private static List<String> broken(Finding finding, Standing before, Standing after, Optional<CrmSimulate> tool) {
         List<String> broken = new ArrayList<>();
-        if (after.findings.stream().anyMatch(left -> Correction.key(left).equals(Correction.key(finding)))) {
+        if (after.findings.stream().anyMatch(left -> left.key().equals(finding.key()))) {
             broken.add("the finding stays");
         }
         String hidden = HIDDEN.getOrDefault(finding.rule(), "");

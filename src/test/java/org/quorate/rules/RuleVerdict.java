@@ -32,9 +32,9 @@ public final class RuleVerdict {
                 .map(problem -> problem.finding(rule.id(), problem.severity().orElseGet(() -> rule.page().severity()))).toList();
         PredictionLaw.hold(design, findings);
         findings.forEach(finding -> assertThat(rule.page().why(finding)).as("the page has a reason for: %s %s", rule.id(), finding.message())
-                .doesNotStartWith("- \""));
+                .doesNotStartWith("- "));
         findings.stream().filter(finding -> finding.fixes().isEmpty()).forEach(finding ->
-                assertThat(rule.page().fix(finding)).as("the page has a remedy for: %s %s", rule.id(), finding.message()).doesNotStartWith("- \""));
+                assertThat(rule.page().fix(finding)).as("the page has a remedy for: %s %s", rule.id(), finding.message()).doesNotStartWith("- "));
     }
 
     public static RuleVerdict of(Rule rule, Designs designs) {
@@ -67,6 +67,18 @@ public final class RuleVerdict {
     /// These messages, in this order, and no others.
     public RuleVerdict finds(String... messages) {
         assertThat(problems).extracting(Problem::message).containsExactly(messages);
+        return this;
+    }
+
+    /// Problems of these cases, in this order, and no others.
+    public RuleVerdict findsCases(String... ids) {
+        assertThat(problems).extracting(problem -> problem.caseId().orElse("")).containsExactly(ids);
+        return this;
+    }
+
+    /// The option that the first problem concerns.
+    public RuleVerdict at(String option) {
+        assertThat(problems.getFirst().target().option()).contains(option);
         return this;
     }
 

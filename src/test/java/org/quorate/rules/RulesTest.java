@@ -67,6 +67,15 @@ class RulesTest {
         assertThat(page.markdown()).as("tone").doesNotContain("please", "!", "TODO");
     }
 
+    @ParameterizedTest
+    @MethodSource("checks")
+    void itemsOfAPageAreSelectedByCasesOfItsRule(Rule rule) throws IOException {
+        String source = Files.readString(Path.of("src/main/java", rule.getClass().getName().replace('.', '/') + ".java"));
+        assertThat(rule.page().markdown()).doesNotContain("\n- \"", "<!--");
+        assertThat(rule.page().sections().values().stream().flatMap(section -> new PageSection(section).caseIds().stream()))
+                .allSatisfy(id -> assertThat(source).as("case %s", id).contains('"' + id + '"'));
+    }
+
     @Test
     void everyPageBelongsToARule() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("src/main/resources/rules"))) {

@@ -1,7 +1,6 @@
 package org.quorate.app.lesson;
 
 import java.util.List;
-import java.util.Optional;
 import org.quorate.finding.Finding;
 import org.quorate.rules.CheckResult;
 
@@ -34,14 +33,9 @@ public final class FindingsVisibility {
         return switch (findings) {
             case ALL -> result;
             case WITHOUT_REMEDIES ->
-                    new CheckResult(result.findings().stream().map(FindingsVisibility::withoutRemedy).toList(), result.muted(),
+                    new CheckResult(result.findings().stream().map(Finding::withoutFixes).toList(), result.muted(),
                             result.unjudged());
             case NONE -> new CheckResult(List.of(), List.of(), List.of());
         };
-    }
-
-    private static Finding withoutRemedy(Finding finding) {
-        return new Finding(finding.rule(), finding.severity(), finding.message(), finding.subjects(), finding.because(), List.of(),
-                Optional.empty(), finding.each());
     }
 }

@@ -26,9 +26,4 @@ record Judged(Design design, Names names, Checker checker, CheckResult result, L
     static String sentence(Finding finding) {
         return finding.message().replaceFirst("\\.$", "");
     }
-
-    /// What makes two findings of different runs the same.
-    static String key(Finding finding) {
-        return finding.rule() + " " + finding.message() + " " + finding.subjects();
-    }
 }

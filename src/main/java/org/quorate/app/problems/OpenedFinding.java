@@ -40,7 +40,7 @@ final class OpenedFinding extends StackPane {
     }
 
     boolean isOf(Finding other) {
-        return Judged.key(finding).equals(Judged.key(other));
+        return finding.key().equals(other.key());
     }
 
     RemedyPart remedy() {

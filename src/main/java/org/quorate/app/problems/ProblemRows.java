@@ -230,7 +230,7 @@ final class ProblemRows {
 
     private Optional<Integer> rowOf(Finding finding) {
         for (int i = 0; i < view.getItems().size(); i++) {
-            if (view.getItems().get(i) instanceof Row.Problem problem && Judged.key(problem.finding()).equals(Judged.key(finding))) {
+            if (view.getItems().get(i) instanceof Row.Problem problem && problem.finding().key().equals(finding.key())) {
                 return Optional.of(i);
             }
         }

@@ -3,8 +3,6 @@ package org.quorate.app.problems;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -19,6 +17,7 @@ import org.quorate.app.control.Icons;
 import org.quorate.app.control.Labels;
 import org.quorate.app.finding.Severities;
 import org.quorate.finding.Finding;
+import org.quorate.finding.FindingTarget;
 import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.text.Count;
@@ -27,9 +26,6 @@ import org.quorate.text.Count;
 final class RemedyPart extends VBox {
 
     private static final int LINES = 8;
-    /// `on-fail=ignore`, `migration-threshold is 1`
-    private static final Pattern SETTING = Pattern.compile("\\b[a-z]+(?:[-_][a-z]+)+(?==| is \\d)");
-    private static final Pattern OF_OPERATIONS = Pattern.compile("\\b(monitor|on-fail|operation)");
 
     private final Consumer<Fix> apply;
     /// those of all remedies, one over the other, so that a choice changes no height and moves nothing
@@ -63,15 +59,15 @@ final class RemedyPart extends VBox {
         return switch (finding.rule()) {
             case "FEN-02", "FEN-03", "FEN-04" -> Optional.of(Command.FENCE_ALL);
             case "REM-25" -> Optional.of(Command.NUMBER_ADDRESSES);
-            case "NET-13" -> Optional.of(Command.NUMBER_ADDRESSES).filter(_ -> finding.message().contains("no address"));
+            case "NET-13" -> Optional.of(Command.NUMBER_ADDRESSES).filter(_ -> finding.caseId().equals(Optional.of("no-address")));
             default -> Optional.empty();
         };
     }
 
     /// The setting or the component of its object at which the inspector is opened.
     static String field(Finding finding) {
-        return SETTING.matcher(finding.message()).results().findFirst().map(MatchResult::group)
-                .orElse(OF_OPERATIONS.matcher(finding.message()).find() ? "operationSet" : "instanceAttributes");
+        return finding.target().option().map(option -> option.equals(FindingTarget.OPERATION) ? "operationSet" : option)
+                .orElse("instanceAttributes");
     }
 
     /// Shows what was found by trying.

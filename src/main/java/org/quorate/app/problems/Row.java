@@ -61,7 +61,7 @@ sealed interface Row {
 
         @Override
         public String key() {
-            return Judged.key(finding);
+            return finding.key();
         }
 
         @Override
@@ -86,7 +86,7 @@ sealed interface Row {
 
         @Override
         public String key() {
-            return "accepted " + Judged.key(muted.finding());
+            return "accepted " + muted.finding().key();
         }
 
         @Override

@@ -21,7 +21,7 @@ final class DelaysPerNode implements Rewriting.Step {
         if (!element.name().equals("nvpair") || !"pcmk_delay_base".equals(element.attributes().get("name")) || !value.contains(":")) {
             return List.of(element);
         }
-        rewriting.tell(element, place,
+        rewriting.lose(element, place,
                 "pcmk_delay_base=%s is left out: before 2.1.2 Pacemaker knows no delay for each node, and would not wait."
                         .formatted(value));
         return List.of();

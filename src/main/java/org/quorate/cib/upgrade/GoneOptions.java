@@ -41,7 +41,7 @@ final class GoneOptions implements Rewriting.Step {
         if (!date.attributes().containsKey("moon")) {
             return date;
         }
-        rewriting.tell(date, place, "The phase of the moon is left out of a date: Pacemaker 3.0 no longer follows it. Name the days before.");
+        rewriting.lose(date, place, "The phase of the moon is left out of a date: Pacemaker 3.0 no longer follows it. Name the days before.");
         return rewriting.without(date, "moon");
     }
 
@@ -86,7 +86,7 @@ final class GoneOptions implements Rewriting.Step {
     }
 
     private List<XmlElement> dropped(XmlElement element, Rewriting.Place place, String what, String why) {
-        rewriting.tell(element, place, "%s is left out: %s.".formatted(what, why));
+        rewriting.lose(element, place, "%s is left out: %s.".formatted(what, why));
         return List.of();
     }
 }

@@ -70,7 +70,7 @@ final class GoneResources implements Rewriting.Step {
         String id = element.attribute("id").orElse("");
         gone.add(id);
         source(element).all().filter(inner -> inner.name().equals("primitive")).flatMap(inner -> inner.attribute("id").stream()).forEach(gone::add);
-        rewriting.tell(element, place, "%s is left out: %s.".formatted(id, why));
+        rewriting.lose(element, place, "%s is left out: %s.".formatted(id, why));
         return List.of();
     }
 }

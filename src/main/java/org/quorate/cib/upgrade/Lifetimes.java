@@ -27,7 +27,7 @@ final class Lifetimes implements Rewriting.Step {
         String id = element.attribute("id").orElse("");
         XmlElement without = rewriting.with(element, element.children().stream().filter(child -> !child.name().equals("lifetime")).toList());
         if (!element.name().equals("rsc_location")) {
-            rewriting.tell(element, place, "The lifetime of %s is left out: Pacemaker 3.0 has none there, and the constraint always counts.".formatted(id));
+            rewriting.lose(element, place, "The lifetime of %s is left out: Pacemaker 3.0 has none there, and the constraint always counts.".formatted(id));
             return List.of(without);
         }
         rewriting.tell(element, place, "The lifetime of %s is written as a part of its rule.".formatted(id));

@@ -48,7 +48,7 @@ final class OldDefaults implements Rewriting.Step {
         if (RESOURCE.containsKey(name)) {
             boolean failure = name.equals("default-resource-failure-stickiness");
             if (failure && !pair.attribute("value").equals(Optional.of("-INFINITY"))) {
-                rewriting.tell(pair, place, written + " is left out: migration-threshold takes its place.");
+                rewriting.lose(pair, place, written + " is left out: migration-threshold takes its place.");
                 return List.of();
             }
             moved(pair, place, resourceDefaults, RESOURCE.getOrDefault(name, name), failure ? Optional.of("1") : Optional.empty(), "rsc_defaults");

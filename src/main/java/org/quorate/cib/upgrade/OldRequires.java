@@ -74,7 +74,7 @@ final class OldRequires implements Rewriting.Step {
                 .anyMatch(pair -> isNamed(pair, REQUIRES));
         String name = resource.attribute("id").orElse("");
         if (own || counts.isEmpty()) {
-            rewriting.tell(resource, place, "requires of operations of %s is left out: it has no effect.".formatted(name));
+            rewriting.lose(resource, place, "requires of operations of %s is left out: it has no effect.".formatted(name));
             return resource;
         }
         rewriting.tell(resource, place, "requires of an operation of %s is written as that of the resource.".formatted(name));

@@ -100,7 +100,7 @@ final class OldWords implements Rewriting.Step {
     }
 
     private List<XmlElement> dropped(XmlElement pair, Rewriting.Place place, String why) {
-        rewriting.tell(pair, place, "%s is left out: %s.".formatted(pair.attribute("name").orElse(""), why));
+        rewriting.lose(pair, place, "%s is left out: %s.".formatted(pair.attribute("name").orElse(""), why));
         return List.of();
     }
 
@@ -108,7 +108,7 @@ final class OldWords implements Rewriting.Step {
         XmlElement changed = constraint;
         for (String attribute : List.of("score-attribute", "score-attribute-mangle")) {
             if (changed.attribute(attribute).isPresent()) {
-                rewriting.tell(constraint, place, attribute + " is left out: it never had an effect.");
+                rewriting.lose(constraint, place, attribute + " is left out: it never had an effect.");
                 changed = rewriting.without(changed, attribute);
             }
         }

@@ -138,8 +138,17 @@ final class Rewriting {
 
     /// Says a change of an element, which counts for the object that the element belongs to.
     void tell(XmlElement element, Place place, String message) {
+        add(element, place, message, false);
+    }
+
+    /// Records that an element, or a part of it, is dropped.
+    void lose(XmlElement element, Place place, String message) {
+        add(element, place, message, true);
+    }
+
+    private void add(XmlElement element, Place place, String message, boolean isLoss) {
         List<XmlElement> chain = Stream.concat(Stream.of(element), place.ancestors().reversed().stream())
                 .map(each -> sources.getOrDefault(each, each)).toList();
-        changes.add(new Upgrade.Change(chain, message));
+        changes.add(new Upgrade.Change(chain, message, isLoss));
     }
 }

@@ -18,7 +18,8 @@ public record Upgrade(XmlElement configuration, Map<XmlElement, XmlElement> sour
     ///
     /// @param about   the element and what contains it, from the inside out
     /// @param message a sentence
-    public record Change(List<XmlElement> about, String message) {
+    /// @param isLoss  whether something is dropped, and not only written differently
+    public record Change(List<XmlElement> about, String message, boolean isLoss) {
 
         public Change {
             about = List.copyOf(about);
@@ -36,7 +37,8 @@ public record Upgrade(XmlElement configuration, Map<XmlElement, XmlElement> sour
         Map<XmlElement, XmlElement> all = new IdentityHashMap<>(sources);
         other.sources.forEach((after, before) -> all.put(after, source(before)));
         List<Change> both = new ArrayList<>(changes);
-        other.changes.forEach(change -> both.add(new Change(change.about().stream().map(this::source).toList(), change.message())));
+        other.changes.forEach(change -> both
+                .add(new Change(change.about().stream().map(this::source).toList(), change.message(), change.isLoss())));
         return new Upgrade(other.configuration, all, both);
     }
 

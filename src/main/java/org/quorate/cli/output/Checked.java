@@ -34,8 +34,7 @@ public record Checked(String name, Design design, Rules rules, CheckResult resul
     List<Finding> deciding() {
         return Stream.concat(result.findings().stream(), ifNothingElse.filter(_ -> isBuilt).stream()
                 .flatMap(whole -> whole.result.findings().stream())
-                .map(each -> new Finding(each.rule(), each.severity(), each.message() + " (If the cluster has nothing else.)", each.subjects(),
-                        each.because(), each.fixes())))
+                .map(each -> each.withMessage(each.message() + " (If the cluster has nothing else.)")))
                 .toList();
     }
 

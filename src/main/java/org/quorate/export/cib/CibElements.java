@@ -61,6 +61,12 @@ public record CibElements(XmlElement root, List<LeftOut> leftOut, Function<XmlEl
                 element -> outline.origin(upgrade.source(element)));
     }
 
+    /// Lists what an upgrade to a target drops or changes.
+    public static List<Upgrade.Change> changesFor(String target, Design design) {
+        CibOutline outline = CibOutline.of(design.topology(), NodeIds.of(design.topology()), Optional.empty(), List.of());
+        return Schema.of(design, Optional.of(target)).upgrade(outline.configuration()).orElseThrow().changes();
+    }
+
     /// of the innermost object that the change is in
     private static LeftOut told(CibOutline outline, Upgrade.Change change) {
         return change.about().stream().flatMap(element -> outline.origin(element).stream()).findFirst()

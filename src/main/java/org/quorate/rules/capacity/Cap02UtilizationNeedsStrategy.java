@@ -28,6 +28,7 @@ final class Cap02UtilizationNeedsStrategy implements Rule {
         return demanding.isEmpty() ? Stream.empty()
                 : Stream.of(Problem.of("%s %s a utilization, and placement-strategy is default."
                         .formatted(Names.first(demanding.stream().map(Element::name).toList(), 3), Count.form(demanding.size(), "has", "have")),
-                        demanding.stream().map(Primitive::id).toList()).fix(Remedy.setProperty("placement-strategy", "balanced")));
+                        demanding.stream().map(Primitive::id).toList())
+                        .atCluster("placement-strategy").fix(Remedy.setProperty("placement-strategy", "balanced")));
     }
 }

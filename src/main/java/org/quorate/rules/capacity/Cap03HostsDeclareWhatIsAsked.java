@@ -34,7 +34,7 @@ final class Cap03HostsDeclareWhatIsAsked implements Rule {
                     }
                 }));
         return asked.entrySet().stream().map(entry -> Problem.of("%s asks for %s, and %s declares none."
-                .formatted(entry.getValue().name(), entry.getKey(), node.name()), node.element(), entry.getValue().id())
+                .formatted(entry.getValue().name(), entry.getKey(), node.name()), node.element(), entry.getValue().id()).at(entry.getKey())
                 .because("What a node does not declare counts as 0."));
     }
 }

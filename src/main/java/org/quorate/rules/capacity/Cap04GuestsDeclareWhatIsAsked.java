@@ -26,6 +26,7 @@ final class Cap04GuestsDeclareWhatIsAsked implements Rule {
                 .flatMap(node -> Capacity.amounts(primitive.utilization()).entrySet().stream()
                         .filter(need -> need.getValue() > 0 && !Capacity.amounts(facts.nodes().utilization(node.name())).containsKey(need.getKey()))
                         .map(need -> Problem.of("%s asks for %s, and the %s %s declares none."
-                                .formatted(primitive.name(), need.getKey(), node.kind().term(), node.name()), primitive.id(), node.element())));
+                                .formatted(primitive.name(), need.getKey(), node.kind().term(), node.name()), primitive.id(), node.element())
+                                .at(need.getKey())));
     }
 }

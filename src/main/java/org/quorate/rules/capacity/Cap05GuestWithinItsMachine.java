@@ -28,6 +28,6 @@ final class Cap05GuestWithinItsMachine implements Rule {
                 .filter(offer -> size.containsKey(offer.getKey()) && offer.getValue() > size.getOrDefault(offer.getKey(), 0))
                 .map(offer -> Problem.of("%s offers %d of %s, and its machine %s takes %d."
                         .formatted(guest.name(), offer.getValue(), offer.getKey(),
-                        vm.name(), size.getOrDefault(offer.getKey(), 0)), vm.id()));
+                        vm.name(), size.getOrDefault(offer.getKey(), 0)), vm.id()).at(offer.getKey()));
     }
 }

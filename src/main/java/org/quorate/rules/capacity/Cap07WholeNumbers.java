@@ -33,6 +33,7 @@ final class Cap07WholeNumbers implements Rule {
         return utilization.stream().flatMap(set -> set.pairs().stream())
                 .filter(pair -> pair.text().filter(text -> Numbers.integer(text).isEmpty()).isPresent())
                 .map(pair -> Problem.of("The utilization %s=%s of %s is no whole number, and counts as %d."
-                        .formatted(pair.name(), pair.text().orElse(""), element.name(), Numbers.leading(pair.text().orElse(""))), element.id()));
+                        .formatted(pair.name(), pair.text().orElse(""), element.name(), Numbers.leading(pair.text().orElse(""))), element.id())
+                        .at(pair.name(), pair.text().orElse("")));
     }
 }

@@ -28,6 +28,7 @@ final class Cap09MigrationStorm implements Rule {
             return Stream.empty();
         }
         return Stream.of(Problem.of("%d virtual machines on %d cluster nodes may migrate all at once.".formatted(migrating.size(), hosts))
+                .at("migration-limit")
                 .because("migration-limit is not set.").fix(Remedy.setProperty("migration-limit", "2")));
     }
 }

@@ -38,14 +38,15 @@ final class Dom09SuppliesOnTwoFeeds implements Rule {
         return units.isEmpty() || facts.topology().all(PowerFeed.class).findAny().isEmpty() ? Stream.empty()
                 : Stream.of(Problem.of("%s %s on no feed: predictions take the power there as never failing."
                         .formatted(Names.listed(units.stream().map(Pdu::name).toList(), 3), Count.form(units.size(), "hangs", "hang")),
-                        units.stream().map(Pdu::id).toList()).as(Severity.INFO));
+                        units.stream().map(Pdu::id).toList()).withCase("pdu-without-feed").as(Severity.INFO));
     }
 
     /// as a host is when its PDUs have been deleted
     private static Stream<Problem> unplugged(Host host) {
         long open = host.supplies().stream().filter(supply -> supply.source().isEmpty()).count();
         return open == 0 ? Stream.empty() : Stream.of(Problem.of("%s has %s with no source: predictions take %s as never failing."
-                .formatted(host.name(), Count.of(open, "power supply", "power supplies"), open == 1 ? "it" : "them"), host.id()).as(Severity.INFO));
+                .formatted(host.name(), Count.of(open, "power supply", "power supplies"), open == 1 ? "it" : "them"), host.id())
+                .withCase("supply-without-source").as(Severity.INFO));
     }
 
     private static Stream<Problem> onOneFeed(Facts facts) {
@@ -54,7 +55,7 @@ final class Dom09SuppliesOnTwoFeeds implements Rule {
                 .filter(domain -> domain.kind() == FailureDomain.Kind.FEED || domain.kind() == FailureDomain.Kind.PDU).limit(1)
                 .map(domain -> moved(facts, host, domain, Problem.of("All %d power supplies of %s hang on %s."
                         .formatted(host.supplies().size(), host.name(), domain),
-                        host.id(), domain.element()))));
+                        host.id(), domain.element()).withCase("one-feed"))));
     }
 
     /// moves the last supply to the first PDU, or else feed, that outlives the domain

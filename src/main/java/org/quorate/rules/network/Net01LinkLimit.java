@@ -26,14 +26,16 @@ final class Net01LinkLimit implements Rule {
         Optional<Corosync.Link> beyond = corosync.links().stream().filter(link -> link.number() > LAST).findFirst();
         if (beyond.isPresent()) {
             return Stream.of(Problem.of("ring%d_addr%s is no link: corosync knows the links 0 to %d, and does not start with others."
-                    .formatted(beyond.get().number(), address(facts, corosync.links().indexOf(beyond.get())), LAST)));
+                    .formatted(beyond.get().number(), address(facts, corosync.links().indexOf(beyond.get())), LAST))
+                    .withCase("link-number").at("ring%d_addr".formatted(beyond.get().number())));
         }
         int limit = facts.links().most();
         int count = facts.links().count();
         if (count <= limit) {
             return Stream.empty();
         }
-        Problem problem = Problem.of("The cluster has %d links, and %s carries %d.".formatted(count, facts.links().transport(), limit));
+        Problem problem = Problem.of("The cluster has %d links, and %s carries %d.".formatted(count, facts.links().transport(), limit))
+                .withCase("link-count").at("transport");
         boolean isCorosync2 = Release.isCorosync2(facts.topology());
         if (isCorosync2 && limit == 1 && count == 2) {
             return Stream.of(problem.because("corosync 2 uses a second ring only with rrp_mode.").fix(Remedy.setTotemOption("rrp_mode", "passive")));

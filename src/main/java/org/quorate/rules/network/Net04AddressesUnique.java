@@ -27,6 +27,6 @@ final class Net04AddressesUnique implements Rule {
         return users.entrySet().stream().filter(entry -> entry.getValue().size() > 1)
                 .map(entry -> Problem.of("The address %s occurs %d times, on %s.".formatted(entry.getKey(), entry.getValue().size(),
                                 entry.getValue().stream().map(ClusterNode::name).distinct().collect(Collectors.joining(", "))),
-                        entry.getValue().stream().map(ClusterNode::id).distinct().toList()));
+                        entry.getValue().stream().map(ClusterNode::id).distinct().toList()).atValue(entry.getKey()));
     }
 }

@@ -33,7 +33,8 @@ final class Net06LinksApart implements Rule {
         }
         List<Node> apart = linkless(facts, facts.faultTree().outage(Set.of()));
         Stream<Problem> unplugged = apart.isEmpty() ? Stream.empty() : Stream.of(Problem
-                .of("No port of %s is on a network that corosync's links run over.".formatted(names(apart)), apart.stream().map(Node::element).toList()));
+                .of("No port of %s is on a network that corosync's links run over.".formatted(names(apart)), apart.stream().map(Node::element).toList())
+                .withCase("no-port"));
         return Stream.concat(unplugged, Stream.of(FailureDomain.Kind.NETWORK, FailureDomain.Kind.SWITCH).flatMap(facts.failureDomains()::of)
                 .flatMap(domain -> problem(facts, domain, apart)));
     }
@@ -42,7 +43,7 @@ final class Net06LinksApart implements Rule {
     private static Stream<Problem> problem(Facts facts, FailureDomain domain, List<Node> apart) {
         List<Node> cut = linkless(facts, facts.failureDomains().outage(domain)).stream().filter(node -> !apart.contains(node)).toList();
         return cut.isEmpty() ? Stream.empty() : Stream.of(Problem.of("All links of %s run over the %s.".formatted(names(cut), domain),
-                Stream.concat(Stream.of(domain.element()), cut.stream().map(Node::element)).toList()));
+                Stream.concat(Stream.of(domain.element()), cut.stream().map(Node::element)).toList()).withCase("shared"));
     }
 
     private static List<Node> linkless(Facts facts, Outage outage) {

@@ -33,7 +33,8 @@ final class Net07TokenFitsGoal implements Rule {
     }
 
     private static Problem problem(Totem totem, String message) {
-        return Problem.of(message).because("The token timeout is %s (%d ms, and %d ms for each node beyond the second), consensus %s."
+        return Problem.of(message)
+                .at("token").because("The token timeout is %s (%d ms, and %d ms for each node beyond the second), consensus %s."
                 .formatted(seconds(totem.effective()), totem.token(), totem.coefficient(), seconds(totem.consensus())));
     }
 

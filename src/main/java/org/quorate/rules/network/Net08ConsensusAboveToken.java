@@ -24,7 +24,7 @@ final class Net08ConsensusAboveToken implements Rule {
             return Stream.empty();
         }
         Problem problem = Problem.of("consensus is %d ms, below 1.2 times the token timeout of %d ms."
-                .formatted(totem.consensus(), totem.effective()))
+                .formatted(totem.consensus(), totem.effective())).at("consensus")
                 .fix(Remedy.removeTotemOption("consensus"));
         if (totem.effective() != totem.token()) {
             problem = problem.because("That is token, %d ms, and token_coefficient, %d ms, for each node beyond the second."

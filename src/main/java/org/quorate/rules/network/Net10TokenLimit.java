@@ -19,7 +19,7 @@ final class Net10TokenLimit implements Rule {
     public Stream<Problem> check(Facts facts) {
         int effective = facts.totem().effective();
         return effective <= LIMIT ? Stream.empty()
-                : Stream.of(Problem.of("The token timeout is %d s, above %d s.".formatted(effective / 1000, LIMIT / 1000))
+                : Stream.of(Problem.of("The token timeout is %d s, above %d s.".formatted(effective / 1000, LIMIT / 1000)).at("token")
                         .fix("Use the default token timeout",
                                 Remedy.removeTotemOption("token").then(Remedy.removeTotemOption("token_coefficient"))));
     }

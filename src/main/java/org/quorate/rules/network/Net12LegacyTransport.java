@@ -39,7 +39,7 @@ final class Net12LegacyTransport implements Rule {
         Corosync corosync = facts.topology().cluster().corosync();
         return Release.isCorosync2(facts.topology()) ? refusedByVersion3(facts)
                 : corosync.transport().filter(transport -> transport.equals("udp") || transport.equals("udpu")).stream()
-                .map(transport -> Problem.of("corosync runs over %s.".formatted(transport)).fix(USE_KNET));
+                .map(transport -> Problem.of("corosync runs over %s.".formatted(transport)).at("transport").fix(USE_KNET));
     }
 
     private static Stream<Problem> refusedByVersion3(Facts facts) {
@@ -47,7 +47,7 @@ final class Net12LegacyTransport implements Rule {
         return Encryption.of(facts.topology()).refusal(facts.links())
                 .or(() -> Optional.of(facts.links().transport() + " carries one link, and there are more").filter(_ -> facts.links().count() > 1))
                 .filter(_ -> isUdp && Release.isCorosync2Guessed(facts.topology())).stream()
-                .map(reason -> Problem.of("corosync 3 does not start with this file: %s.".formatted(reason))
+                .map(reason -> Problem.of("corosync 3 does not start with this file: %s.".formatted(reason)).at("transport")
                         .because("The file is written for corosync 2 (RHEL 7, SLES 12 and 15), and is judged as such. 'corosync -v' says which one runs.")
                         .as(Severity.INFO));
     }

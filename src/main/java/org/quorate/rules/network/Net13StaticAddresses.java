@@ -37,7 +37,7 @@ final class Net13StaticAddresses implements Rule {
         return bare.isEmpty() || !topology.cluster().corosync().layout().isEmpty() ? Stream.empty() : Stream.of(Problem.alike(bare,
                 some -> Problem
                         .of("%s %s no address for corosync.".formatted(Names.listed(some.stream().map(ClusterNode::name).toList(), 3),
-                                Count.form(some.size(), "has", "have")), some.stream().map(ClusterNode::id).toList())
+                                Count.form(some.size(), "has", "have")), some.stream().map(ClusterNode::id).toList()).withCase("no-address")
                         .because("Without one an export has no corosync.conf, and its script sets up no cluster.").as(Severity.INFO)));
     }
 
@@ -50,6 +50,6 @@ final class Net13StaticAddresses implements Rule {
                 .toList();
         return dynamic.isEmpty() ? Stream.empty() : Stream.of(Problem.of("%s %s corosync's address from a DHCP server."
                 .formatted(Names.listed(dynamic.stream().map(Machine::name).toList(), 3), Count.form(dynamic.size(), "gets", "get")),
-                dynamic.stream().map(Machine::id).toList()));
+                dynamic.stream().map(Machine::id).toList()).withCase("dhcp").atValue("dhcp"));
     }
 }

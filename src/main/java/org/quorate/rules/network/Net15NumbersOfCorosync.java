@@ -26,9 +26,10 @@ final class Net15NumbersOfCorosync implements Rule {
 
     private static Problem problem(Unread unread) {
         Problem problem = Problem.of("%s is \"%s\" in %s, and corosync does not start with it.".formatted(unread.option(), unread.value(),
-                unread.owner()), unread.subjects()).because("It takes " + unread.expected() + ".");
+                unread.owner()), unread.subjects()).at(unread.option(), unread.value()).because("It takes " + unread.expected() + ".");
         Optional<String> meant = meant(unread);
-        return switch (unread.owner()) {
+        // a node or a quorum device may have the name of a section
+        return !unread.subjects().isEmpty() ? problem : switch (unread.owner()) {
             case "totem" -> meant.map(value -> problem.fix(Remedy.setTotemOption(unread.option(), value))).orElse(problem);
             case "quorum" -> meant.map(value -> problem.fix(Remedy.setQuorumOption(unread.option(), value))).orElse(problem);
             default -> problem;
@@ -38,7 +39,7 @@ final class Net15NumbersOfCorosync implements Rule {
     /// the number that a person reads there, where only one can be meant
     private static Optional<String> meant(Unread unread) {
         String text = unread.value().replaceFirst("\\s*(#|//).*", "").strip();
-        if (unread.expected().equals("0 or 1")) {
+        if (unread.isSwitch()) {
             return switch (text.toLowerCase(Locale.ROOT)) {
                 case "yes", "on", "true", "1" -> Optional.of("1");
                 case "no", "off", "false", "0" -> Optional.of("0");

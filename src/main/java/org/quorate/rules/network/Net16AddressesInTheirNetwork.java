@@ -48,7 +48,7 @@ final class Net16AddressesInTheirNetwork implements Rule {
                             .filter(address -> Addresses.isNumeric(address) && !own.contains(Addresses.plain(address)))
                             .filter(address -> ports.stream().noneMatch(port -> mayHave(facts, port, address)))
                             .map(address -> Problem.of("corosync uses %s on %s, and no known port of that machine has the address."
-                                    .formatted(address, node.name()), node.id())
+                                    .formatted(address, node.name()), node.id()).withCase("no-port").atValue(address)
                                     .because(isImported
                                             ? "Its ports, which an import takes from the node's own list (ip address), have only "
                                                     + Names.listed(own, 4) + ". Unless one is missing there, that link is down."
@@ -68,7 +68,8 @@ final class Net16AddressesInTheirNetwork implements Rule {
         return facts.topology().all(Network.class).filter(network -> network.subnet()
                 .filter(subnet -> Addresses.isIn(subnet, subnet).isEmpty()).isPresent())
                 .map(network -> Problem.of("%s has the subnet %s, which is not read; 10.0.0.0/24 is the form."
-                        .formatted(network.name(), network.subnet().orElseThrow()), network.id()).as(Severity.WARNING));
+                        .formatted(network.name(), network.subnet().orElseThrow()), network.id())
+                        .withCase("invalid-subnet").at("subnet").as(Severity.WARNING));
     }
 
     private static Stream<Problem> outside(Facts facts) {
@@ -80,7 +81,8 @@ final class Net16AddressesInTheirNetwork implements Rule {
                         .filter(network -> network.subnet().flatMap(subnet -> Addresses.isIn(use.address(), subnet))
                                 .equals(Optional.of(false)))
                         .map(network -> Problem.of("%s of %s is not in %s, which is %s.".formatted(use.address(), use.owner().name(),
-                                network.name(), network.subnet().orElseThrow()), List.of(use.owner().id(), network.id()))));
+                                network.name(), network.subnet().orElseThrow()), List.of(use.owner().id(), network.id()))
+                                .withCase("outside").atValue(use.address())));
     }
 
     private record Use(Element owner, String address, ElementId network) {

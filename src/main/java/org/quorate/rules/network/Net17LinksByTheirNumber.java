@@ -45,7 +45,7 @@ final class Net17LinksByTheirNumber implements Rule {
     private static Stream<Problem> mode(Facts facts, Corosync corosync) {
         boolean isLost = ACTIVE.equals(corosync.totem().get("rrp_mode")) && !corosync.totem().containsKey("link_mode");
         return facts.links().count() < 2 || !isLost ? Stream.empty()
-                : Stream.of(Problem.of("rrp_mode is active, and corosync 3 uses one link at a time.")
+                : Stream.of(Problem.of("rrp_mode is active, and corosync 3 uses one link at a time.").withCase("rrp-mode").at("rrp_mode")
                         .because("It reads link_mode alone, which is passive by default.").fix(USE_ALL));
     }
 
@@ -55,6 +55,7 @@ final class Net17LinksByTheirNumber implements Rule {
                 || corosync.links().stream().noneMatch(Net17LinksByTheirNumber::isSet)
                         ? Stream.empty()
                         : Stream.of(Problem.of("%d interface sections have a ringnumber, and all of them set link 0.".formatted(sections))
+                                .withCase("ringnumber").at("ringnumber")
                                 .because("corosync 3 reads linknumber alone. The last section counts, and the other links have defaults.")
                                 .fix(RENAME));
     }

@@ -29,7 +29,7 @@ final class Net18TokenOutlastsPauses implements Rule {
                 : platform.stream().map(cloud -> Problem
                         .of("The token timeout is %s, and %s asks for %s.".formatted(Durations.seconds(facts.totem().token()),
                                 cloud.title(),
-                                Durations.seconds(cloud.token())))
+                                Durations.seconds(cloud.token()))).at("token")
                         .because(
                                 "A machine may stand still that long while the cloud maintains what is below it. "
                                         + "The others would fence it.")

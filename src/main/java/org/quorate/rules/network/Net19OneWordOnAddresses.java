@@ -48,7 +48,8 @@ final class Net19OneWordOnAddresses implements Rule {
             return Stream.empty();
         }
         Problem problem =
-                Problem.of("%s is %s, and the nodelist has the addresses of the nodes.".formatted(OPTION, String.join(" and ", written)));
+                Problem.of("%s is %s, and the nodelist has the addresses of the nodes.".formatted(OPTION, String.join(" and ", written)))
+                        .at(OPTION);
         return Stream.of((isEarly(facts.topology())
                 ? problem.because("corosync before 2.4.3 takes the first address in that network instead, which can be a floating one.")
                 : problem.because("The list counts, and corosync warns of the other at each start.").as(Severity.INFO)).fix(REMOVE));

@@ -15,6 +15,7 @@ final class Net20OptionsFit implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return CorosyncRefusals.of(facts).map(reason -> Problem.of("corosync does not start: %s.".formatted(reason)));
+        return CorosyncRefusals.of(facts)
+                .map(refusal -> Problem.of("corosync does not start: %s.".formatted(refusal.text())).at(refusal.option()));
     }
 }

@@ -23,11 +23,12 @@ final class Net21NodesMeet implements Rule {
         Stream<Problem> listed = nodes.stream().filter(_ -> nodes.size() > 1).flatMap(node -> node.addresses().stream()
                 .filter(Net21NodesMeet::isLoopback).limit(1)
                 .map(address -> Problem.of("No other node reaches %s at %s, a loopback address.".formatted(node.name(), address),
-                        node.id())));
+                        node.id()).withCase("loopback").atValue(address)));
         Stream<Problem> bound = facts.topology().cluster().corosync().links().stream()
                 .filter(_ -> nodes.stream().allMatch(node -> node.addresses().isEmpty()))
                 .flatMap(link -> Stream.ofNullable(link.options().get("bindnetaddr"))).filter(Net21NodesMeet::isLoopback)
-                .map(address -> Problem.of("Each node is a cluster of its own: bindnetaddr is %s, a loopback address.".formatted(address)));
+                .map(address -> Problem.of("Each node is a cluster of its own: bindnetaddr is %s, a loopback address.".formatted(address))
+                        .withCase("loopback").at("bindnetaddr", address));
         return Stream.of(listed, bound, nodes.stream().skip(1).flatMap(node -> crossed(nodes.getFirst(), node).stream()))
                 .flatMap(each -> each);
     }
@@ -45,6 +46,7 @@ final class Net21NodesMeet implements Rule {
                         : Optional.of(Problem
                                 .of("%s has %s on its first link and %s on its second, and %s has these networks the other way round."
                                         .formatted(node.name(), others.get(0), others.get(1), first.name()), node.id())
+                                .withCase("crossed").atValue(others.get(0))
                                 .as(Severity.WARNING));
     }
 

@@ -41,7 +41,7 @@ final class Nod02NodeIds implements Rule {
     private static Problem ofOtherStack(List<ClusterNode> wrong, Set<Long> used) {
         Problem problem = Problem.of("%s %s in the CIB, and corosync knows nodes by numbers.".formatted(
                 Names.listed(wrong.stream().map(ClusterNode::name).toList(), 3), Count.form(wrong.size(), "has an id that is no number", "have ids that are no numbers")),
-                wrong.stream().map(ClusterNode::id).toList()).as(Severity.WARNING);
+                wrong.stream().map(ClusterNode::id).toList()).withCase("not-numbers").as(Severity.WARNING);
         return problem.fix("Number the nodes", wrong.stream().map(node -> renumbered(node, free(used))).reduce(Edit::then).orElseThrow());
     }
 
@@ -76,8 +76,8 @@ final class Nod02NodeIds implements Rule {
     private static Problem problem(Facts facts, ClusterNode node, long free) {
         String fact = number(facts, node).map(id -> "shares the node id %d with %s".formatted(id, other(facts, node, id)))
                 .or(() -> node.nodeId().map("has the node id %s, which is no number from 1 to 4294967295"::formatted)).orElse("has no node id");
-        Problem problem = Problem.of("%s %s.".formatted(node.name(), fact), node.id());
-        return (node.nodeId().isEmpty() && isInTotem(facts) ? problem.because(IN_TOTEM) : problem)
+        Problem problem = Problem.of("%s %s.".formatted(node.name(), fact), node.id()).withCase("invalid").at("nodeid");
+        return (node.nodeId().isEmpty() && isInTotem(facts) ? problem.withCase("in-totem").because(IN_TOTEM) : problem)
                 .fix(renumbered(node, free));
     }
 }

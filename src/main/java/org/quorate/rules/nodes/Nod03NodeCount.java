@@ -26,10 +26,12 @@ final class Nod03NodeCount implements Rule {
         }
         Optional<Primitive> storage = facts.resources().clusterStorage().findFirst();
         if (nodes > LIMIT) {
-            return Stream.of(Problem.of("%d cluster nodes are more than the %d that vendors support.".formatted(nodes, LIMIT)).as(Severity.ERROR));
+            return Stream.of(Problem.of("%d cluster nodes are more than the %d that vendors support.".formatted(nodes, LIMIT))
+                    .withCase("unsupported").as(Severity.ERROR));
         }
         return Stream.of(storage.map(primitive -> Problem.of("%d cluster nodes are more than the %d that are supported with %s."
                         .formatted(nodes, TESTED, primitive.name()), primitive.id()).as(Severity.ERROR))
-                .orElseGet(() -> Problem.of("%d cluster nodes are more than the %d that upstream has tested.".formatted(nodes, TESTED))));
+                .orElseGet(() -> Problem.of("%d cluster nodes are more than the %d that upstream has tested.".formatted(nodes, TESTED))
+                        .withCase("untested")));
     }
 }

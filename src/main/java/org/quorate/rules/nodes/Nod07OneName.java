@@ -32,7 +32,7 @@ final class Nod07OneName implements Rule {
         List<String> free = facts.topology().all(Host.class).filter(host -> facts.nodes().on(host.id()).isEmpty()).map(Host::name).toList();
         return facts.topology().all(ClusterNode.class).filter(node -> node.machine().isEmpty() && !free.contains(node.name()))
                 .flatMap(node -> NearestName.of(node.name(), free).stream().map(host -> Problem
-                        .of("No host is called %s; probably %s is meant.".formatted(node.name(), host), node.id())
+                        .of("No host is called %s; probably %s is meant.".formatted(node.name(), host), node.id()).withCase("unknown-host")
                         // all that this node lacks comes with the right name
                         .meant(Remedy.remove(node))));
     }
@@ -51,6 +51,7 @@ final class Nod07OneName implements Rule {
 
     private static Problem problem(ClusterNode node) {
         return Problem.of("%s is called %s in corosync.conf.".formatted(node.name(), node.corosync().get("name")), node.id())
+                .withCase("two-names")
                 .because("Pacemaker takes the name from there, and what the CIB says of %s is said of another node.".formatted(node.name()))
                 .fix(Remedy.change("Call it %s in corosync.conf".formatted(node.name()), node.id(), ClusterNode.class,
                         each -> each.withCorosync(withoutName(each.corosync()))));

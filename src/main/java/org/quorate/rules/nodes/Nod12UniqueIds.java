@@ -38,7 +38,7 @@ final class Nod12UniqueIds implements Rule {
         return byId.entrySet().stream().filter(same -> same.getValue().size() > 1)
                 .map(same -> Problem.of(
                         "The id is \"%s\" for %d objects, and Pacemaker refuses the CIB.".formatted(same.getKey(), same.getValue().size()),
-                        same.getValue().stream().distinct().toList()));
+                        same.getValue().stream().distinct().toList()).at("id", same.getKey()));
     }
 
     private static List<String> ids(ClusterElement element) {

@@ -44,7 +44,7 @@ final class Nod13AddressesAreReadable implements Rule {
                 .collect(Collectors.groupingBy(Use::address, LinkedHashMap::new, Collectors.toList())).values().stream()
                 .flatMap(same -> wrong(same).map(reason -> Problem.of(
                         "%s has the address %s%s.".formatted(same.getFirst().owner().name(), same.getFirst().address(), reason),
-                        same.stream().map(use -> use.owner().id()).distinct().toList())).stream());
+                        same.stream().map(use -> use.owner().id()).distinct().toList()).atValue(same.getFirst().address())).stream());
     }
 
     /// @param alone whether a program takes it as it is, so that no length of a network may follow

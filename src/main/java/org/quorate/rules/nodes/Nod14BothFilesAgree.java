@@ -27,6 +27,7 @@ final class Nod14BothFilesAgree implements Rule {
 
     private static Problem unseen(ClusterNode node) {
         return Problem.of("%s is in corosync.conf, and the CIB has no such node.".formatted(node.name()), node.id())
+                .withCase("only-in-corosync")
                 .because("Its vote is expected all the same: while it is away, quorum is counted as if a node had failed.")
                 .because("If it has left, remove it from corosync.conf on all nodes. If it is to join, start it.")
                 .meant(Remedy.remove(node));
@@ -34,6 +35,7 @@ final class Nod14BothFilesAgree implements Rule {
 
     private static Problem problem(Facts facts, ClusterNode node) {
         Problem problem = Problem.of("%s is in the CIB, and corosync.conf has no such node.".formatted(node.name()), node.id())
+                .withCase("only-in-cib")
                 .because("It is no member. If it has left, remove it with crm_node --remove %s.".formatted(node.name()))
                 .because("If it has another name now, write that in the CIB. If it is to join, give it its addresses.");
         Optional<FenceDevice> device = facts.fencing().devices().stream()

@@ -44,18 +44,21 @@ final class Ops02KnownProperties implements Rule {
     private static Optional<Problem> problem(Nv pair, Optional<String> release) {
         Optional<Parameter> known = OptionCatalogue.CLUSTER_PROPERTIES.find(pair.name());
         if (known.isEmpty()) {
-            Problem unknown = Problem.of("No Pacemaker up to %s has a cluster property %s.".formatted(NEWEST, pair.name()));
+            Problem unknown = Problem.of("No Pacemaker up to %s has a cluster property %s.".formatted(NEWEST, pair.name()))
+                    .withCase("unknown").at(pair.name());
             if (OptionCatalogue.PRIMITIVE_META.find(pair.name()).isPresent()) {
-                return Optional.of(unknown.because("It is a meta attribute, and belongs in the resource defaults."));
+                return Optional.of(unknown.withCase("meta-attribute").because("It is a meta attribute, and belongs in the resource defaults."));
             }
             if (pair.name().startsWith("pcmk_") && OptionCatalogue.FENCE_DEVICE.find(pair.name()).isPresent()) {
-                return Optional.of(unknown.because("It is a parameter of fence devices."));
+                return Optional.of(unknown.withCase("fence-parameter").because("It is a parameter of fence devices."));
             }
             return Optional.of(FormerProperty.upgrade(pair)
-                    .map(Problem.of("Pacemaker 2.0 and later ignore the cluster property %s.".formatted(pair.name()))::fix).orElseGet(() -> NearestName.of(pair.name(), names(release))
+                    .map(Problem.of("Pacemaker 2.0 and later ignore the cluster property %s.".formatted(pair.name()))
+                            .withCase("removed").at(pair.name())::fix).orElseGet(() -> NearestName.of(pair.name(), names(release))
                     .flatMap(name -> renamed(unknown, pair, name)).orElse(unknown)));
         }
-        return release.filter(version -> !known.get().isKnownTo(version)).map(version -> remedied(Problem.of(words(known.get(), version)), pair,
+        return release.filter(version -> !known.get().isKnownTo(version)).map(version -> remedied(Problem.of(words(known.get(), version))
+                .withCase("other-version").at(pair.name()), pair,
                 otherWord(known.get()).filter(names(release)::contains)));
     }
 

@@ -46,7 +46,7 @@ final class Ops04StartFailures implements Rule {
             return Stream.empty();
         }
         return Stream.of(Problem.of("A single failed start counts as fatal in spite of migration-threshold.", hopeful.stream()
-                .map(Resource::id).toList())
+                .map(Resource::id).toList()).withCase("fatal").at("migration-threshold")
                 .because("start-failure-is-fatal is true.").choice(Remedy.setProperty("start-failure-is-fatal", "false")));
     }
 
@@ -63,7 +63,7 @@ final class Ops04StartFailures implements Rule {
     private static Problem triedForEver(Facts facts, List<Primitive> stubborn) {
         Problem problem = Problem.of("%s never %s to another node after a failed start.".formatted(
                         Names.listed(stubborn.stream().map(Primitive::name).toList(), 3), Count.form(stubborn.size(), "goes", "go")),
-                        stubborn.stream().map(Primitive::id).toList())
+                        stubborn.stream().map(Primitive::id).toList()).withCase("endless")
                 .because("start-failure-is-fatal is false, and there is no migration-threshold: it is tried on the same node for ever.")
                 .as(Severity.WARNING);
         // a default does not help what says 0 or INFINITY itself

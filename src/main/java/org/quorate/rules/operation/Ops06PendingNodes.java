@@ -32,7 +32,7 @@ final class Ops06PendingNodes implements Rule {
         boolean limited = facts.topology().cluster().property(PROPERTY).flatMap(Durations::millis).filter(millis -> millis > 0).isPresent();
         return !known || limited || facts.nodes().clusterNodes().size() < 2 || !facts.fencing().isEnabled() ? Stream.empty()
                 : Stream.of(
-                        Problem.of("A node that hangs while it joins is waited for without end.")
+                        Problem.of("A node that hangs while it joins is waited for without end.").at(PROPERTY)
                                 .choice(Remedy.setProperty(PROPERTY, "2h")));
     }
 }

@@ -36,7 +36,7 @@ final class Ops09NumbersOfPacemaker implements Rule {
         String owners = Names.first(same.stream().map(Unread::owner).distinct().toList(), MOST_OWNERS);
         String taken = first.taken().map(text -> "takes " + text).orElse("does not read it");
         Problem problem = Problem.of("%s is \"%s\" in %s, and Pacemaker %s.".formatted(first.option(), first.value(), owners, taken),
-                same.stream().flatMap(unread -> unread.subjects().stream()).distinct().toList())
+                same.stream().flatMap(unread -> unread.subjects().stream()).distinct().toList()).at(first.option(), first.value())
                 .because("It takes " + first.expected() + ".");
         return first.partly() ? problem.as(Severity.WARNING) : problem;
     }

@@ -37,6 +37,7 @@ final class Ops10SecretsAreNamed implements Rule {
                         : SecretParameters.isSecret(pair.name(), text)).isPresent())
                 .map(pair -> Problem
                         .of("The parameter %s of %s has a password in the open.".formatted(pair.name(), element.name()), element.id())
+                        .at(pair.name())
                         .because("Write a name for it: {secret: %s-%s}.".formatted(element.name(), pair.name()))));
     }
 

@@ -92,12 +92,15 @@ final class Ops11KnownWords implements Rule {
         return Stream.of(
                 settings.waivers().stream().map(Settings.Waiver::rule).distinct().filter(rule -> !rules.contains(rule))
                         .map(rule -> Problem
-                                .of("A waiver is for rule %s, which there is not.%s".formatted(rule, Similar.hint(rule, rules)))),
+                                .of("A waiver is for rule %s, which there is not.%s".formatted(rule, Similar.hint(rule, rules)))
+                                .withCase("settings").atValue(rule)),
                 settings.severities().keySet().stream().filter(rule -> !rules.contains(rule))
-                        .map(rule -> Problem.of("The severities name %s, which is no rule.%s".formatted(rule, Similar.hint(rule, rules)))),
+                        .map(rule -> Problem.of("The severities name %s, which is no rule.%s".formatted(rule, Similar.hint(rule, rules)))
+                                .withCase("settings").at(rule)),
                 settings.severities().entrySet().stream().filter(entry -> !Checker.isSeverity(entry.getValue()))
                         .map(entry -> Problem.of("The severity of %s is \"%s\", which there is not; it is error, warning, info or off."
-                                .formatted(entry.getKey(), entry.getValue())))).flatMap(problems -> problems);
+                                .formatted(entry.getKey(), entry.getValue()))
+                                .withCase("settings").at(entry.getKey()))).flatMap(problems -> problems);
     }
 
     /// @param meant what was found out of each agent so far: many resources have the same
@@ -113,14 +116,15 @@ final class Ops11KnownWords implements Rule {
         List<String> known = OptionCatalogue.PRIMITIVE_META.all().stream().map(Parameter::name).toList();
         return sets.stream().flatMap(set -> set.pairs().stream()).map(Nv::name).filter(name -> !known.contains(name)).distinct()
                 .flatMap(name -> nearest(name, known).stream().map(right -> Problem
-                        .of("The resource defaults have %s, which is no meta attribute; probably %s is meant.".formatted(name, right))));
+                        .of("The resource defaults have %s, which is no meta attribute; probably %s is meant.".formatted(name, right))
+                        .withCase("meta-attribute").at(name)));
     }
 
     private static Stream<Problem> algorithm(Facts facts) {
         return facts.topology().quorumDevice().stream()
                 .flatMap(device -> device.algorithm().map(String::strip).filter(name -> !ALGORITHMS.contains(name)).stream()
                         .map(name -> Problem.of("The quorum device %s has the algorithm %s, which there is not; ffsplit and lms are usual."
-                                .formatted(device.name(), name), device.id())));
+                                .formatted(device.name(), name), device.id()).withCase("quorum-device").at("algorithm")));
     }
 
     /// The host of qnetd by another name: without `host` corosync-qdevice does not start.
@@ -128,7 +132,8 @@ final class Ops11KnownWords implements Rule {
         return facts.topology().quorumDevice().stream().filter(device -> device.host().isEmpty())
                 .flatMap(device -> device.net().entrySet().stream().filter(option -> HOST.contains(option.getKey())).limit(1)
                         .map(option -> Problem.of("The quorum device %s has the option %s, which there is not; host is meant."
-                                .formatted(device.name(), option.getKey()), device.id()).as(Severity.ERROR)
+                                .formatted(device.name(), option.getKey()), device.id())
+                                .withCase("quorum-device").at(option.getKey()).as(Severity.ERROR)
                                 .fix(Remedy.change("Write host instead", device.id(), QuorumDevice.class,
                                         each -> each.withNet(Changes.option(
                                                 Changes.option(each.net(), option.getKey(), Optional.empty()), "host",
@@ -142,7 +147,7 @@ final class Ops11KnownWords implements Rule {
         return options.entrySet().stream().filter(option -> CorosyncCatalogue.find(section, option.getKey()).isEmpty())
                 .flatMap(option -> nearest(option.getKey(), known).stream().map(right -> Problem
                         .of("The %s section of corosync.conf has %s, which is no option; probably %s is meant.".formatted(section,
-                                option.getKey(), right))
+                                option.getKey(), right)).withCase("corosync-option").at(option.getKey())
                         .fix("Write %s instead".formatted(right),
                                 remove.apply(option.getKey()).then(set.apply(right, option.getValue())))));
     }
@@ -179,7 +184,7 @@ final class Ops11KnownWords implements Rule {
         String name = isProvider ? right.toString() : right.type();
         Problem problem =
                 Problem.of("%s has the agent %s, which is not known; probably %s is meant.".formatted(primitive.name(), agent, name),
-                        primitive.id());
+                        primitive.id()).withCase("agent");
         return (isProvider && AgentCatalogue.bundled().isKnown(right) ? problem.as(Severity.ERROR) : problem)
                 .fix(Remedy.change("Use the agent " + name, primitive.id(), Primitive.class, each -> each.withAgent(right)));
     }
@@ -213,7 +218,7 @@ final class Ops11KnownWords implements Rule {
     private static Problem attribute(Resource resource, String name, String right) {
         Problem problem =
                 Problem.of("%s sets %s, which is no meta attribute; probably %s is meant.".formatted(resource.name(), name, right),
-                        resource.id());
+                        resource.id()).withCase("meta-attribute").at(name);
         return NvSet.names(resource.metaAttributes(), right) ? problem
                 : problem.fix(Remedy.change("Write %s instead".formatted(right), resource.id(),
                         Resource.class,
@@ -231,7 +236,7 @@ final class Ops11KnownWords implements Rule {
                         .map(right -> Problem.of(
                                 "%s has the operation %s, which is not known; probably %s is meant.".formatted(primitive.name(), name,
                                         right),
-                                primitive.id())));
+                                primitive.id()).withCase("operation").atOperation(name)));
     }
 
     private static boolean hasUsualOptions(Primitive primitive) {
@@ -244,13 +249,16 @@ final class Ops11KnownWords implements Rule {
                 .filter(name -> !OF_OPERATIONS.contains(name) && !BY_SCHEMA.contains(name) && nearest(name, OF_OPERATIONS).isEmpty())
                 .distinct()
                 .map(name -> Problem.of("An operation of %s has %s, which is no option of operations.".formatted(primitive.name(), name),
-                        primitive.id()).because("The CIB's schema refuses it. To pcs a parameter of the agent has to stand before op.")),
+                        primitive.id())
+                        .withCase("operation-option").at(name)
+                        .because("The CIB's schema refuses it. To pcs a parameter of the agent has to stand before op.")),
                 misspelt(primitive));
     }
 
     private static Stream<Problem> optionsOfConstraint(Constraint constraint) {
         return ConstraintWords.refusedOptions(constraint).map(name -> Problem
                 .of("The constraint %s has %s, which is no option of its kind.".formatted(constraint.name(), name), constraint.id())
+                .withCase("constraint-option").at(name)
                 .because("The CIB's schema refuses it."));
     }
 
@@ -262,7 +270,8 @@ final class Ops11KnownWords implements Rule {
 
     private static Stream<Problem> ofOperations(String owner, Stream<String> names, List<ElementId> subjects) {
         return names.filter(name -> !OF_OPERATIONS.contains(name)).distinct().flatMap(name -> nearest(name, OF_OPERATIONS).stream()
-                .map(right -> Problem.of("%s %s, which is no option; probably %s is meant.".formatted(owner, name, right), subjects)));
+                .map(right -> Problem.of("%s %s, which is no option; probably %s is meant.".formatted(owner, name, right), subjects)
+                        .withCase("misspelt-option").at(name)));
     }
 
     private static Stream<String> names(List<NvSet> sets) {

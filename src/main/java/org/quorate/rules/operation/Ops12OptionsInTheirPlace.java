@@ -32,6 +32,6 @@ final class Ops12OptionsInTheirPlace implements Rule {
         Misplaced first = alike.getFirst();
         return Problem.of("%s %s no effect in %s: %s in %s.".formatted(Names.listed(alike.stream().map(Misplaced::option).toList()),
                 Count.form(alike.size(), "has", "have"), first.stands(), Count.form(alike.size(), "it belongs", "they belong"),
-                first.belongs()), first.owner().map(Resource::id).stream().toList());
+                first.belongs()), first.owner().map(Resource::id).stream().toList()).at(first.option());
     }
 }

@@ -25,6 +25,7 @@ final class Ops14NothingStartsTwice implements Rule {
         Stream<Problem> blind = cluster.property(PROBES).filter(CibBoolean::isFalse).stream()
                 .map(_ -> Problem
                         .of("The cluster starts resources without looking whether they run already: %s is false.".formatted(PROBES))
+                        .withCase("no-probes").at(PROBES)
                         .fix(Remedy.removeProperty(PROBES)));
         Stream<Problem> hasty = facts.topology().all(Primitive.class)
                 .filter(each -> facts.fencing().isEnabled() && facts.resources().cloneOf(each.name()).isEmpty()
@@ -32,7 +33,7 @@ final class Ops14NothingStartsTwice implements Rule {
                 .flatMap(each -> facts.resources().inherited(each, "requires", cluster.resourceDefaults())
                         .filter(value -> value.equals("nothing") || value.equals("quorum"))
                         .map(value -> Problem.of("%s starts again before its lost node is fenced: it has requires=%s."
-                                .formatted(each.name(), value), each.id())).stream());
+                                .formatted(each.name(), value), each.id()).withCase("requires").at("requires")).stream());
         return Stream.concat(blind, hasty);
     }
 }

@@ -16,6 +16,7 @@ final class Ops15OneValueForAnOption implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.ties().stream()
                 .map(tie -> Problem.of("%s has different values in several sets of %s.".formatted(tie.option(), tie.where()),
-                        tie.owner().stream().toList()).because("No score says which one counts. Pacemaker 2.1.5 takes the last."));
+                        tie.owner().stream().toList())
+                        .at(tie.option()).because("No score says which one counts. Pacemaker 2.1.5 takes the last."));
     }
 }

@@ -33,6 +33,7 @@ final class Quo02SurvivesAsAsked implements Rule {
         }
         String reached = tolerated.isEmpty() ? "is not there even with all of them" : "lasts for " + tolerated.getAsInt();
         return Stream.of(Problem.of("The cluster is to survive the loss of %s, and quorum %s.".formatted(Count.of(asked, "cluster node"), reached))
+                .withCase("survival")
                 .because("Quorum is %d of %d expected votes.".formatted(votes.quorum(), votes.expected())));
     }
 }

@@ -18,7 +18,7 @@ final class Quo05WaitForAllStaysOn implements Rule {
         if (!facts.votes().twoNode() || !facts.topology().cluster().corosync().isQuorumOptionOff("wait_for_all")) {
             return Stream.empty();
         }
-        return Stream.of(Problem.of("wait_for_all is switched off while two_node is in force.")
+        return Stream.of(Problem.of("wait_for_all is switched off while two_node is in force.").at("wait_for_all")
                 .because("A node that boots alone is quorate at once.")
                 .fix(Remedy.removeQuorumOption("wait_for_all")));
     }

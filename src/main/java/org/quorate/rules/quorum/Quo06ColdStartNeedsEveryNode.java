@@ -20,6 +20,7 @@ final class Quo06ColdStartNeedsEveryNode implements Rule {
         }
         return Stream.of(Problem.of("After a full outage nothing starts until all %d cluster nodes%s have been up together."
                         .formatted(facts.nodes().clusterNodes().size(), facts.topology().quorumDevice().isPresent() ? " and the quorum device" : ""))
+                .at(facts.topology().cluster().corosync().quorum().containsKey("wait_for_all") ? "wait_for_all" : "two_node")
                 .because(facts.topology().cluster().corosync().quorum().containsKey("wait_for_all")
                         ? "wait_for_all is set." : "two_node implies wait_for_all."));
     }

@@ -24,6 +24,7 @@ final class Quo15ExpectedVotesOverride implements Rule {
             return Stream.empty();
         }
         Problem found = Problem.of("expected_votes is %d, and all votes together are %d.".formatted(votes.expected(), sum))
+                .at("expected_votes")
                 .because(votes.twoNode() ? "With two_node one vote is enough, whatever is expected."
                         : "Quorum follows from the written number: %d.".formatted(votes.quorum()));
         // without a node list corosync has nothing else to go by

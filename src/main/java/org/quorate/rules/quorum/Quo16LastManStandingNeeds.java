@@ -19,9 +19,11 @@ final class Quo16LastManStandingNeeds implements Rule {
             return Stream.empty();
         }
         Stream<Problem> alone = facts.votes().waitForAll() ? Stream.empty()
-                : Stream.of(Problem.of("last_man_standing is set without wait_for_all.").fix(Remedy.setQuorumOption("wait_for_all", "1")));
+                : Stream.of(Problem.of("last_man_standing is set without wait_for_all.")
+                        .withCase("no-wait-for-all").at("last_man_standing").fix(Remedy.setQuorumOption("wait_for_all", "1")));
         Stream<Problem> uneven = facts.votes().nodes().values().stream().allMatch(votes -> votes == 1) ? Stream.empty()
-                : Stream.of(Problem.of("last_man_standing is set, and cluster nodes have other than one vote.").fix(Remedy.oneVoteEach()));
+                : Stream.of(Problem.of("last_man_standing is set, and cluster nodes have other than one vote.")
+                        .withCase("uneven-votes").at("last_man_standing").fix(Remedy.oneVoteEach()));
         return Stream.concat(alone, uneven);
     }
 }

@@ -25,6 +25,7 @@ final class Quo17LastManStopsAtTwo implements Rule {
         }
         Problem problem = Problem.of((asked.isPresent() ? "The last of %d cluster nodes is to go on alone, and last_man_standing has no auto_tie_breaker."
                 : "The last of %d cluster nodes cannot go on alone: last_man_standing has no auto_tie_breaker.").formatted(nodes))
+                .at("last_man_standing")
                 .because("Without a tie breaker expected votes shrink to two and no further.")
                 .because("With one, only the lower node id of the last two goes on alone. For either, use a quorum device with lms instead.");
         Edit tieBreaker = Remedy.setQuorumOption("auto_tie_breaker", "1");

@@ -24,6 +24,7 @@ final class Quo18TieBreakerOnOddVotes implements Rule {
         }
         boolean fatal = facts.votes().lastManStanding();
         Problem problem = Problem.of("auto_tie_breaker is set with %d votes and without wait_for_all.".formatted(votes))
+                .at("auto_tie_breaker")
                 .because(fatal ? "With last_man_standing corosync does not start." : "corosync switches it off and only logs that.")
                 .fix(Remedy.removeQuorumOption("auto_tie_breaker"))
                 .fix(Remedy.setQuorumOption("wait_for_all", "1"));

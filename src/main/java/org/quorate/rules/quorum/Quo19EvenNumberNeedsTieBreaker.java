@@ -23,7 +23,7 @@ final class Quo19EvenNumberNeedsTieBreaker implements Rule {
             // QUO-15 speaks of an expected_votes that lets both halves go on
             return Stream.empty();
         }
-        return Stream.of(Problem.of("%d cluster nodes have no quorum device and no tie breaker.".formatted(nodes))
+        return Stream.of(Problem.of("%d cluster nodes have no quorum device and no tie breaker.".formatted(nodes)).at("auto_tie_breaker")
                 .because("Each half of a split has %d of %d votes, and quorum is %d."
                         .formatted(nodes / 2, facts.votes().expected(), facts.votes().quorum()))
                 .fix(Remedy.setQuorumOption("auto_tie_breaker", "1")));

@@ -18,7 +18,7 @@ final class Quo22QuorumIsNotIgnored implements Rule {
     public Stream<Problem> check(Facts facts) {
         String better = facts.resources().clusterStorage().findAny().isPresent() ? "freeze" : "stop";
         return facts.topology().cluster().property("no-quorum-policy").filter("ignore"::equalsIgnoreCase).stream()
-                .map(_ -> reasoned(Problem.of("no-quorum-policy is ignore."), facts)
+                .map(_ -> reasoned(Problem.of("no-quorum-policy is ignore.").at("no-quorum-policy"), facts)
                         .fix(Remedy.setProperty("no-quorum-policy", better)));
     }
 

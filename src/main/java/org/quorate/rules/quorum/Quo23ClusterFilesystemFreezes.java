@@ -23,7 +23,7 @@ final class Quo23ClusterFilesystemFreezes implements Rule {
         return facts.resources().clusterStorage().limit(1)
                 .map(primitive -> Problem.of("%s belongs to %s, and no-quorum-policy is %s."
                         .formatted(primitive.name(), hasFileSystem(facts) ? "a cluster file system" : "storage that the nodes lock together", policy),
-                        primitive.id())
+                        primitive.id()).atCluster("no-quorum-policy")
                         .because(consequence(policy.toLowerCase(Locale.ROOT), facts.fencing().isEnabled()))
                         .fix(Remedy.setProperty("no-quorum-policy", "freeze")));
     }

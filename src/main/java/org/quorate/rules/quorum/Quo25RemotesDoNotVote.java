@@ -24,6 +24,7 @@ final class Quo25RemotesDoNotVote implements Rule {
             return Stream.empty();
         }
         return Stream.of(Problem.of("expected_votes is %d, which counts %d remote and guest nodes.".formatted(votes.expected(), others))
+                .at("expected_votes")
                 .because("Only the %d cluster nodes and a quorum device vote.".formatted(facts.nodes().clusterNodes().size()))
                 .fix(Remedy.removeQuorumOption("expected_votes")));
     }

@@ -17,7 +17,7 @@ final class Quo26OneVoteEach implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.topology().all(ClusterNode.class).filter(node -> node.votes().orElse(1) != 1)
-                .map(node -> Problem.of("%s has %d votes.".formatted(node.name(), node.votes().orElse(1)), node.id())
+                .map(node -> Problem.of("%s has %d votes.".formatted(node.name(), node.votes().orElse(1)), node.id()).at("quorum_votes")
                         .because("Expected votes are %d, quorum is %d.".formatted(facts.votes().expected(), facts.votes().quorum()))
                         .fix(Remedy.oneVoteEach()));
     }

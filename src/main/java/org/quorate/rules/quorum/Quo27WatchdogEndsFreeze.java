@@ -22,7 +22,8 @@ final class Quo27WatchdogEndsFreeze implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.sbd().isWithoutDisks() ? policy(facts).stream()
-                .map(policy -> Problem.of("no-quorum-policy is %s, and SBD without disks resets a node that loses quorum.".formatted(policy)))
+                .map(policy -> Problem.of("no-quorum-policy is %s, and SBD without disks resets a node that loses quorum.".formatted(policy))
+                        .at("no-quorum-policy"))
                 : Stream.empty();
     }
 

@@ -26,9 +26,10 @@ final class Quo28QuorumProvider implements Rule {
             return Stream.empty();
         }
         return Stream.of((provider.isEmpty()
-                ? Problem.of("corosync.conf names no quorum provider.")
+                ? Problem.of("corosync.conf names no quorum provider.").at("provider")
                         .because("Pacemaker stops with \"Corosync quorum is not configured\", and no node comes online.")
                 : Problem.of("The quorum section of corosync.conf has the provider %s, which corosync does not know.".formatted(provider))
+                        .at("provider")
                         .because("corosync does not start.")).fix(VOTEQUORUM));
     }
 }

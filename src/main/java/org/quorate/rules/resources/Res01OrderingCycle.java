@@ -35,13 +35,14 @@ final class Res01OrderingCycle implements Rule {
 
     private static Problem twice(Group group, String member) {
         return Problem.of("%s is twice in the group %s.".formatted(member, group.name()), group.id())
+                .withCase("repeated-member").atValue(member)
                 .fix(Remedy.change("Leave it in once", group.id(), Group.class,
                         each -> each.withMembers(each.members().stream().distinct().toList())));
     }
 
     private static Problem problem(StartOrder.Cycle cycle) {
         Problem problem = Problem.of("%s wait for each other.".formatted(String.join(", ", cycle.resources())),
-                cycle.constraints().stream().map(OrderConstraint::id).toList());
+                cycle.constraints().stream().map(OrderConstraint::id).toList()).withCase("loop");
         for (OrderConstraint order : cycle.constraints()) {
             problem = problem.because("%s comes before %s.".formatted(order.first(), order.then()));
         }

@@ -36,12 +36,13 @@ final class Res04UnknownResource implements Rule {
     /// Source: lib/pacemaker/pcmk_sched_constraints.c (`pcmk__find_constraint_resource`); crm_verify
     private static Problem within(Constraint constraint, String name, Clone clone) {
         return Problem.of("The constraint %s speaks of %s, and not of its clone %s.".formatted(constraint.name(), name, clone.name()),
-                constraint.id(), clone.id())
+                constraint.id(), clone.id()).withCase("clone-member").atValue(name)
                 .because("Pacemaker ignores it when the cluster starts (\"not a valid resource or tag\"), and later takes one instance for it.");
     }
 
     private static Problem problem(Facts facts, Constraint constraint, String name) {
-        Problem problem = Problem.of("The constraint %s speaks of %s, which is no resource.".formatted(constraint.name(), name), constraint.id());
+        Problem problem = Problem.of("The constraint %s speaks of %s, which is no resource.".formatted(constraint.name(), name), constraint.id())
+                .withCase("unknown").atValue(name);
         List<String> resources = facts.resources().all().map(Resource::name).filter(other -> !constraint.resources().contains(other)).toList();
         Optional<String> nearest = NearestName.of(name, resources).filter(right -> !isSaidAlready(facts, constraint, name, right));
         List<String> candidates = NearestName.candidates(name, resources);

@@ -43,7 +43,8 @@ final class Res05UnknownNode implements Rule {
     }
 
     private static Problem problem(Facts facts, LocationConstraint location, String name) {
-        Problem problem = Problem.of("The constraint %s speaks of %s, which is no node.".formatted(location.name(), name), location.id());
+        Problem problem = Problem.of("The constraint %s speaks of %s, which is no node.".formatted(location.name(), name), location.id())
+                .atValue(name);
         List<String> nodes = facts.nodes().all().stream().map(Node::name).toList();
         Optional<String> nearest = NearestName.of(name, nodes).filter(right -> NearestName.otherIn(location.name(), right, nodes).isEmpty());
         if (nearest.isPresent()) {

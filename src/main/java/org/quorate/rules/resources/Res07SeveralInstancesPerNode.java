@@ -36,6 +36,7 @@ final class Res07SeveralInstancesPerNode implements Rule {
     /// Without `clone-node-max` all goes on as it does. Unique instances need an agent that tells them apart.
     private static Problem problem(Facts facts, Clone clone) {
         Problem problem = Problem.of("%s asks for several instances on a node without globally-unique.".formatted(clone.name()), clone.id())
+                .at("clone-node-max")
                 .fix(Remedy.removeMeta(clone, "clone-node-max"));
         return facts.resources().primitives(clone).anyMatch(each -> Res57ClonesFitTheirUse.ALIKE.contains(each.agent().type())) ? problem
                 : problem.fix(Remedy.setMeta(clone, "globally-unique", "true"));

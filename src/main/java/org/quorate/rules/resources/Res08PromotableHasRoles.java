@@ -32,11 +32,12 @@ final class Res08PromotableHasRoles implements Rule {
         boolean dropped = !primitive.agent().standard().equals("ocf");
         Problem problem = Problem.of(dropped ? "%s is promotable, and %s uses %s.".formatted(clone.name(), primitive.name(), primitive.agent())
                 : "%s is promotable, and %s of %s has no roles.".formatted(clone.name(), primitive.agent(), primitive.name()), clone.id(),
-                primitive.id())
+                primitive.id()).withCase("no-roles").at("promotable")
                 .because(dropped ? "Only OCF agents know roles." : "The agent has no action `promote`: none of its instances is ever promoted.");
         // whether anything else is meant to run on each node or on one, only its owner knows
         return AgentPurpose.isForEachNode(primitive) ? problem.fix(plain(clone))
-                : AgentPurpose.isForOneNode(primitive) ? problem.because("Its instances all run, and it is mostly meant for one node at a time.")
+                : AgentPurpose.isForOneNode(primitive) ? problem.withCase("single-node")
+                        .because("Its instances all run, and it is mostly meant for one node at a time.")
                 : problem.choice(plain(clone));
     }
 

@@ -32,7 +32,7 @@ final class Res09Interleave implements Rule {
     private static Stream<Problem> problem(Facts facts, OrderConstraint order, Clone first, Clone then) {
         if (Misplaced.meta(facts.topology(), then, "interleave").filter(CibBoolean::isTrue).isEmpty()) {
             return Stream.of(Problem.of("Every instance of %s waits for all instances of %s."
-                    .formatted(then.name(), first.name()), then.id(), order.id())
+                    .formatted(then.name(), first.name()), then.id(), order.id()).withCase("not-set").at("interleave")
                     .because("interleave is not set on %s. Each time one of those starts, all of %s start anew, on healthy nodes too."
                             .formatted(then.name(), then.name()))
                     .fix(Remedy.setMeta(then, "interleave", "true")));
@@ -42,6 +42,7 @@ final class Res09Interleave implements Rule {
         return ofFirst.equals(ofThen) ? Stream.empty()
                 : Stream.of(Problem.of("%s cannot interleave with %s: clone-node-max is %s and %s."
                         .formatted(then.name(), first.name(), ofThen, ofFirst),
-                        then.id(), first.id(), order.id()).as(Severity.ERROR).fix(Remedy.setMeta(then, "clone-node-max", ofFirst)));
+                        then.id(), first.id(), order.id())
+                        .withCase("different-node-max").at("clone-node-max").as(Severity.ERROR).fix(Remedy.setMeta(then, "clone-node-max", ofFirst)));
     }
 }

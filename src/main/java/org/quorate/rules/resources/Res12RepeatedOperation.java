@@ -52,7 +52,7 @@ final class Res12RepeatedOperation implements Rule {
 
     private static Problem problem(Primitive primitive, Operation operation) {
         Problem problem = Problem.of("%s has the operation %s with the interval %s twice."
-                .formatted(primitive.name(), operation.name(), operation.interval()), primitive.id());
+                .formatted(primitive.name(), operation.name(), operation.interval()), primitive.id()).at("interval", operation.interval());
         boolean ofOtherRole = primitive.operations().stream().anyMatch(first -> key(first).equals(key(operation))
                 && !Objects.equals(first.options().get(ROLE), operation.options().get(ROLE)));
         return ofOtherRole ? Durations.millis(operation.interval()).map(millis -> problem.fix(apart(primitive, operation, millis))).orElse(problem)

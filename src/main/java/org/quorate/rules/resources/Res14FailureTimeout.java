@@ -30,6 +30,7 @@ final class Res14FailureTimeout implements Rule {
             return timeout <= 0 || timeout > longest ? Stream.empty()
                     : Stream.of(Problem.of("failure-timeout of %s is %s, and its longest operation may take %s."
                             .formatted(primitive.name(), Durations.seconds(timeout), Durations.seconds(longest)), primitive.id())
+                            .at("failure-timeout")
                             .fix(Remedy.setMeta(primitive, "failure-timeout", "1h")).fix(Remedy.removeMeta(primitive, "failure-timeout")));
         });
     }

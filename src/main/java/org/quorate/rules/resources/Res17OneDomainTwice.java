@@ -28,6 +28,6 @@ final class Res17OneDomainTwice implements Rule {
         return byConfig.entrySet().stream().filter(entry -> entry.getValue().size() > 1)
                 .map(entry -> Problem.of("%s start the same virtual machine, %s.".formatted(
                         entry.getValue().stream().map(Primitive::name).collect(Collectors.joining(", ")), entry.getKey()),
-                        entry.getValue().stream().map(Primitive::id).toList()));
+                        entry.getValue().stream().map(Primitive::id).toList()).at("config"));
     }
 }

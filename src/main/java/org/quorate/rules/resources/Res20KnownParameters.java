@@ -78,6 +78,6 @@ final class Res20KnownParameters implements Rule {
 
     private static Problem problem(Primitive primitive, Nv pair) {
         return Problem.of("%s sets %s, which %s does not have."
-                .formatted(primitive.name(), pair.name(), primitive.agent()), primitive.id());
+                .formatted(primitive.name(), pair.name(), primitive.agent()), primitive.id()).at(pair.name());
     }
 }

@@ -79,7 +79,8 @@ final class Res22RunsNowhere implements Rule {
         List<Constraint> constraints = idle.obstacle().constraints().stream()
                 .flatMap(each -> facts.topology().named(Constraint.class, each).stream()).toList();
         if (idle.reason() == Reason.TARGET_ROLE) {
-            return Optional.of(Problem.of("%s is switched off by target-role.".formatted(name), resource.id()).as(Severity.INFO));
+            return Optional.of(Problem.of("%s is switched off by target-role.".formatted(name), resource.id())
+                    .withCase("disabled").at("target-role").as(Severity.INFO));
         }
         if (idle.obstacle().needed().isPresent()) {
             return Optional.of(waiting(facts, resource, idle, idle.obstacle().needed().get(), constraints));
@@ -88,8 +89,10 @@ final class Res22RunsNowhere implements Rule {
             case BANNED -> constraints.isEmpty() ? Optional.empty() : Optional.of(banned(facts, resource, constraints));
             case NO_NODE ->
                     Optional.of(about("%s does not start: no node that may run it is in service.".formatted(name), resource, constraints)
+                            .withCase("no-node-online")
                             .as(Severity.WARNING));
-            default -> Optional.of(about("%s can run nowhere: %s.".formatted(name, idle.reason().text()), resource, constraints));
+            default -> Optional.of(about("%s can run nowhere: %s.".formatted(name, idle.reason().text()), resource, constraints)
+                    .withCase(caseOf(idle.reason())));
         };
     }
 
@@ -98,13 +101,14 @@ final class Res22RunsNowhere implements Rule {
                 .flatMap(ToldAttributes::asked).distinct().filter(facts.toldAttributes().unknown()::contains).toList();
         if (!unknown.isEmpty()) {
             return about("%s runs only where something sets the node attribute %s, and nothing in the configuration does."
-                    .formatted(resource.name(), Names.listed(unknown)), resource, constraints).as(Severity.WARNING)
+                    .formatted(resource.name(), Names.listed(unknown)), resource, constraints)
+                    .withCase("missing-attribute").as(Severity.WARNING)
                     .because("%s %s for it.".formatted(Names.listed(constraints.stream().map(Element::name).toList()),
                             Count.form(constraints.size(), "asks", "ask")));
         }
         Problem problem = about("%s can run nowhere: %s %s every node out for it.".formatted(resource.name(),
                 Names.listed(constraints.stream().map(Element::name).toList()), Count.form(constraints.size(), "rules", "rule")), resource,
-                constraints);
+                constraints).withCase("banned");
         List<Constraint> left = constraints.stream().filter(Constraint::isLeftByCommand).toList();
         return left.isEmpty() ? problem : problem.fix(ResourceRemedy.drop(left));
     }
@@ -117,7 +121,7 @@ final class Res22RunsNowhere implements Rule {
         if (apart.isPresent()) {
             return about("%s can run nowhere: it has to run with %s%s, but may run only on %s, and %s only on %s."
                     .formatted(resource.name(), needed, by, allowed(facts, resource), needed, allowed(facts, apart.get())), resource,
-                    constraints);
+                    constraints).withCase("no-eligible-node");
         }
         if (idle.roleLacks() && idle.reason() == Reason.COLOCATION && constraints.isEmpty()) {
             Optional<Problem> torn = torn(facts, resource, needed);
@@ -128,14 +132,15 @@ final class Res22RunsNowhere implements Rule {
         if (idle.roleLacks()) {
             return idle.reason() == Reason.COLOCATION
                     ? about("%s can run nowhere: %s leaves it no node%s.".formatted(resource.name(), needed, by), resource, constraints)
+                            .withCase("no-eligible-node")
                     : unpromoted(facts,
                             about("%s can run nowhere: it needs %s promoted, which never is%s.".formatted(resource.name(), needed, by),
-                                    resource, constraints), needed);
+                                    resource, constraints).withCase("dependency"), needed);
         }
         boolean isOff = idle.root() == Reason.TARGET_ROLE;
         Problem problem =
                 about("%s %s: it needs %s, which %s%s.".formatted(resource.name(), isOff ? "does not start" : "can run nowhere", needed,
-                        isOff ? "is stopped" : "can run nowhere", by), resource, constraints);
+                        isOff ? "is stopped" : "can run nowhere", by), resource, constraints).withCase("dependency");
         return isOff || idle.root() == Reason.NO_NODE ? problem.as(Severity.WARNING) : problem;
     }
 
@@ -150,7 +155,8 @@ final class Res22RunsNowhere implements Rule {
                         .findFirst()
                         .map(own -> Problem
                                 .of("%s can run nowhere: %s ties it to %s, and %s of its group %s is placed without regard to that."
-                                        .formatted(member.name(), own.name(), own.with(), needed, group.name()), own.id(), member.id())));
+                                        .formatted(member.name(), own.name(), own.with(), needed, group.name()), own.id(), member.id())
+                                .withCase("group-member")));
     }
 
     private static Problem unpromoted(Facts facts, Problem problem, String needed) {
@@ -158,6 +164,14 @@ final class Res22RunsNowhere implements Rule {
                 .filter(clone -> !clone.isPromotable()
                         && facts.resources().primitives(clone).allMatch(each -> Actions.mayPromote(each.agent())))
                 .map(clone -> problem.fix(Remedy.setMeta(clone, "promotable", "true"))).orElse(problem);
+    }
+
+    private static String caseOf(Reason reason) {
+        return switch (reason) {
+            case REFUSED -> "needs-fencing";
+            case GROUP -> "group-member";
+            default -> "no-eligible-node";
+        };
     }
 
     private static Problem about(String message, Resource resource, List<Constraint> constraints) {

@@ -79,7 +79,8 @@ final class Res23TimeToStartAndStop implements Rule {
     private static Problem problem(Facts facts, List<Hurried> alike) {
         Hurried first = alike.getFirst();
         Problem problem = Problem.of("%s %s %s.".formatted(Names.listed(alike.stream().map(each -> each.primitive().name()).toList(), 3),
-                Count.form(alike.size(), "has", "have"), first.text()), alike.stream().map(each -> each.primitive().id()).toList());
+                Count.form(alike.size(), "has", "have"), first.text()), alike.stream().map(each -> each.primitive().id()).toList())
+                .atOperation(first.times().getFirst().action());
         Problem explained = first.times().stream().noneMatch(time -> time.action().equals(STOP)) ? problem
                 : problem.because(facts.actions().neverStops(first.primitive())
                         ? "Each stop waits %s for NFSv4 leases to expire (wait_for_leasetime_on_stop), so every one fails: %s.".formatted(

@@ -40,6 +40,7 @@ final class Res24Monitored implements Rule {
                         .map(alike -> Problem.alike(alike, some -> remedied(facts, some, unpromoted(some)))),
                 facts.topology().all(Primitive.class).filter(each -> isOfSapInstance(each) && Actions.monitors(each).findAny().isPresent())
                         .map(each -> Problem.of("%s has a monitor that recurs, and is to have none.".formatted(each.name()), each.id())
+                                .withCase("unwanted").atOperation("monitor")
                                 .because("SAPInstance restarts sapstartsrv by itself; a failed monitor restarts the whole instance.")))
                 .flatMap(problems -> problems);
     }
@@ -65,8 +66,9 @@ final class Res24Monitored implements Rule {
     }
 
     private static Problem unmonitored(List<Primitive> alike) {
-        Problem problem = problem(alike, "never monitored");
-        return alike.getFirst().isRemoteConnection() ? problem.because("Nobody notices when such a node is lost.").as(Severity.ERROR)
+        Problem problem = problem(alike, "never monitored").withCase("unmonitored");
+        return alike.getFirst().isRemoteConnection()
+                ? problem.withCase("remote-node").because("Nobody notices when such a node is lost.").as(Severity.ERROR)
                 : problem;
     }
 
@@ -82,12 +84,12 @@ final class Res24Monitored implements Rule {
     }
 
     private static Problem promoted(List<Primitive> alike) {
-        return problem(alike, "not monitored when promoted")
+        return problem(alike, "not monitored when promoted").withCase("role")
                 .because("A monitor without a role is for instances that are not promoted.");
     }
 
     private static Problem unpromoted(List<Primitive> alike) {
-        return problem(alike, "not monitored while not promoted")
+        return problem(alike, "not monitored while not promoted").withCase("role")
                 .because(
                         "Its monitor is for promoted instances alone: a dead replica is noticed when it has to take over.");
     }

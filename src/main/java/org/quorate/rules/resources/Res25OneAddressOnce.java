@@ -35,7 +35,7 @@ final class Res25OneAddressOnce implements Rule {
         return users.entrySet().stream().filter(entry -> entry.getValue().size() > 1)
                 .map(entry -> Problem.of("%s have the same address, %s."
                         .formatted(Names.listed(entry.getValue().stream().map(User::name).toList()), entry.getKey()),
-                        entry.getValue().stream().map(User::element).toList()));
+                        entry.getValue().stream().map(User::element).toList()).atValue(entry.getKey()));
     }
 
     private record User(String name, ElementId element) {

@@ -49,7 +49,7 @@ final class Res26BesidePromoted implements Rule {
         return promotion.isOfDrbd() && promotion.isOne() && !promotion.isBeside(beside) && !promotion.isBefore(beside)
                 && facts.resources().primitives(beside).allMatch(primitive -> AgentPurpose.isAddress(primitive.agent()))
                         ? Optional.of(promotion.placed(Problem.of("%s runs beside any instance of %s, not only where it is promoted."
-                                .formatted(beside.name(), promoted.name()), beside.id(), colocation.id()), beside))
+                                .formatted(beside.name(), promoted.name()), beside.id(), colocation.id()).withCase("any-instance"), beside))
                         : Optional.empty();
     }
 
@@ -61,14 +61,14 @@ final class Res26BesidePromoted implements Rule {
                 .findFirst();
         if (reversed.isPresent()) {
             return reversed.map(each -> Problem.of("%s is promoted only where %s is placed, and %s waits for that promotion."
-                    .formatted(promoted.name(), each.with(), then.name()), each.id(), order.id())
+                    .formatted(promoted.name(), each.with(), then.name()), each.id(), order.id()).withCase("reversed")
                     .because("%s is the wrong way round: where that node's copy may not be promoted, no other is.".formatted(each.name())));
         }
         if (!local && isReachedByAddress(facts, then, promoted)) {
             return Optional.empty();
         }
         Problem problem = Problem.of("%s starts after %s is promoted, and may start on another node."
-                .formatted(then.name(), promoted.name()), then.id(), order.id());
+                .formatted(then.name(), promoted.name()), then.id(), order.id()).withCase("not-colocated");
         return Optional.of(local ? new Promotion(facts, promoted).remedied(problem.as(Severity.ERROR), then) : problem);
     }
 

@@ -80,9 +80,10 @@ final class Res29PromotedRoleExists implements Rule {
         return outermost instanceof Clone clone
                 ? Problem
                         .of("%s is never promoted: %s is not promotable.".formatted(primitive.name(), clone.name()), clone.id(),
-                                primitive.id())
+                                primitive.id()).withCase("never-promoted")
                         .fix(Remedy.setMeta(clone, "promotable", "true"))
-                : Problem.of("%s is never promoted: it stands in no promotable clone.".formatted(primitive.name()), primitive.id());
+                : Problem.of("%s is never promoted: it stands in no promotable clone.".formatted(primitive.name()), primitive.id())
+                        .withCase("never-promoted");
     }
 
     /// An order that names the promotion before, and not what comes after it.
@@ -91,7 +92,8 @@ final class Res29PromotedRoleExists implements Rule {
                 .flatMap(each -> facts.resources().find(each.then())).filter(then -> !isPromotable(facts.resources().outermost(then)))
                 .map(then -> remedied(facts, order, then,
                         Problem.of("%s does not wait for %s: without then-action %s means a promotion of %s."
-                                .formatted(then.name(), order.first(), order.name(), then.name()), order.id(), then.id())));
+                                .formatted(then.name(), order.first(), order.name(), then.name()), order.id(), then.id())
+                                .withCase("no-then-action")));
     }
 
     private static Problem remedied(Facts facts, OrderConstraint order, Resource then, Problem problem) {
@@ -129,7 +131,7 @@ final class Res29PromotedRoleExists implements Rule {
 
     private static Problem problem(Facts facts, Resource resource, List<String> speaking) {
         Problem problem = Problem.of("%s is not promotable, but %s %s of its promoted role.".formatted(resource.name(),
-                Names.listed(speaking, 3), Count.form(speaking.size(), "speaks", "speak")), resource.id());
+                Names.listed(speaking, 3), Count.form(speaking.size(), "speaks", "speak")), resource.id()).withCase("not-promotable");
         boolean mayBe = facts.resources().primitives(resource).allMatch(each -> Actions.mayPromote(each.agent()));
         return resource instanceof Clone clone ? mayBe ? problem.fix(Remedy.setMeta(clone, "promotable", "true"))
                 : problem.because("Its agent has no roles.")

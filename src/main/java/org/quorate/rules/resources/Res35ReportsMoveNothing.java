@@ -107,7 +107,7 @@ final class Res35ReportsMoveNothing implements Rule {
         boolean waits = order.isMandatory() && order.waitingAction().equals("start") && order.firstAction().filter("stop"::equals).isEmpty()
                 && facts.resources().find(order.then()).filter(then -> !isWatcher(facts, then)).isPresent();
         return watcher.filter(_ -> waits).map(first -> new Found(Problem.of("%s only reports, and %s does not start without it."
-                .formatted(first.name(), order.then()), first.id(), order.id()),
+                .formatted(first.name(), order.then()), first.id(), order.id()).withCase("required"),
                 facts.topology().find(order.id(), OrderConstraint.class).map(_ -> Remedy.change(
                         "Start %s without waiting for %s".formatted(order.then(), first.name()), order.id(), OrderConstraint.class,
                         each -> each.withKind(Optional.of("Optional"))))));
@@ -115,13 +115,13 @@ final class Res35ReportsMoveNothing implements Rule {
 
     private static Found needed(Resource watcher, List<String> services, Element binding, Optional<Edit> mend) {
         return new Found(Problem.of("%s only reports, and %s cannot run without it.".formatted(watcher.name(), Names.listed(services, 3)),
-                watcher.id(), binding.id()), mend.map(edit -> Remedy.both(edit, uncritical(watcher))));
+                watcher.id(), binding.id()).withCase("required"), mend.map(edit -> Remedy.both(edit, uncritical(watcher))));
     }
 
     private static Found followed(Resource watcher, List<String> services, Element binding) {
         return new Found(Problem.of(
                 "%s only reports, and takes %s along when it fails to start.".formatted(watcher.name(), Names.listed(services, 3)),
-                watcher.id(), binding.id()), Optional.of(uncritical(watcher)));
+                watcher.id(), binding.id()).withCase("critical"), Optional.of(uncritical(watcher)));
     }
 
     private static boolean isCritical(Facts facts, Resource watcher) {

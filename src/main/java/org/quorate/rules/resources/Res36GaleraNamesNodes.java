@@ -39,7 +39,7 @@ final class Res36GaleraNamesNodes implements Rule {
         return left.isEmpty() ? Optional.empty()
                 : Optional.of(Problem.of("%s %s: its node_list has %s, which %s.".formatted(database.name(), harm,
                         Names.listed(strange.stream().map("\"%s\""::formatted).toList(), 3),
-                        Count.form(strange.size(), "is no node", "are no nodes")), database.id())
+                        Count.form(strange.size(), "is no node", "are no nodes")), database.id()).withCase("node-list").at("node_list")
                         .because(
                                 "The agent gives promotion scores only to the replicas in that list, which has spaces between the names."));
     }
@@ -50,6 +50,7 @@ final class Res36GaleraNamesNodes implements Rule {
                         .formatted(galera.name(), Names.listed(left.stream().map(Node::name).toList(), 3),
                                 left.size() == 1 ? "it" : "them"),
                         Stream.concat(Stream.of(galera.id()), left.stream().<ElementId>map(Node::element)).toList())
+                        .withCase("cluster-address").at("wsrep_cluster_address")
                         .because("The agent looks there for the node's name, or for what cluster_host_map makes of it.")
                         .because("Its error \"not configured\" keeps the other instances from running, too."));
     }

@@ -51,7 +51,7 @@ final class Res38RunsWhereItsFilesAre implements Rule {
                 .filter(volume -> VOLUMES.contains(volume.agent().type()) && facts.resources().cloneOf(volume.name()).isEmpty())
                 .filter(volume -> !isTied(facts, mount, volume) && mayPart(facts, mount, volume))
                 .map(volume -> colocated(facts, mount, volume, Problem.of("%s mounts %s, which %s activates, and may run on another node."
-                        .formatted(mount.name(), need.what(), volume.name()), mount.id())
+                        .formatted(mount.name(), need.what(), volume.name()), mount.id()).atValue(need.what())
                         .because("There the volume is not active, and the mount fails.")));
     }
 
@@ -64,6 +64,7 @@ final class Res38RunsWhereItsFilesAre implements Rule {
                 .filter(_ -> !isTied(facts, primitive, mount) && (isEverywhere || mayPart(facts, primitive, mount)))
                 .map(text -> colocated(facts, primitive, isEverywhere ? facts.resources().outermost(mount) : mount, Problem
                         .of("%s uses %s, which %s mounts, and %s.".formatted(primitive.name(), text, mount.name(), where), primitive.id())
+                        .atValue(need.what())
                         .because("There it finds an empty directory, or old files.")));
     }
 

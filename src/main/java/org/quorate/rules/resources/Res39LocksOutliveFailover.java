@@ -50,7 +50,7 @@ final class Res39LocksOutliveFailover implements Rule {
         }
         Problem problem =
                 Problem.of("%s cannot take over: %s is to stop before it starts and after it has started.".formatted(central.name(),
-                        replicator.name()), order.id(), right.id(), replicator.id(), central.id())
+                        replicator.name()), order.id(), right.id(), replicator.id(), central.id()).withCase("contradiction")
                         .because("%s contradicts %s. Pacemaker then recovers nothing.".formatted(order.name(), right.name()))
                         .as(Severity.ERROR);
         return Optional
@@ -68,7 +68,7 @@ final class Res39LocksOutliveFailover implements Rule {
     private static Problem problem(Facts facts, OrderConstraint order, Primitive central, Primitive replicator) {
         Problem problem = Problem.of(
                 "%s may stop before %s has started on its node: SAP's locks are lost then.".formatted(replicator.name(), central.name()),
-                order.id(), replicator.id(), central.id())
+                order.id(), replicator.id(), central.id()).withCase("early-stop")
                 .because("%s has %s start after %s, and not stop after it.".formatted(order.name(), replicator.name(), central.name()));
         // a set may order more than these two
         return facts.topology().find(order.id(), OrderConstraint.class).isEmpty() ? problem

@@ -58,7 +58,9 @@ final class Res42StaysWhenNodesReturn implements Rule {
                                         .filter(name -> facts.topology().named(Clone.class, name).filter(Clone::isPromotable).isPresent())
                                         .map(name -> Problem.of(
                                                 "The promotion of %s goes back to %s as soon as that has returned.".formatted(name, node),
-                                                each.id()).because("%s has the score INFINITY.".formatted(each.name())).as(Severity.INFO))
+                                                each.id())
+                                                .withCase("promotion").because("%s has the score INFINITY.".formatted(each.name()))
+                                                .as(Severity.INFO))
                                 : Stream.empty());
     }
 
@@ -105,7 +107,8 @@ final class Res42StaysWhenNodesReturn implements Rule {
                 .formatted(names, first.home().name())
                 : "%s go back to the nodes that they prefer as soon as those have returned, and are interrupted once more."
                         .formatted(names),
-                alike.stream().map(each -> each.resource().id()).toList()).as(first.isUnset() ? Severity.WARNING : Severity.INFO);
+                alike.stream().map(each -> each.resource().id()).toList())
+                .withCase("failback").as(first.isUnset() ? Severity.WARNING : Severity.INFO);
         List<String> constraints =
                 alike.stream().flatMap(each -> facts.locations().of(each.resource()).stream()).map(Element::name).distinct()
                         .toList();

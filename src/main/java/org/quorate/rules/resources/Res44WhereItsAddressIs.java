@@ -84,11 +84,14 @@ final class Res44WhereItsAddressIs implements Rule {
             return promotion.isBeside(brought) ? Optional.empty() : Optional.of(promotion.placed(
                     Problem.of("%s counts on %s where it is promoted, and nothing keeps %s there.".formatted(user.name(),
                             address.address(), address.by().name()), address.by().id(), user.id())
+                            .withCase("promoted").atValue(address.address())
                             .because("Its %s has that address.".formatted(parameter)),
                     brought));
         }
         Problem problem = Problem.of("%s uses the address of %s, and may run on another node.".formatted(user.name(), address.by().name()),
-                user.id(), address.by().id()).because("Its %s is %s.".formatted(parameter, user.parameter(parameter).orElse("")));
+                user.id(), address.by().id())
+                .withCase("not-colocated").at(parameter)
+                .because("Its %s is %s.".formatted(parameter, user.parameter(parameter).orElse("")));
         return Optional.of(facts.colocations().apart(whole.name(), brought.name()).isPresent() ? problem
                 : problem.fix(
                         ResourceRemedy.colocate("Colocate %s with %s".formatted(whole.name(), brought.name()), whole.name(), brought.name(),

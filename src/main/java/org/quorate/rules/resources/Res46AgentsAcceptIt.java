@@ -1,6 +1,7 @@
 package org.quorate.rules.resources;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.AgentDemand;
@@ -26,7 +27,7 @@ final class Res46AgentsAcceptIt implements Rule {
             List<AgentDemand> unmet = AgentDemand.unmet(facts.resources(), primitive);
             Stream<Problem> unfit = AgentValues.unfit(facts.resources(), primitive)
                     .filter(each -> !QUOTED.matcher(each.value()).matches()
-                            && unmet.stream().noneMatch(demand -> demand.text().endsWith(" as " + each.parameter())))
+                            && unmet.stream().noneMatch(demand -> demand.parameter().equals(Optional.of(each.parameter()))))
                     .map(each -> problem(primitive, each));
             return Stream.of(quoted(primitive), unmet.stream().map(demand -> problem(primitive, demand)), unfit).flatMap(each -> each);
         });
@@ -34,8 +35,9 @@ final class Res46AgentsAcceptIt implements Rule {
 
     private static Problem problem(Primitive primitive, AgentValues.Unfit unfit) {
         Problem problem = Problem.of("%s is \"%s\" in %s, and %s takes %s.".formatted(unfit.parameter(), unfit.value(), primitive.name(),
-                primitive.agent(), unfit.expected()), primitive.id()).as(Severity.WARNING);
-        return unfit.isOff() ? problem.because("A word that the agent does not know switches nothing on.") : problem;
+                primitive.agent(), unfit.expected()), primitive.id()).withCase("wrong-type").at(unfit.parameter()).as(Severity.WARNING);
+        return unfit.isOff() ? problem.withCase("not-boolean").because("A word that the agent does not know switches nothing on.")
+                : problem;
     }
 
     /// A command that is copied from a page on the web has them, and no shell takes them away.
@@ -43,12 +45,14 @@ final class Res46AgentsAcceptIt implements Rule {
         return primitive.instanceAttributes().stream().flatMap(set -> set.pairs().stream())
                 .filter(pair -> pair.text().filter(text -> QUOTED.matcher(text).matches()).isPresent())
                 .map(pair -> Problem.of("%s of %s stands in typographic quotes, which the agent takes for a part of the value."
-                        .formatted(pair.name(), primitive.name()), primitive.id()));
+                        .formatted(pair.name(), primitive.name()), primitive.id()).withCase("quoted").at(pair.name()));
     }
 
     private static Problem problem(Primitive primitive, AgentDemand demand) {
         Problem problem = Problem.of("%s does not %s: %s needs %s.".formatted(primitive.name(),
-                demand.otherwise().isEmpty() ? "start" : "work", primitive.agent(), demand.text()), primitive.id());
-        return demand.otherwise().map(problem::because).orElse(problem);
+                demand.otherwise().isEmpty() ? "start" : "work", primitive.agent(), demand.text()), primitive.id())
+                .withCase(demand.otherwise().isEmpty() ? "no-start" : "no-effect");
+        Problem located = demand.parameter().map(problem::at).orElse(problem);
+        return demand.otherwise().map(located::because).orElse(located);
     }
 }

@@ -46,7 +46,7 @@ final class Res47StartsAfterWhatItUses implements Rule {
                         && orders.stream().noneMatch(other -> other.then().equals(order.first())
                                 && other.waitingAction().equals("stop")))
                 .map(order -> Problem.of("%s may be unmounted while %s still runs: %s has symmetrical=false."
-                        .formatted(order.first(), order.then(), order.name()), order.id()));
+                        .formatted(order.first(), order.then(), order.name()), order.id()).withCase("asymmetrical").at("symmetrical"));
     }
 
     /// An instance of SAP goes by a virtual host name, which stands for the address of its group.
@@ -56,7 +56,7 @@ final class Res47StartsAfterWhatItUses implements Rule {
                 .findFirst().flatMap(address -> members
                         .subList(0, members.indexOf(address)).stream().filter(each -> each.agent().type().equals("SAPInstance")).findFirst()
                         .map(sap -> Problem.of("%s uses its virtual host name, and starts before %s has brought the address."
-                                .formatted(sap.name(), address.name()), sap.id(), address.id())
+                                .formatted(sap.name(), address.name()), sap.id(), address.id()).withCase("sap-address")
                                 .because("The members of %s start in their order.".formatted(group.name()))));
     }
 
@@ -83,7 +83,7 @@ final class Res47StartsAfterWhatItUses implements Rule {
         Primitive bringer = need.bringer();
         boolean isReversed = facts.startOrder().isBefore(user, bringer);
         Problem problem = Problem.of("%s uses %s, and %s before %s has brought it.".formatted(user.name(), need.what(),
-                isReversed ? "starts" : "may start", bringer.name()), user.id(), bringer.id());
+                isReversed ? "starts" : "may start", bringer.name()), user.id(), bringer.id()).withCase("unordered").atValue(need.what());
         Optional<Group> group = facts.resources().groupOf(user.name()).filter(each -> each.members().contains(bringer.name()));
         if (group.isEmpty() || !isReversed) {
             return isReversed ? problem.as(Severity.ERROR).because("The order is the wrong way round.")

@@ -45,14 +45,16 @@ final class Res48MeasuredToAnEnd implements Rule {
         boolean counts =
                 !facts.topology().cluster().property(STRATEGY).orElse("none").equals("none") || !asking(facts, attribute).isEmpty();
         return counts ? Optional.empty() : Optional.of(Problem
-                .of("Nothing leaves a node that %s finds ill: there is no %s.".formatted(watcher.name(), STRATEGY), watcher.id()));
+                .of("Nothing leaves a node that %s finds ill: there is no %s.".formatted(watcher.name(), STRATEGY), watcher.id())
+                .withCase("health"));
     }
 
     private static Optional<Problem> network(Facts facts, Primitive watcher, String attribute) {
         List<LocationConstraint> asking = asking(facts, attribute);
         String lead = "Nothing leaves a node that %s finds cut off: ".formatted(watcher.name());
         if (asking.isEmpty()) {
-            Problem problem = Problem.of(lead + "no location rule asks for %s.".formatted(attribute), watcher.id());
+            Problem problem = Problem.of(lead + "no location rule asks for %s.".formatted(attribute), watcher.id())
+                    .withCase("connectivity");
             Resource whole = facts.resources().outermost(watcher);
             // what nothing runs with may be there only to be looked at
             boolean isCountedOn = whole instanceof Group
@@ -69,11 +71,13 @@ final class Res48MeasuredToAnEnd implements Rule {
         LocationConstraint first = asking.getFirst();
         if (weight == 0) {
             return Optional.of(Problem.of(lead + "%s gives the same score when %s is 0.".formatted(first.name(), attribute), first.id())
+                    .withCase("connectivity")
                     .because("The attribute stays defined there."));
         }
         int held = asking.stream().mapToInt(each -> stickiness(facts, each)).min().orElseThrow();
         return weight >= held ? Optional.empty() : Optional.of(
-                Problem.of(lead + "%s weighs %d, and the stickiness is %d.".formatted(attribute, weight, held), first.id()));
+                Problem.of(lead + "%s weighs %d, and the stickiness is %d.".formatted(attribute, weight, held), first.id())
+                        .withCase("connectivity"));
     }
 
     /// 0 where it is not that of one service.

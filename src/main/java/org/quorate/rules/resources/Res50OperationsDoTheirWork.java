@@ -35,13 +35,14 @@ final class Res50OperationsDoTheirWork implements Rule {
     private static Optional<Problem> problem(Facts facts, Primitive primitive, Operation operation) {
         if (ONCE.contains(operation.name()) && Durations.millis(operation.interval()).orElse(0L) > 0) {
             return Optional.of(Problem.of("Pacemaker ignores the operation %s of %s: it has the interval %s, and cannot recur."
-                    .formatted(operation.name(), primitive.name(), operation.interval()), primitive.id()));
+                    .formatted(operation.name(), primitive.name(), operation.interval()), primitive.id())
+                    .withCase("recurring").at("interval", operation.interval()));
         }
         boolean isRisky = operation.name().equals("stop") && "ignore".equals(operation.options().get("on-fail"))
                 && STORAGE.contains(primitive.agent().type()) && facts.resources().cloneOf(primitive.name()).isEmpty();
         return !isRisky ? Optional.empty() : Optional.of(Problem
                 .of("%s may run on two nodes: a stop that fails counts as done (on-fail=ignore).".formatted(primitive.name()),
-                        primitive.id()));
+                        primitive.id()).withCase("ignored-stop").at("on-fail", "ignore"));
     }
 
     /// RES-23 speaks of a stop that has no time for it.
@@ -49,13 +50,15 @@ final class Res50OperationsDoTheirWork implements Rule {
         long wait = Actions.waitAtStop(primitive);
         return wait == 0 || facts.actions().neverStops(primitive) ? Optional.empty()
                 : Optional.of(Problem.of("Each move of %s takes %s longer: it waits for NFSv4 leases (wait_for_leasetime_on_stop)."
-                        .formatted(primitive.name(), Durations.seconds(wait)), primitive.id()).as(Severity.INFO));
+                        .formatted(primitive.name(), Durations.seconds(wait)), primitive.id())
+                        .withCase("lease-time").at("wait_for_leasetime_on_stop").as(Severity.INFO));
     }
 
     private static Optional<Problem> hurried(Facts facts, Primitive primitive, Operation monitor) {
         return facts.actions().timeout(primitive, monitor).filter(given -> given < SHORTEST)
                 .flatMap(given -> Res23TimeToStartAndStop.advice(primitive, "monitor").filter(advised -> advised > 2 * given)
                         .map(advised -> Problem.of("%s counts as failed when its monitor takes %s (advised: %s)."
-                                .formatted(primitive.name(), Durations.seconds(given), Durations.seconds(advised)), primitive.id())));
+                                .formatted(primitive.name(), Durations.seconds(given), Durations.seconds(advised)), primitive.id())
+                                .withCase("short-monitor").atOperation("monitor")));
     }
 }

@@ -37,7 +37,7 @@ final class Res52AddressLeadsToService implements Rule {
                         && facts.topology().all(Primitive.class).anyMatch(each -> FloatingAddress.of(each).isPresent())
                         && facts.colocations().all().stream().noneMatch(each -> each.resources().contains(probe.name())))
                 .map(probe -> Problem.of("%s draws the load balancer's clients to its node, and no address runs with it."
-                        .formatted(probe.name()), probe.id()));
+                        .formatted(probe.name()), probe.id()).withCase("load-balancer"));
     }
 
     private static Optional<Problem> beforeExport(Facts facts, Group group) {
@@ -46,7 +46,9 @@ final class Res52AddressLeadsToService implements Rule {
         return later.stream().filter(each -> Set.of("exportfs", "iSCSILogicalUnit").contains(each.agent().type())).findFirst()
                 .filter(_ -> facts.topology().all(Primitive.class).noneMatch(each -> each.agent().type().equals("portblock")))
                 .map(export -> Problem.of("%s answers clients while %s is not exported.".formatted(later.getFirst().name(), export.name()),
-                        group.id()).because("It starts earlier in %s, and stops later: at each move clients can get %s."
+                        group.id())
+                        .withCase("before-export").atValue(later.getFirst().name())
+                        .because("It starts earlier in %s, and stops later: at each move clients can get %s."
                                 .formatted(group.name(),
                                         export.agent().type().equals("exportfs") ? "\"Stale file handle\"" : "I/O errors")));
     }
@@ -67,6 +69,6 @@ final class Res52AddressLeadsToService implements Rule {
                 && resources.primitives(address).allMatch(each -> AgentPurpose.isAddress(each.agent())
                         && !new Promotion(facts, clone).isBefore(each)))
                 .map(address -> Problem.of("%s may lead to a replica of %s: %s names no role.".formatted(address.name(), clone.name(),
-                        colocation.name()), colocation.id(), address.id()));
+                        colocation.name()), colocation.id(), address.id()).withCase("no-role"));
     }
 }

@@ -25,7 +25,8 @@ final class Res54BindMountsStopAlone implements Rule {
                 .filter(each -> each.agent().type().equals("Filesystem") && CibBoolean.isTrue(each.parameter(FORCE).orElse("true")))
                 .filter(each -> each.parameter("options").filter(options -> options.matches("(.*,)?bind(,.*)?")).isPresent())
                 .map(each -> Problem.of("A stop of the bind mount %s can kill all that uses the file system beneath it."
-                        .formatted(each.name()), each.id()).because("Agents from before mid-2019 do so even where that is the root.")
+                        .formatted(each.name()), each.id())
+                        .at("options").because("Agents from before mid-2019 do so even where that is the root.")
                         .fix(ResourceRemedy.setParameter(each, FORCE, "safe")));
     }
 }

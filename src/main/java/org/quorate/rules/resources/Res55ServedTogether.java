@@ -84,6 +84,7 @@ final class Res55ServedTogether implements Rule {
                 : clone.isPromotable() ? "Nothing keeps %s on the node where %s is promoted."
                 : "Nothing moves %s off a node where %s has failed.";
         return Problem.of(text.formatted(offer.name(), whole.name()), offer.id(), whole.id())
+                .withCase(!(whole instanceof Clone cloned) ? "primitive" : cloned.isPromotable() ? "promotable" : "clone")
                 .because("%s runs with no service, and %s with no %s.".formatted(offer.name(), whole.name(),
                         Mounts.isLocal(offer) ? "file system" : "address"));
     }
@@ -100,6 +101,6 @@ final class Res55ServedTogether implements Rule {
                         .anyMatch(parts -> parts.allMatch(each -> AgentPurpose.isAddress(each.agent()) || Mounts.isLocal(each))))
                 .map(follower -> Problem.of("%s stays behind when %s moves: %s weighs %d, and the stickiness is %d.".formatted(
                         follower.name(), colocation.with(), colocation.name(), colocation.weight(), Stickiness.of(facts, follower)),
-                        colocation.id(), follower.id()));
+                        colocation.id(), follower.id()).withCase("low-score").at("score"));
     }
 }

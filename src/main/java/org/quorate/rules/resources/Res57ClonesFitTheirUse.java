@@ -43,7 +43,7 @@ final class Res57ClonesFitTheirUse implements Rule {
     private static Optional<Problem> single(Facts facts, Primitive primitive) {
         return !AgentPurpose.isNeededOnEachNode(primitive) || facts.locations().allowed(primitive).size() < 2 ? Optional.empty()
                 : Optional.of(Problem.of("%s runs on one node, and %s is needed on each: it is in no clone."
-                        .formatted(primitive.name(), primitive.agent().type()), primitive.id()));
+                        .formatted(primitive.name(), primitive.agent().type()), primitive.id()).withCase("not-cloned"));
     }
 
     private static Optional<Problem> cloned(Facts facts, Primitive primitive, Clone clone) {
@@ -52,22 +52,32 @@ final class Res57ClonesFitTheirUse implements Rule {
         boolean isOnce = clone.meta("clone-max").flatMap(Numbers::integer).equals(Optional.of(1));
         boolean isUnique = clone.meta("globally-unique").filter(CibBoolean::isTrue).isPresent();
         String text = "";
+        String caseId = "";
+        String option = "clone-max";
         if (isUnique && ALIKE.contains(agent)) {
+            caseId = "unique";
+            option = "globally-unique";
             text = "is globally-unique, and %s cannot tell its instances apart: each is found running on every node".formatted(agent);
         } else if (isOnce) {
+            caseId = "one-instance";
             text = clone.isPromotable() && ALIKE.contains(agent) ? "has clone-max=1: there is no replica that could take over" : "";
         } else if (agent.equals("galera") && clone.isPromotable() && clone.promotedMax() == 1) {
+            caseId = "galera";
+            option = "promoted-max";
             text = "promotes one instance, and Galera runs only where it is promoted";
         } else if (agent.equals("LVM-activate") && !primitive.parameter("activation_mode").equals(Optional.of("shared"))
                 && primitive.parameter("vg_access_mode").filter(mode -> mode.equals("lvmlockd") || mode.equals("system_id")).isPresent()) {
+            caseId = "volume-group";
             text = "activates a volume group on each node, and %s takes it for one node alone".formatted(primitive.name());
         } else if (agent.equals("ZFS")) {
+            caseId = "pool";
             text = "imports the pool of %s on each node, which destroys it on shared disks".formatted(primitive.name());
         } else if (agent.equals("IPaddr2") && !isUnique && !primitive.parameter("nic").orElse("").startsWith("lo")) {
+            caseId = "address";
             text = "brings up the address of %s on each node".formatted(primitive.name());
         }
         return text.isEmpty() || nodes < 2 ? Optional.empty()
-                : Optional.of(Problem.of("%s %s.".formatted(clone.name(), text), clone.id(), primitive.id()));
+                : Optional.of(Problem.of("%s %s.".formatted(clone.name(), text), clone.id(), primitive.id()).withCase(caseId).at(option));
     }
 
     /// What runs where DRBD is promoted needs as many promoted instances as it has writers.
@@ -81,7 +91,8 @@ final class Res57ClonesFitTheirUse implements Rule {
         return resources.find(colocation.resource()).stream().flatMap(resources::primitives)
                 .flatMap(user -> misfit(facts, user, drbd.promotedMax()).stream().map(text -> Problem
                         .of("%s %s, and %s has promoted-max=%d.".formatted(user.name(), text, drbd.name(), drbd.promotedMax()),
-                                drbd.id(), user.id())));
+                                drbd.id(), user.id())
+                        .withCase(drbd.promotedMax() == 1 ? "one-promoted" : "several-promoted").at("promoted-max")));
     }
 
     private static Optional<String> misfit(Facts facts, Primitive user, int promoted) {

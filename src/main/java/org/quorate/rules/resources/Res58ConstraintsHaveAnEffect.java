@@ -35,8 +35,7 @@ final class Res58ConstraintsHaveAnEffect implements Rule {
             case OrderSetConstraint order when order.kind().filter("Serialize"::equalsIgnoreCase).isEmpty() ->
                     loose(constraint, order.sets());
             case LocationConstraint location when location.place() instanceof LocationConstraint.ByRules(List<CibRule> rules) ->
-                    rules.stream().flatMap(rule -> flaw(facts, rule).stream()).limit(1)
-                            .map(flaw -> Problem.of("A rule of %s %s.".formatted(location.name(), flaw), location.id()));
+                    rules.stream().flatMap(rule -> flaw(facts, location, rule).stream()).limit(1);
             default -> Stream.empty();
         }), facts.resources().topLevel().flatMap(whole -> evenly(facts, whole).stream()));
     }
@@ -44,20 +43,23 @@ final class Res58ConstraintsHaveAnEffect implements Rule {
     private static Stream<Problem> loose(Constraint constraint, List<ResourceSet> sets) {
         return sets.size() != 1 || sets.getFirst().isSequential() || sets.getFirst().option("kind").isPresent() ? Stream.empty()
                 : Stream.of(Problem.of("%s has no effect: its only set has sequential=false.".formatted(constraint.name()), constraint.id())
+                        .withCase("not-sequential").at("sequential")
                         .because("The members of such a set depend on other sets, and not on each other."));
     }
 
-    private static Optional<String> flaw(Facts facts, CibRule rule) {
+    private static Optional<Problem> flaw(Facts facts, LocationConstraint location, CibRule rule) {
         List<CibRule.NodeExpression> asked = rule.expressions().stream().filter(CibRule.NodeExpression.class::isInstance)
                 .map(CibRule.NodeExpression.class::cast).toList();
         boolean isTwice = rule.booleanOp().filter("or"::equalsIgnoreCase).isEmpty() && asked.stream()
                 .filter(each -> each.attribute().equals("#uname") && each.operation().equals("eq")).flatMap(each -> each.value().stream())
                 .map(name -> name.toLowerCase(Locale.ROOT)).distinct().count() > 1;
-        return isTwice ? Optional.of("holds for no node: it asks for two names, and joins them by \"and\"")
+        return isTwice ? Optional.of(Problem.of("A rule of %s holds for no node: it asks for two names, and joins them by \"and\"."
+                .formatted(location.name()), location.id()).withCase("two-names"))
                 : asked.stream().map(CibRule.NodeExpression::attribute)
                         .filter(name -> Set.of("uname", "kind").contains(name) && facts.toldAttributes().unknown().contains(name))
                         .findFirst()
-                        .map(name -> "asks for the attribute %s, which no node has; Pacemaker's own is #%s".formatted(name, name));
+                        .map(name -> Problem.of("A rule of %s asks for the attribute %s, which no node has; Pacemaker's own is #%s."
+                                .formatted(location.name(), name, name), location.id()).withCase("missing-hash").atValue(name));
     }
 
     /// pcs gives each preference INFINITY, unless it is told another score.
@@ -72,7 +74,7 @@ final class Res58ConstraintsHaveAnEffect implements Rule {
                 && allowed.stream().allMatch(node -> facts.locations().score(whole, node).orElse(0) >= Score.LIMIT);
         return !isEven ? Optional.empty() : Optional.of(Problem
                 .of("%s prefers every node with INFINITY, and so none.".formatted(whole.name()),
-                        locations.stream().map(Constraint::id).toList())
+                        locations.stream().map(Constraint::id).toList()).withCase("equal-scores")
                 .because("A first choice needs a higher score than the others, and nothing adds to INFINITY."));
     }
 }

@@ -36,6 +36,7 @@ final class Res60PingAsksOutside implements Rule {
     private static Optional<Problem> inward(Facts facts, Primitive ping, List<String> hosts) {
         return !hosts.stream().allMatch(host -> OwnAddresses.of(facts).holder(host).isPresent()) ? Optional.empty()
                 : Optional.of(Problem.of("%s asks only the cluster itself (%s).".formatted(ping.name(), Names.listed(hosts, 3)), ping.id())
+                        .withCase("inward").at("host_list")
                         .because("A node that is cut off still answers itself, and one whose peer has died seems cut off."));
     }
 
@@ -47,7 +48,7 @@ final class Res60PingAsksOutside implements Rule {
                 .flatMap(needed -> Actions.monitors(ping).flatMap(monitor -> facts.actions().timeout(ping, monitor).stream())
                         .filter(given -> given <= needed)
                         .map(given -> Problem.of("%s takes up to %s when no host answers, and its monitor has %s.".formatted(ping.name(),
-                                Durations.seconds(needed), Durations.seconds(given)), ping.id())
+                                Durations.seconds(needed), Durations.seconds(given)), ping.id()).withCase("slow").at("timeout")
                                 .because("The monitor then fails, and does not report that the node is cut off.")));
     }
 }

@@ -52,7 +52,7 @@ final class Res62SapRecovers implements Rule {
                                         .allMatch(one -> each.resources().stream()
                                                 .anyMatch(name -> resources.isIn(name, resources.outermost(one))))))
                 .map(replicator -> Problem.of("Nothing keeps %s away from %s: the locks and their copy may be on one node."
-                        .formatted(replicator.name(), central.name()), replicator.id(), central.id())));
+                        .formatted(replicator.name(), central.name()), replicator.id(), central.id()).withCase("not-separated")));
     }
 
     /// The replicator tells where it runs only if it is said to be one.
@@ -60,15 +60,17 @@ final class Res62SapRecovers implements Rule {
         return system.stream().filter(each -> instance(each).matches(".*_ERS\\d.*") && !NvSet.names(each.instanceAttributes(), "IS_ERS")
                 && facts.toldAttributes().unknown().contains("runs_ers_" + instance(each).replaceFirst("_.*", "")))
                 .map(each -> Problem.of("The central services do not find %s after a failure, and lose their locks: it lacks IS_ERS=true."
-                        .formatted(each.name()), each.id()));
+                        .formatted(each.name()), each.id()).withCase("unmarked"));
     }
 
     private static Stream<Problem> hana(Primitive hana) {
-        Stream<String> register = hana.parameter("AUTOMATED_REGISTER").filter(CibBoolean::isTrue).isPresent() ? Stream.empty()
-                : Stream.of(
-                        "After a takeover %s stays stopped on the former primary until that is registered: AUTOMATED_REGISTER is off.");
-        Stream<String> local = hana.parameter("PREFER_SITE_TAKEOVER").filter(CibBoolean::isFalse).stream()
-                .map(_ -> "A primary of %s that fails is started again where it is, without a takeover: PREFER_SITE_TAKEOVER is false.");
-        return Stream.concat(register, local).map(text -> Problem.of(text.formatted(hana.name()), hana.id()).as(Severity.INFO));
+        Stream<Problem> register = hana.parameter("AUTOMATED_REGISTER").filter(CibBoolean::isTrue).isPresent() ? Stream.empty()
+                : Stream.of(Problem.of(
+                        "After a takeover %s stays stopped on the former primary until that is registered: AUTOMATED_REGISTER is off."
+                                .formatted(hana.name()), hana.id()).withCase("manual-register").at("AUTOMATED_REGISTER"));
+        Stream<Problem> local = hana.parameter("PREFER_SITE_TAKEOVER").filter(CibBoolean::isFalse).stream().map(_ -> Problem.of(
+                "A primary of %s that fails is started again where it is, without a takeover: PREFER_SITE_TAKEOVER is false."
+                        .formatted(hana.name()), hana.id()).withCase("no-takeover").at("PREFER_SITE_TAKEOVER"));
+        return Stream.concat(register, local).map(problem -> problem.as(Severity.INFO));
     }
 }

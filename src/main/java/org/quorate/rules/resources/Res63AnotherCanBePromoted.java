@@ -42,7 +42,8 @@ final class Res63AnotherCanBePromoted implements Rule {
 
     private static Optional<Problem> held(Clone clone) {
         return clone.meta("target-role").filter(role -> role.matches("(?i)Slave|Unpromoted"))
-                .map(role -> Problem.of("%s is never promoted: its target-role is %s.".formatted(clone.name(), role), clone.id()));
+                .map(role -> Problem.of("%s is never promoted: its target-role is %s.".formatted(clone.name(), role), clone.id())
+                        .withCase("target-role").at("target-role"));
     }
 
     /// @param rested the cluster at rest, by the nodes that it lacks
@@ -64,6 +65,7 @@ final class Res63AnotherCanBePromoted implements Rule {
         List<ElementId> subjects = Stream.concat(Stream.of(clone.id()), bans.stream().map(Element::id)).toList();
         return Optional.of(Problem.of(first.isEmpty() ? "%s is never promoted.".formatted(clone.name())
                 : "%s is promoted on %s alone: when that fails, no replica takes over.".formatted(clone.name(), first.getFirst()), subjects)
+                .withCase("banned")
                 .because("Its promoted role is placed by %s.".formatted(Names.listed(bans.stream().map(Element::name).toList(), 3))));
     }
 

@@ -79,7 +79,7 @@ final class AllowElsewhere implements Countermeasure {
                 free = Edit.put("", admitting(free, opening.resource(), opening.node())).apply(free);
             }
             return free;
-        });
+        }).withCaveat("That needs its software and its data there.");
     }
 
     /// whether only what a constraint admits is open to it

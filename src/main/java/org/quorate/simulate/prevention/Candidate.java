@@ -10,7 +10,12 @@ import org.quorate.model.edit.Edit;
 ///
 /// @param edit    its label says what to do: `Give remote2 a watchdog`
 /// @param element to look at; empty: the cluster as a whole
-record Candidate(Edit edit, Optional<ElementId> element, Effort effort) {
+/// @param caveat  a sentence on what the change needs outside the design
+record Candidate(Edit edit, Optional<ElementId> element, Effort effort, Optional<String> caveat) {
+
+    Candidate(Edit edit, Optional<ElementId> element, Effort effort) {
+        this(edit, element, effort, Optional.empty());
+    }
 
     /// What a change costs, the least first.
     enum Effort {
@@ -30,6 +35,10 @@ record Candidate(Edit edit, Optional<ElementId> element, Effort effort) {
 
     /// Both changes together.
     Candidate then(Candidate next) {
-        return new Candidate(edit.and(next.edit), element, effort.compareTo(next.effort) < 0 ? next.effort : effort);
+        return new Candidate(edit.and(next.edit), element, effort.compareTo(next.effort) < 0 ? next.effort : effort, caveat);
+    }
+
+    Candidate withCaveat(String sentence) {
+        return new Candidate(edit, element, effort, Optional.of(sentence));
     }
 }

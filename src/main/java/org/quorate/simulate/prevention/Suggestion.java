@@ -12,7 +12,9 @@ import org.quorate.model.edit.Edit;
 /// @param prevents what it takes away, the gravest first: `quorum would be kept: 2 votes would be left, and 2 are needed`
 /// @param complete whether nothing of the harm that counts is left
 /// @param edit     the change as it was tried
-public record Suggestion(String sentence, Optional<ElementId> element, List<String> prevents, boolean complete, Edit edit) {
+/// @param caveat   a sentence on what the change needs outside the design
+public record Suggestion(String sentence, Optional<ElementId> element, List<String> prevents, boolean complete, Edit edit,
+        Optional<String> caveat) {
 
     public Suggestion {
         prevents = List.copyOf(prevents);

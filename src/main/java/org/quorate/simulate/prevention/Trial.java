@@ -47,6 +47,7 @@ record Trial(String kind, Candidate candidate, WhatIf whatIf, Trouble left) {
     Suggestion suggestion(Harm before) {
         List<String> gains = Gains.of(before, left.harm(), left.outcomes());
         String sentence = candidate.edit().label() + (gains.isEmpty() ? "" : ": " + String.join(", and ", gains.subList(0, Math.min(2, gains.size())))) + ".";
-        return new Suggestion(sentence, candidate.element(), gains, before.isGrave() ? !left.harm().isGrave() : left.harm().isEmpty(), candidate.edit());
+        return new Suggestion(sentence, candidate.element(), gains, before.isGrave() ? !left.harm().isGrave() : left.harm().isEmpty(), candidate.edit(),
+                candidate.caveat());
     }
 }

@@ -66,7 +66,7 @@ final class StartRefusal {
             return Optional.of("not all nodes have the same number of links");
         }
         Optional<String> unfit = facts.encryption().flatMap(encryption -> encryption.refusal(facts.links()))
-                .or(() -> CorosyncRefusals.of(facts).findFirst());
+                .or(() -> CorosyncRefusals.of(facts).map(CorosyncRefusals.Refusal::text).findFirst());
         if (unfit.isPresent()) {
             return unfit;
         }

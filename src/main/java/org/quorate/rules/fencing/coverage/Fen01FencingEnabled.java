@@ -20,7 +20,7 @@ final class Fen01FencingEnabled implements Rule {
             return Stream.empty();
         }
         String property = facts.topology().cluster().property("stonith-enabled").isPresent() ? "stonith-enabled" : "fencing-enabled";
-        Problem problem = Problem.of("Fencing is disabled for the whole cluster.").because(property + " is false.");
+        Problem problem = Problem.of("Fencing is disabled for the whole cluster.").at(property).because(property + " is false.");
         if (!facts.fencing().isKnown() || facts.topology().cluster().unknown().contains(ClusterPart.NODES)) {
             return Stream.of(problem);
         }

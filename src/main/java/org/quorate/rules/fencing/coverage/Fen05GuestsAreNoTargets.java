@@ -27,7 +27,7 @@ final class Fen05GuestsAreNoTargets implements Rule {
     private static Stream<Problem> devices(Facts facts, Node guest) {
         return facts.fencing().devices().stream().filter(device -> device.reach(guest.name()) == FenceDevice.Reach.YES)
                 .map(device -> FenceRemedy.offerRemoval(Problem.of(device.name() + " names the guest node " + guest.name() + " as a target.",
-                        device.primitive().id(), guest.element()), facts, device, guest.name()));
+                        device.primitive().id(), guest.element()).atValue(guest.name()), facts, device, guest.name()));
     }
 
     private static Stream<Problem> levels(Facts facts, Node guest) {

@@ -28,7 +28,7 @@ final class Fen07GuestDiesWithItsHost implements Rule {
 
     private static Problem problem(Primitive vm, String uri) {
         return Problem.of("The VM " + vm.name() + " of guest node " + vm.guestNode().orElseThrow() + " runs on another machine, " + uri
-                + ".", vm.id())
+                + ".", vm.id()).at("hypervisor")
                 .fix(ResourceRemedy.setParameter(vm, "hypervisor", REMOTE.matcher(uri).replaceFirst("$1:///")));
     }
 }

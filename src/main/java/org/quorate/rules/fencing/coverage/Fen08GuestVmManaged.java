@@ -26,6 +26,7 @@ final class Fen08GuestVmManaged implements Rule {
     private static Problem problem(Primitive vm, Resource holder) {
         String by = holder.equals(vm) ? "" : ", by its group " + holder.name();
         return Problem.of("The VM " + vm.name() + " of guest node " + vm.guestNode().orElseThrow() + " is not managed" + by + ".", vm.id())
+                .at(Unmanaged.option(holder.metaAttributes()))
                 .fix(Unmanaged.end(holder));
     }
 }

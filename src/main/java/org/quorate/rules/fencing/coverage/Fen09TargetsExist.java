@@ -34,7 +34,7 @@ final class Fen09TargetsExist implements Rule {
     }
 
     private static Problem problem(Facts facts, FenceDevice device, String name) {
-        Problem problem = Problem.of(device.name() + " names " + name + ", which is no node.", device.primitive().id());
+        Problem problem = Problem.of(device.name() + " names " + name + ", which is no node.", device.primitive().id()).atValue(name);
         Optional<Host> behind = facts.fencePaths().wiring().behind(device, name);
         List<String> meant = behind.isPresent() ? onHost(facts, device, behind.get()) : withoutDevice(facts, device, name);
         Optional<String> sure = behind.isPresent() ? meant.stream().findFirst() : NearestName.of(name, meant).or(() -> atAddress(facts, name));

@@ -27,7 +27,7 @@ final class Fen13SingleTargetNamed implements Rule {
 
     private static Problem overruled(FenceDevice device) {
         return Problem.of("%s names its target, and pcmk_host_check=%s makes it answer for every node.".formatted(device.name(), device.hostCheck()),
-                device.primitive().id()).fix(ResourceRemedy.removeParameter(device.primitive(), "pcmk_host_check"));
+                device.primitive().id()).at("pcmk_host_check").fix(ResourceRemedy.removeParameter(device.primitive(), "pcmk_host_check"));
     }
 
     private static Problem problem(Facts facts, FenceDevice device) {

@@ -19,6 +19,7 @@ final class Fen14StaticListHasList implements Rule {
                 .filter(device -> device.primitive().parameter("pcmk_host_check").filter("static-list"::equals).isPresent()
                         && !device.listed())
                 .map(device -> Problem.of(device.name() + " has pcmk_host_check=static-list and no list.", device.primitive().id())
+                        .at("pcmk_host_check")
                         .fix(ResourceRemedy.removeParameter(device.primitive(), "pcmk_host_check")));
     }
 }

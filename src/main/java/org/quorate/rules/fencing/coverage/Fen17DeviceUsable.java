@@ -33,12 +33,13 @@ final class Fen17DeviceUsable implements Rule {
         return facts.fencing().ignored(device).stream()
                 .filter(_ -> device.agent() == FenceAgent.WATCHDOG && device.listed() && facts.sbd().isByWatchdog()
                         && facts.topology().all(FencingLevel.class).noneMatch(level -> level.devices().contains(device.name())))
-                .map(why -> Problem.of(why + ".", device.primitive().id())
+                .map(why -> Problem.of(why + ".", device.primitive().id()).withCase("misnamed")
                         .because("Its list has no effect: every node counts as reset by a watchdog, whether it has one or not."));
     }
 
     private static Stream<Problem> disabled(FenceDevice device) {
         return device.enabled() ? Stream.empty() : Stream.of(Problem.of(device.name() + " is disabled.", device.primitive().id())
+                .withCase("disabled").at("target-role")
                 .because("target-role is Stopped.")
                         .fix("Enable " + device.name(), enabled(device.primitive())));
     }
@@ -51,7 +52,7 @@ final class Fen17DeviceUsable implements Rule {
         List<LocationConstraint> constraints = facts.locations().of(device.primitive());
         return constraints.isEmpty() || facts.nodes().clusterNodes().isEmpty() || !facts.fencePaths().executors(device).isEmpty()
                 ? Stream.empty()
-                : Stream.of(Problem.of("No cluster node may execute " + device.name() + ".", device.primitive().id())
+                : Stream.of(Problem.of("No cluster node may execute " + device.name() + ".", device.primitive().id()).withCase("banned")
                         .fix("Remove what keeps " + device.name() + " off cluster nodes", lift(facts, device, constraints)));
     }
 

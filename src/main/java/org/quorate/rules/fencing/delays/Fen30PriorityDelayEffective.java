@@ -29,6 +29,7 @@ final class Fen30PriorityDelayEffective implements Rule {
                 .flatMap(List::stream)
                 .anyMatch(set -> set.pair("priority").flatMap(Nv::text).filter(value -> !value.strip().equals("0")).isPresent());
         return any ? Stream.empty() : Stream.of(Problem.of("priority-fencing-delay is set and no resource has a priority.")
+                .withCase("no-priority").at("priority-fencing-delay")
                 .fix(Remedy.setResourceDefault("priority", "1")));
     }
 
@@ -36,6 +37,7 @@ final class Fen30PriorityDelayEffective implements Rule {
         long longest = facts.fenceDelays().longest();
         return delay >= 2 * longest ? Stream.empty() : Stream.of(Problem.of("priority-fencing-delay is " + Durations.seconds(delay)
                 + ", less than twice the longest delay of a device, " + Durations.seconds(longest) + ".")
+                .withCase("short").at("priority-fencing-delay")
                 .fix(Remedy.setProperty("priority-fencing-delay", Durations.seconds(2 * longest))));
     }
 }

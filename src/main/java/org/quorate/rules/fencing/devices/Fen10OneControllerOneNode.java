@@ -38,6 +38,7 @@ final class Fen10OneControllerOneNode implements Rule {
                 || device.primitive().instanceAttributes().stream().anyMatch(set -> set.rule().isPresent());
         return nodes.size() < 2 || varies ? Optional.empty() : Optional.of(Problem.of("%s uses the controller at %s for %s."
                 .formatted(device.name(), device.address().orElseThrow(), Names.listed(nodes, 3)), device.primitive().id())
+                .at(device.addressParameter())
                 .because("It switches off the one machine behind it, whichever node is asked for."));
     }
 
@@ -54,7 +55,8 @@ final class Fen10OneControllerOneNode implements Rule {
         Problem problem = Problem.of(same.stream().map(FenceDevice::name).collect(Collectors.joining(" and ")) + " use the controller at "
                 + address
                 + " for different nodes.", Stream.concat(same.stream().map(device -> device.primitive().id()),
-                        Targets.hosts(facts, same.stream().flatMap(device -> device.targets().stream()).toList()).stream()).toList());
+                        Targets.hosts(facts, same.stream().flatMap(device -> device.targets().stream()).toList()).stream()).toList())
+                .atValue(address);
         for (FenceDevice device : same) {
             for (String drawn : drawnAddress(facts, device).filter(other -> !other.equals(address)).stream().toList()) {
                 String parameter = device.primitive().parameter("ip").isPresent() ? "ip" : "ipaddr";

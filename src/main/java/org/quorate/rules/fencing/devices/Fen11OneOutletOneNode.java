@@ -15,6 +15,9 @@ import org.quorate.rules.Rule;
 
 final class Fen11OneOutletOneNode implements Rule {
 
+    private record Place(String caseId, String option, String words) {
+    }
+
     @Override
     public String id() {
         return "FEN-11";
@@ -22,28 +25,29 @@ final class Fen11OneOutletOneNode implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        Map<String, Set<String>> nodesOfPort = new LinkedHashMap<>();
-        Map<String, Set<ElementId>> devicesOfPort = new LinkedHashMap<>();
+        Map<Place, Set<String>> nodesOfPort = new LinkedHashMap<>();
+        Map<Place, Set<ElementId>> devicesOfPort = new LinkedHashMap<>();
         facts.fencing().devices().forEach(device -> device.ports().forEach((node, ports) -> ports.forEach(port -> {
-            String place = "port " + port + " of " + device.address().orElse(device.name());
+            Place place = new Place("port", "pcmk_host_map", "port " + port + " of " + device.address().orElse(device.name()));
             nodesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(node);
             devicesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(device.primitive().id());
         })));
         facts.fencing().devices()
                 .forEach(device -> device.key().ifPresent(key -> {
-                    String place = "the reservation key " + key;
+                    Place place = new Place("reservation-key", "key", "the reservation key " + key);
                     nodesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).addAll(device.targets());
                     devicesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(device.primitive().id());
                 }));
         facts.fencing().devices().forEach(device -> plug(device).ifPresent(plug -> {
-            String place = "the plug " + plug + " of " + device.address().orElse(device.name());
+            Place place = new Place("plug", "plug", "the plug " + plug + " of " + device.address().orElse(device.name()));
             nodesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).addAll(device.targets().stream()
                     .filter(target -> facts.nodes().find(target).isPresent()).toList());
             devicesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(device.primitive().id());
         }));
         return nodesOfPort.entrySet().stream().filter(entry -> entry.getValue().size() > 1)
-                .map(entry -> Problem.of(String.join(" and ", entry.getValue()) + " are mapped to " + entry.getKey() + ".",
-                        Stream.concat(devicesOfPort.get(entry.getKey()).stream(), Targets.hosts(facts, entry.getValue()).stream()).toList()));
+                .map(entry -> Problem.of(String.join(" and ", entry.getValue()) + " are mapped to " + entry.getKey().words() + ".",
+                        Stream.concat(devicesOfPort.get(entry.getKey()).stream(), Targets.hosts(facts, entry.getValue()).stream()).toList())
+                        .withCase(entry.getKey().caseId()).at(entry.getKey().option()));
     }
 
     /// What a device switches whichever node is asked for: Pacemaker does not replace a `plug` that is set, and agents put a

@@ -37,22 +37,26 @@ final class Fen12HostMapSyntax implements Rule {
 
     private static Problem ofMap(Primitive device, String map) {
         Problem found = strange(device, MAP, map).orElseGet(() -> Problem.of(
-                "The pcmk_host_map of %s is not of the form node:port;node:port, but %s.".formatted(device.name(), map), device.id()));
+                "The pcmk_host_map of %s is not of the form node:port;node:port, but %s.".formatted(device.name(), map), device.id())
+                .withCase("map-syntax").at(MAP));
         Problem problem = WITHOUT_PORT.matcher(map).find() ? found.because("Pacemaker leaves out an entry without a port.") : found;
         return repaired(problem, device, MAP, COMMA.matcher(plain(map, ";")).replaceAll(";"), FORM);
     }
 
     private static Problem ofList(Primitive device, String list) {
         Problem problem = strange(device, LIST, list).orElseGet(() -> Problem.of(
-                "The pcmk_host_list of %s has other characters than those of node names: %s.".formatted(device.name(), list), device.id()));
+                "The pcmk_host_list of %s has other characters than those of node names: %s.".formatted(device.name(), list), device.id())
+                .withCase("list-syntax").at(LIST));
         return repaired(problem, device, LIST, plain(list, ","), NAMES);
     }
 
     /// What somebody took for part of the notation, and is part of the value.
     private static Optional<Problem> strange(Primitive device, String parameter, String value) {
-        String what = value.contains("\"") || value.startsWith("'") ? "quotation marks in it, which become part of the names"
+        boolean isQuoted = value.contains("\"") || value.startsWith("'");
+        String what = isQuoted ? "quotation marks in it, which become part of the names"
                 : value.contains("\n") ? "a line break in it, which separates nothing" : "";
-        return what.isEmpty() ? Optional.empty() : Optional.of(Problem.of("The %s of %s has %s.".formatted(parameter, device.name(), what), device.id()));
+        return what.isEmpty() ? Optional.empty() : Optional.of(Problem.of("The %s of %s has %s.".formatted(parameter, device.name(), what), device.id())
+                .withCase(isQuoted ? "quoted" : "line-break").at(parameter));
     }
 
     private static String plain(String value, String separator) {

@@ -27,11 +27,11 @@ final class Fen32NoActionNoCycle implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.fencing().devices().stream().map(FenceDevice::primitive).flatMap(device -> Stream.concat(
                 device.parameter("action").stream()
-                        .map(action -> Problem.of(device.name() + " fixes the action to " + action + ".", device.id())
+                        .map(action -> Problem.of(device.name() + " fixes the action to " + action + ".", device.id()).at("action")
                         .because(consequence(action))
                         .fix(ResourceRemedy.removeParameter(device, "action"))),
                 device.parameter("method").filter("cycle"::equals).stream()
-                        .map(_ -> Problem.of(device.name() + " has method=cycle.", device.id())
+                        .map(_ -> Problem.of(device.name() + " has method=cycle.", device.id()).at("method")
                         .because("The agent can report success before the power is off, and services start elsewhere while the node still writes.")
                         .because("Many controllers refuse to cycle a machine that is off, which then cannot be fenced.")
                         .fix(ResourceRemedy.setParameter(device, "method", "onoff")))));

@@ -21,6 +21,7 @@ final class Fen35FabricNeedsUnfencing implements Rule {
                 .filter(device -> FenceAgent.isUnfencedOnTarget(device.agent().type()) && device.meta("provides")
                         .filter("unfencing"::equals).isEmpty())
                 .map(device -> Problem.of(device.name() + " cuts nodes off from storage and does not provide unfencing.", device.id())
+                        .at("provides")
                         .fix(Remedy.setMeta(device, "provides", "unfencing")));
     }
 }

@@ -22,6 +22,6 @@ final class Fen36FabricNotForRemotes implements Rule {
                 .filter(device -> FenceAgent.isUnfencedOnTarget(device.primitive().agent().type())
                         && device.reach(remote.name()) == FenceDevice.Reach.YES)
                 .map(device -> FenceRemedy.offerRemoval(Problem.of(device.name() + " names the remote node " + remote.name() + ", which cannot unfence itself.",
-                        device.primitive().id(), remote.element()), facts, device, remote.name())));
+                        device.primitive().id(), remote.element()).atValue(remote.name()), facts, device, remote.name())));
     }
 }

@@ -20,6 +20,7 @@ final class Fen37UnfencingNeedsFencing implements Rule {
                 .filter(primitive -> Stream.of("provides", "requires")
                         .anyMatch(name -> primitive.meta(name).filter("unfencing"::equals).isPresent()))
                 .map(primitive -> Problem.of(primitive.name() + " relies on unfencing, and fencing is disabled.", primitive.id())
+                        .atValue("unfencing")
                         .fix(Remedy.setProperty(facts.topology().cluster().property("stonith-enabled").isPresent() ? "stonith-enabled"
                                 : "fencing-enabled", "true")));
     }

@@ -41,7 +41,8 @@ final class Fen50ReachesItsTarget implements Rule {
 
     private static Problem problem(Facts facts, FenceDevice device, Node node, Verdict.Reason reason) {
         Problem problem = Problem.of("%s does not switch off %s, which it is to fence.".formatted(device.name(), node.name()),
-                device.primitive().id(), node.element()).because(reason.text() + ".");
+                device.primitive().id(), node.element())
+                .at(device.agent() == FenceAgent.CONTROLLER ? device.addressParameter() : "pcmk_host_map").because(reason.text() + ".");
         Host host = facts.topology().find(node.machine(), Host.class).orElseThrow();
         List<FenceDevice> others = facts.fencing().covering(node.name())
                 .filter(each -> !each.equals(device) && facts.fencePaths().target(each, node).isPossible()).toList();

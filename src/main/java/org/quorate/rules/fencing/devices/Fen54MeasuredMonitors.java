@@ -60,6 +60,7 @@ final class Fen54MeasuredMonitors implements Rule {
         return Actions.monitors(device).limit(1).map(_ -> {
             Problem problem = Problem
                     .of("The monitor of %s fails when one of its %d disks does.".formatted(device.name(), disks), device.id())
+                    .withCase("several-disks").atOperation("monitor")
                     .because("The device is stopped then, though sbd can fence with the other disks, and watches them all by itself.");
             return device.template().isPresent() || device.operationSet().reference().isPresent() ? problem
                     : problem.choice(Remedy.change("Remove the monitor of " + device.name(), device.id(), Primitive.class,
@@ -85,7 +86,7 @@ final class Fen54MeasuredMonitors implements Rule {
         Problem problem = Problem.of("%s %d times a minute whether it is well.".formatted(
                 asked.size() == 1 ? "The monitor of %s asks its unit".formatted(names) : "The monitors of %s ask one unit".formatted(names),
                 often),
-                asked.stream().map(Primitive::id).toList())
+                asked.stream().map(Primitive::id).toList()).withCase("too-often").atOperation("monitor")
                 .because("Such units take few connections, and may not answer when a node has to be fenced.");
         return Stream.of(remedied(problem, asked, "Ask every " + Durations.seconds(better), monitor -> interval(monitor) < better
                 ? monitor.withInterval(Durations.seconds(better)) : monitor));
@@ -103,7 +104,7 @@ final class Fen54MeasuredMonitors implements Rule {
                 .map(time -> {
                     Problem problem = Problem
                             .of("The monitor of %s has %s (advised: %s).".formatted(device.name(), Durations.seconds(time), advice),
-                                    device.id())
+                                    device.id()).withCase("short-timeout").atOperation("monitor")
                             .because("A device that answers late counts as failed, and is stopped and started again.");
                     return device.parameter(OF_DEVICE).isPresent() ? problem.fix(ResourceRemedy.setParameter(device, OF_DEVICE, advice))
                             : remedied(problem, List.of(device), "Give it " + advice,

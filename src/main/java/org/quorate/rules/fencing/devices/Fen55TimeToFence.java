@@ -35,6 +35,7 @@ final class Fen55TimeToFence implements Rule {
         return Platform.of(device.primitive()).filter(cloud -> limit.millis() < cloud.fencing())
                 .map(cloud -> Problem.of("Fencing by %s is given up after %s, and %s asks for %s.".formatted(device.name(),
                         Durations.seconds(limit.millis()), cloud.title(), Durations.seconds(cloud.fencing())), device.primitive().id())
+                        .withCase("cloud").at(limit.option())
                         .because("%s ends it.".formatted(limit.option()))
                         .because("A machine that the cloud is still switching off counts as not fenced, and nothing is recovered.")
                         .fix(ResourceRemedy.setParameter(device.primitive(), "pcmk_reboot_timeout",
@@ -48,6 +49,7 @@ final class Fen55TimeToFence implements Rule {
         return !switches || limit.millis() <= 0 || limit.millis() >= SWITCHING ? Optional.empty()
                 : Optional.of(Problem.of("Fencing by %s is given up after %s, and switching a machine off and on may take %s or more."
                         .formatted(device.name(), Durations.seconds(limit.millis()), Durations.seconds(SWITCHING)), device.primitive().id())
+                        .withCase("power-cycle").at(limit.option())
                         .because("%s ends it.".formatted(limit.option()))
                         .fix(ResourceRemedy.setParameter(device.primitive(), "pcmk_reboot_timeout", "60")));
     }

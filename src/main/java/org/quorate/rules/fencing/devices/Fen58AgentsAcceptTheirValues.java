@@ -17,6 +17,13 @@ final class Fen58AgentsAcceptTheirValues implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.fencing().devices().stream().filter(FenceDevice::enabled).flatMap(device -> FenceValues
-                .refused(device, facts.fenceTimeouts()).map(text -> Problem.of(text + ": it fences nobody.", device.primitive().id())));
+                .refused(device, facts.fenceTimeouts())
+                .map(refusal -> Problem.of(refusal.text() + ": it fences nobody.", device.primitive().id()).at(refusal.parameter())
+                        .withCase(switch (refusal.kind()) {
+                            case NOT_A_NUMBER -> "not-a-number";
+                            case UNKNOWN_WORD -> "unknown-word";
+                            case LONG_WAIT -> "long-wait";
+                            case URL -> "url";
+                        })));
     }
 }

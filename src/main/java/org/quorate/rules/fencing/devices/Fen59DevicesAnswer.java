@@ -36,26 +36,32 @@ final class Fen59DevicesAnswer implements Rule {
         return device.address().filter(_ -> device.agent() == FenceAgent.CONTROLLER && lacks(device.primitive(), "ipport"))
                 .flatMap(address -> OwnAddresses.of(facts).holder(address)
                         .map(holder -> Problem.of("%s asks %s, which is %s and no management controller.".formatted(device.name(), address,
-                                holder), device.primitive().id()).because("A controller has an address of its own.")));
+                                holder), device.primitive().id())
+                                .withCase("own-address").atValue(address).because("A controller has an address of its own.")));
     }
 
     private static Optional<Problem> unheard(FenceDevice device) {
         Primitive primitive = device.primitive();
-        String text = switch (primitive.agent().type()) {
-            case "fence_vmware_soap", "fence_vmware_rest", "fence_rhevm" -> lacks(primitive, "ssl", "ssl_secure", "ssl_insecure")
-                    ? "speaks plain HTTP, which its server does not take: it has none of ssl, ssl_secure and ssl_insecure" : "";
-            case "fence_azure_arm" -> lacks(primitive, "msi", "username", "login") ? "cannot log in: it has neither msi nor username" : "";
-            case "fence_scsi", "fence_mpath" -> primitive.parameter("devices").filter(list -> list.contains("/dev/drbd")).isPresent()
-                    ? "reserves a DRBD device, which knows no SCSI reservations" : "";
-            default -> "";
+        return switch (primitive.agent().type()) {
+            case "fence_vmware_soap", "fence_vmware_rest", "fence_rhevm" -> Optional.of(problem(primitive, "plain-http",
+                    "speaks plain HTTP, which its server does not take: it has none of ssl, ssl_secure and ssl_insecure"))
+                    .filter(_ -> lacks(primitive, "ssl", "ssl_secure", "ssl_insecure"));
+            case "fence_azure_arm" -> Optional.of(problem(primitive, "no-login", "cannot log in: it has neither msi nor username"))
+                    .filter(_ -> lacks(primitive, "msi", "username", "login"));
+            case "fence_scsi", "fence_mpath" -> primitive.parameter("devices").filter(list -> list.contains("/dev/drbd"))
+                    .map(_ -> problem(primitive, "drbd", "reserves a DRBD device, which knows no SCSI reservations").at("devices"));
+            default -> Optional.empty();
         };
-        return text.isEmpty() ? Optional.empty() : Optional.of(Problem.of("%s %s.".formatted(device.name(), text), primitive.id()));
+    }
+
+    private static Problem problem(Primitive device, String caseId, String text) {
+        return Problem.of("%s %s.".formatted(device.name(), text), device.id()).withCase(caseId);
     }
 
     private static Problem withoutLanplus(List<Primitive> devices) {
         return Problem.of("%s %s IPMI 1.5, which many controllers refuse: lanplus is not set.".formatted(
                 Names.listed(devices.stream().map(Primitive::name).toList(), 3), Count.form(devices.size(), "speaks", "speak")),
-                devices.stream().map(Primitive::id).toList()).as(Severity.INFO);
+                devices.stream().map(Primitive::id).toList()).withCase("no-lanplus").as(Severity.INFO);
     }
 
     private static boolean lacks(Primitive device, String... parameters) {

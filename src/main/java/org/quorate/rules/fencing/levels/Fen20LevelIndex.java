@@ -30,7 +30,7 @@ final class Fen20LevelIndex implements Rule {
     }
 
     private static Problem problem(Facts facts, FencingLevel level) {
-        Problem problem = Problem.of("The fencing level " + level.name() + " has the index " + level.index() + ".", level.id());
+        Problem problem = Problem.of("The fencing level " + level.name() + " has the index " + level.index() + ".", level.id()).at("index");
         List<Integer> taken = facts.topology().all(FencingLevel.class).filter(other -> other.target().equals(level.target()))
                 .map(Fen20LevelIndex::number).toList();
         boolean high = number(level) > LAST;

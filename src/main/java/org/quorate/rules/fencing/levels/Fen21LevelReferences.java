@@ -34,7 +34,8 @@ final class Fen21LevelReferences implements Rule {
     }
 
     private static Problem missing(Facts facts, FencingLevel level, String name) {
-        Problem problem = Problem.of("The fencing level " + level.name() + " uses " + name + ", which is no fence device.", level.id());
+        Problem problem = Problem.of("The fencing level " + level.name() + " uses " + name + ", which is no fence device.", level.id())
+                .atValue(name);
         List<String> others = level.devices().stream().filter(device -> !device.equals(name)).toList();
         Optional<String> meant = meant(facts, level, name, others, device -> fences(device, level));
         Problem corrected = meant.map(device -> problem.fix(instead(level, name, device)))
@@ -64,7 +65,7 @@ final class Fen21LevelReferences implements Rule {
     private static Stream<Problem> ignored(Facts facts, FencingLevel level) {
         return level.devices().stream().distinct().flatMap(name -> facts.fencing().device(name).stream())
                 .flatMap(device -> facts.fencing().ignored(device).map(why -> Problem.of("The fencing level %s uses %s. %s.".formatted(level.name(), device.name(), why),
-                        level.id(), device.primitive().id()).meant(withoutLevelsOf(facts, device))).stream());
+                        level.id(), device.primitive().id()).atValue(device.name()).meant(withoutLevelsOf(facts, device))).stream());
     }
 
     /// All levels with a device that is ignored have one cause.
@@ -81,7 +82,8 @@ final class Fen21LevelReferences implements Rule {
 
     /// The level may be meant for a node that its devices name, and that has only a last resort without it.
     private static Problem forNobody(Facts facts, FencingLevel level, String name) {
-        Problem problem = Problem.of("The fencing level " + level.name() + " is for " + name + ", which is no node.", level.id());
+        Problem problem = Problem.of("The fencing level " + level.name() + " is for " + name + ", which is no node.", level.id())
+                .atValue(name);
         return facts.nodes().all().stream().map(Node::name)
                 .filter(node -> FenceRemedy.leavesLastResort(facts, node, level) && level.devices().stream().allMatch(device -> facts.fencing()
                         .device(device).filter(each -> !each.agent().isLastResort() && each.reach(node) == FenceDevice.Reach.YES).isPresent()))

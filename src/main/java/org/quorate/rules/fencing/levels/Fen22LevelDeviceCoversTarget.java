@@ -29,7 +29,7 @@ final class Fen22LevelDeviceCoversTarget implements Rule {
         String node = row.node().name();
         Problem problem = Problem.of("The fencing level " + level.name() + " fences " + node + " with " + device.name()
                 + ", which does not name it.",
-                level.id(), device.primitive().id());
+                level.id(), device.primitive().id()).atValue(device.name());
         Problem extended = device.agent().isSingleTarget() || !device.ports().isEmpty() ? problem : problem
                 .fix(FenceRemedy.addTarget(device, node));
         boolean forOne = level.target() instanceof FencingLevel.NodeTarget;

@@ -24,7 +24,8 @@ final class Fen39DiskPlacement implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.sbd().disks().value().orElse(List.of()).stream()
-                .flatMap(disk -> Stream.concat(kind(disk).map(kind -> Problem.of("The SBD disk " + disk + " is " + kind + ".")).stream(),
+                .flatMap(disk -> Stream.concat(kind(disk).map(kind -> Problem.of("The SBD disk " + disk + " is " + kind + ".")
+                        .atValue(disk)).stream(),
                         hidden(facts, disk)));
     }
 

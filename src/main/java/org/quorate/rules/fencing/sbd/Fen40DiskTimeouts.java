@@ -34,6 +34,7 @@ final class Fen40DiskTimeouts implements Rule {
     private static Stream<Problem> messages(Facts facts, long needed) {
         return facts.topology().cluster().sbd().map(sbd -> sbd.header().get("watchdog")).filter(watchdog -> needed < 2000L * watchdog).stream()
                 .map(watchdog -> Problem.of("The SBD disks have msgwait %d s, less than twice watchdog %d s.".formatted(needed / 1000, watchdog))
+                        .at("msgwait")
                         .fix(SbdRemedy.setHeader("msgwait", 2 * watchdog)));
     }
 
@@ -45,11 +46,12 @@ final class Fen40DiskTimeouts implements Rule {
                 .filter(limit -> !limit.equals(all) && isShort(limit, needed))
                 .map(limit -> Problem.of("%s has %s %s, less than 1.2 times the msgwait of %d s."
                         .formatted(device.name(), limit.option(), Durations.seconds(limit.millis()), needed / 1000), device.primitive().id())
+                        .at(limit.option())
                         .fix(ResourceRemedy.setParameter(device.primitive(), limit.option(), Durations.seconds(wanted(facts, needed))))));
         boolean counts = devices.isEmpty() || devices.stream().anyMatch(device -> facts.fenceTimeouts().ofPacemaker(device).equals(all));
         return Stream.concat(own, counts && isShort(all, needed)
                 ? Stream.of(reminded(facts, devices, Problem.of("stonith-timeout is %s, less than 1.2 times the msgwait of %d s."
-                        .formatted(Durations.seconds(all.millis()), needed / 1000)))
+                        .formatted(Durations.seconds(all.millis()), needed / 1000)).at("stonith-timeout"))
                         .fix(Remedy.setProperty("stonith-timeout", Durations.seconds(wanted(facts, needed))))) : Stream.empty());
     }
 
@@ -64,7 +66,8 @@ final class Fen40DiskTimeouts implements Rule {
     private static Stream<Problem> agents(Facts facts, long needed) {
         return devices(facts).stream().flatMap(device -> facts.fenceTimeouts().ofAgent(device).filter(limit -> limit.millis() <= needed).stream()
                 .map(limit -> Problem.of("%s has power_timeout %s, not longer than the msgwait of %d s."
-                        .formatted(device.name(), Durations.seconds(limit.millis()), needed / 1000), device.primitive().id()).because("The agent gives up by itself, whatever Pacemaker's timeout is.")
+                        .formatted(device.name(), Durations.seconds(limit.millis()), needed / 1000), device.primitive().id())
+                        .at(limit.option()).because("The agent gives up by itself, whatever Pacemaker's timeout is.")
                         .fix(ResourceRemedy.setParameter(device.primitive(), limit.option(), Long.toString(Math.ceilDiv(needed * 12 / 10, 1000L))))));
     }
 

@@ -27,6 +27,7 @@ final class Fen41WatchdogTimeout implements Rule {
         SbdFacts sbd = facts.sbd();
         if (sbd.isMissed()) {
             return Stream.of(Problem.of("%s is %s, and sbd does not run.".formatted(sbd.option(), sbd.wanted().orElseThrow()))
+                    .withCase("no-sbd").at(sbd.option())
                     .because("have-watchdog is false. Pacemaker stops on every node.").fix(Remedy.removeProperty(sbd.option())));
         }
         if (!sbd.waits() || !sbd.isRunning()) {
@@ -34,7 +35,7 @@ final class Fen41WatchdogTimeout implements Rule {
         }
         String option = sbd.option();
         if (sbd.hasDisks()) {
-            return Stream.of(Problem.of("%s is set, and SBD has disks.".formatted(option))
+            return Stream.of(Problem.of("%s is set, and SBD has disks.".formatted(option)).withCase("disks").at(option)
                     .because("A lost node that still reads its disks is not reset, and counts as dead after that time when its fence devices fail.")
                     .as(Severity.WARNING).fix(Remedy.removeProperty(option)));
         }
@@ -42,8 +43,9 @@ final class Fen41WatchdogTimeout implements Rule {
         return sbd.wanted().flatMap(Durations::millis)
                 .filter(timeout -> timeout > 0 && timeout < 2 * watchdog).stream()
                 .map(timeout -> timeout > watchdog ? Problem.of("%s is %s, less than twice the watchdog's %s."
-                        .formatted(option, Durations.seconds(timeout), Durations.seconds(watchdog))).as(Severity.WARNING) : Problem.of("%s is %s, not longer than the watchdog's %s."
                         .formatted(option, Durations.seconds(timeout), Durations.seconds(watchdog)))
+                        .withCase("short").at(option).as(Severity.WARNING) : Problem.of("%s is %s, not longer than the watchdog's %s."
+                        .formatted(option, Durations.seconds(timeout), Durations.seconds(watchdog))).withCase("too-short").at(option)
                         .fix(Remedy.setProperty(option, Durations.seconds(2 * watchdog))));
     }
 }

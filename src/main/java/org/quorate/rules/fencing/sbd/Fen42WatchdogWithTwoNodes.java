@@ -23,7 +23,7 @@ final class Fen42WatchdogWithTwoNodes implements Rule {
         }
         return facts.fencingMatrix().byDevice().noneMatch(row -> row.node().isClusterNode() && row.isByWatchdogOnly())
                 ? besideDevices(facts, nodes)
-                : Stream.of(byWatchdogs(facts, nodes)
+                : Stream.of(byWatchdogs(facts, nodes).withCase(facts.sbd().trustsTheLastOfTwo() ? "old-sbd" : "watchdogs-only")
                         .because(facts.sbd().trustsTheLastOfTwo() ? "sbd before 1.3.1 resets neither when they lose each other, and both run everything."
                                 : "Since 1.3.1 sbd resets the last one, too."));
     }
@@ -41,6 +41,7 @@ final class Fen42WatchdogWithTwoNodes implements Rule {
         return !facts.sbd().resetsTheLastOfTwo() ? Stream.empty()
                 : Stream.of(Problem.of("When one of %s and %s fails, sbd resets the other: there is no disk and no quorum device."
                         .formatted(nodes.getFirst().name(), nodes.getLast().name()), nodes.stream().map(Node::element).toList())
+                        .withCase("beside-devices")
                         .because("sbd does not trust the last of two nodes, whatever other devices there are."));
     }
 }

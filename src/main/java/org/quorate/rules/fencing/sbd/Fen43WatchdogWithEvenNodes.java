@@ -18,7 +18,7 @@ final class Fen43WatchdogWithEvenNodes implements Rule {
         int nodes = facts.nodes().clusterNodes().size();
         return nodes <= 2 || nodes % 2 != 0 || facts.topology().quorumDevice().isPresent() || facts.votes().tieBreaker()
                 || facts.fencingMatrix().byDevice().noneMatch(row -> row.node().isClusterNode() && row.isByWatchdogOnly()) ? Stream.empty()
-                : Stream.of(Problem.of(nodes + " cluster nodes rely on their watchdogs, and nothing breaks a tie.")
+                : Stream.of(Problem.of(nodes + " cluster nodes rely on their watchdogs, and nothing breaks a tie.").at("auto_tie_breaker")
                         .fix(Remedy.setQuorumOption("auto_tie_breaker", "1")));
     }
 }

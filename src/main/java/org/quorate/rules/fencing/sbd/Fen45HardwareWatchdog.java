@@ -25,7 +25,7 @@ final class Fen45HardwareWatchdog implements Rule {
     public Stream<Problem> check(Facts facts) {
         return !facts.sbd().isRunning() || facts.platform().isPresent() ? Stream.empty() : hosts(facts)
                 .filter(host -> host.watchdog().filter("softdog"::equals).isPresent())
-                .map(host -> Problem.of(host.name() + " has softdog as its watchdog.", host.id()));
+                .map(host -> Problem.of(host.name() + " has softdog as its watchdog.", host.id()).at("watchdog"));
     }
 
     private static Stream<Host> hosts(Facts facts) {

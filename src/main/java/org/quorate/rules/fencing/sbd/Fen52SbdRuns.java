@@ -24,6 +24,7 @@ final class Fen52SbdRuns implements Rule {
     public Stream<Problem> check(Facts facts) {
         if (isForgotten(facts) && facts.sbd().waits()) {
             return Stream.of(Problem.of("%s is set, and the design has no sbd.".formatted(facts.sbd().option()))
+                    .withCase("not-configured").at(facts.sbd().option())
                     .because("Pacemaker counts on watchdogs then, and does not stay up without sbd.")
                     .choice(Edit.of("Add sbd without disks", design -> Changes.cluster(design,
                             cluster -> cluster.withSbd(Optional.of(new Sbd(List.of(), Map.of(), Map.of())))))));
@@ -41,6 +42,7 @@ final class Fen52SbdRuns implements Rule {
 
     private static Problem problem(FenceDevice device) {
         return Problem.of("%s fences by way of SBD disks, and sbd does not run.".formatted(device.name()), device.primitive().id())
+                .withCase("not-running")
                 .because("have-watchdog is false: Pacemaker has found no sbd.");
     }
 }

@@ -49,6 +49,7 @@ final class Fen60NodesReturnInTime implements Rule {
             return fenced - delay <= (mayBeVirtual ? VIRTUAL_BOOT : BOOT) ? Optional.empty() : Optional.of(Problem
                     .of("Fencing takes %s%s a node that boots in less than %s is back before it has ended."
                             .formatted(Durations.seconds(fenced), said, Durations.seconds(fenced - delay)))
+                    .withCase("early-return").at(DELAY)
                     .because("It is then told that it has been fenced, and Pacemaker stops there.")
                     .as(isVirtual ? Severity.WARNING : Severity.INFO));
         });
@@ -57,6 +58,7 @@ final class Fen60NodesReturnInTime implements Rule {
     private static Optional<Problem> clean(Facts facts, Sbd sbd) {
         return Optional.ofNullable(sbd.options().get("SBD_STARTMODE")).filter(mode -> mode.equals("clean") && facts.sbd().hasDisks())
                 .map(_ -> Problem.of("A fenced node stays out of the cluster until somebody clears its slot: SBD_STARTMODE is clean.")
+                        .withCase("start-mode").at("SBD_STARTMODE")
                         .as(Severity.INFO));
     }
 }

@@ -18,6 +18,7 @@ final class Fen61SbdAsksPacemaker implements Rule {
         return facts.topology().cluster().sbd().flatMap(sbd -> Optional.ofNullable(sbd.options().get("SBD_PACEMAKER")))
                 .filter(_ -> !facts.sbd().asksPacemaker() && facts.sbd().hasDisks()).stream()
                 .map(value -> Problem.of("All nodes reset themselves when they lose the SBD disks: SBD_PACEMAKER is %s.".formatted(value))
+                        .at("SBD_PACEMAKER")
                         .because("sbd then does not ask whether a node is well and has quorum."));
     }
 }

@@ -20,6 +20,7 @@ final class Quo08TwoNodeExcludesDevice implements Rule {
         }
         return facts.topology().quorumDevice().stream()
                 .map(device -> Problem.of("two_node is set beside the quorum device %s.".formatted(device.name()), device.id())
+                        .atCluster("two_node")
                         .because("corosync does not start with both.")
                         .fix(Remedy.removeQuorumOption("two_node")));
     }

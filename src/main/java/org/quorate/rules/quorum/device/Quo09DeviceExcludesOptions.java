@@ -19,6 +19,7 @@ final class Quo09DeviceExcludesOptions implements Rule {
                 Stream.of("last_man_standing", "auto_tie_breaker", "allow_downscale")
                         .filter(facts.topology().cluster().corosync()::isQuorumOptionOn)
                         .map(option -> Problem.of("%s is set beside the quorum device %s.".formatted(option, device.name()), device.id())
+                                .atCluster(option)
                                 .because("corosync does not start with both.")
                                 .fix(Remedy.removeQuorumOption(option))));
     }

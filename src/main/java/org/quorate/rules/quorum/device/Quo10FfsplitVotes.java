@@ -28,7 +28,7 @@ final class Quo10FfsplitVotes implements Rule {
             return Stream.empty();
         }
         String votes = device.votes().map(number -> number + " votes").orElse("no votes written down");
-        return Stream.of(Problem.of("The quorum device %s uses ffsplit with %s.".formatted(device.name(), votes), device.id())
+        return Stream.of(Problem.of("The quorum device %s uses ffsplit with %s.".formatted(device.name(), votes), device.id()).at("votes")
                 .fix(Remedy.deviceVotes(device.id(), Optional.of(1))));
     }
 
@@ -39,7 +39,7 @@ final class Quo10FfsplitVotes implements Rule {
         }
         return Stream.of(Problem.of("The quorum device %s uses ffsplit, and %s has %d votes."
                         .formatted(device.name(), uneven.getFirst().name(), uneven.getFirst().votes().orElse(1)), device.id(),
-                                uneven.getFirst().id())
+                                uneven.getFirst().id()).at("algorithm")
                 .fix(Remedy.oneVoteEach()));
     }
 }

@@ -20,6 +20,7 @@ final class Quo11FfsplitForEvenNumbers implements Rule {
         int nodes = facts.nodes().clusterNodes().size();
         return facts.topology().quorumDevice().filter(device -> device.isFfsplit() && nodes % 2 == 1).stream()
                 .map(device -> Problem.of("The quorum device %s uses ffsplit with %s.".formatted(device.name(), Count.of(nodes, "cluster node")), device.id())
+                        .at("algorithm")
                         .because("No split of an odd number is half and half, and expected votes become even: %d.".formatted(nodes + 1))
                         .fix("Use the algorithm lms, and leave the device's votes to it",
                                 Remedy.algorithm(device.id(), "lms").then(Remedy.deviceVotes(device.id(), Optional.empty()))));

@@ -19,6 +19,7 @@ final class Quo12LmsWithoutVotes implements Rule {
         return facts.topology().quorumDevice().filter(device -> device.algorithm().equals(Optional.of("lms"))).stream()
                 .flatMap(device -> device.votes().stream().map(votes ->
                         Problem.of("The quorum device %s uses lms with %d votes written down.".formatted(device.name(), votes), device.id())
+                                .at("votes")
                                 .because("Without them it has one vote less than all cluster nodes together.")
                                 .fix(Remedy.deviceVotes(device.id(), Optional.empty()))));
     }

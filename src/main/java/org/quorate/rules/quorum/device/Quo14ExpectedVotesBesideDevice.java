@@ -23,6 +23,7 @@ final class Quo14ExpectedVotesBesideDevice implements Rule {
                 .map(device -> Problem.of("expected_votes is %d beside the quorum device %s with %s."
                         .formatted(expected.orElseThrow(), device.name(),
                                 device.votes().map(votes -> votes + " votes").orElse("no votes written down")), device.id())
+                        .atCluster("expected_votes")
                         .because("corosync does not start.")
                         .fix(Remedy.removeQuorumOption("expected_votes")));
     }

@@ -38,7 +38,7 @@ final class Quo20PlaceOfArbiter implements Rule {
                 .flatMap(facts.topology()::find).map(Element::name);
         return member.or(() -> managed).stream()
                 .map(where -> Problem.of("The qnetd host of %s is %s, which belongs to this cluster."
-                        .formatted(device.name(), where), device.id()));
+                        .formatted(device.name(), where), device.id()).at("host"));
     }
 
     private static Optional<String> onClusterNode(Facts facts, QuorumDevice device) {

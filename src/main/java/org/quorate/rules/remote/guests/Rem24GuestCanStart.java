@@ -36,7 +36,7 @@ final class Rem24GuestCanStart implements Rule {
         String vm = remote.resource().name();
         return inner.isEmpty() ? Optional.empty() : Optional.of(Problem.of("The VM " + vm + " is disabled, and " + Names.first(inner.stream().map(Resource::name).toList(), 1)
                 + Count.form(inner.size(), " is", " are") + " meant for its guest node " + remote
-                .node().name() + ".", remote.resource().id())
+                .node().name() + ".", remote.resource().id()).at("target-role")
                 .fix("Enable " + vm, Remedy.removeMeta(remote.resource(), "target-role")
                         .then(Remedy.removeMeta(facts.resources().outermost(remote.resource()), "target-role"))));
     }

@@ -62,6 +62,7 @@ final class Rem28LiveMigration implements Rule {
     private static Optional<Problem> problem(Primitive resource, VirtualMachine vm) {
         if (resource.meta(MIGRATE).filter(CibBoolean::isTrue).isEmpty()) {
             return Optional.of(Problem.of("Live migration is asked for, and " + resource.name() + " does not allow it.", resource.id())
+                    .at(MIGRATE)
                     .fix(Remedy.setMeta(resource, MIGRATE, "true")));
         }
         return vm.storage().isEmpty()

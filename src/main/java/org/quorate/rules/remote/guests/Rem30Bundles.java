@@ -44,7 +44,8 @@ final class Rem30Bundles implements Rule {
         return Optional.of(bundle).filter(_ -> samePort).flatMap(each -> facts.locations().allowed(each).stream()
                 .filter(node -> node.kind() == Node.Kind.REMOTE).findFirst()
                 .map(remote -> Problem.of("A replica of %s may run on the remote node %s, where port %s is taken."
-                        .formatted(bundle.name(), remote.name(), Remote.DEFAULT_PORT), bundle.id(), remote.element()).fix(port(bundle))));
+                        .formatted(bundle.name(), remote.name(), Remote.DEFAULT_PORT), bundle.id(), remote.element())
+                        .at(PORT).fix(port(bundle))));
     }
 
     private static Edit port(Bundle bundle) {

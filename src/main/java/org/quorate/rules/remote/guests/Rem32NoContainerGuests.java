@@ -18,6 +18,6 @@ final class Rem32NoContainerGuests implements Rule {
         return facts.remotes().stream().map(Remote::resource).filter(vm -> vm.guestNode().isPresent())
                 .filter(vm -> vm.parameter("hypervisor").filter(uri -> uri.startsWith("lxc")).isPresent()
                         || vm.agent().type().equals("lxc"))
-                .map(vm -> Problem.of("Guest node " + vm.guestNode().orElseThrow() + " is a container.", vm.id()));
+                .map(vm -> Problem.of("Guest node " + vm.guestNode().orElseThrow() + " is a container.", vm.id()).at("hypervisor"));
     }
 }

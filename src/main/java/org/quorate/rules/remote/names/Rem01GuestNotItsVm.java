@@ -20,6 +20,7 @@ final class Rem01GuestNotItsVm implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.topology().all(Primitive.class).filter(vm -> vm.guestNode().filter(vm.name()::equals).isPresent())
                 .map(vm -> Problem.of("Guest node " + vm.name() + " and the resource of its VM have the same name.", vm.id())
+                        .at("remote-node")
                         .fix("Rename the resource to vm-" + vm.name(), vmRenamed(facts, vm)));
     }
 

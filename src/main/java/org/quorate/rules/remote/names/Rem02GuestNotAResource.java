@@ -24,6 +24,7 @@ final class Rem02GuestNotAResource implements Rule {
 
     private static Problem problem(Facts facts, Primitive vm, String name) {
         return Problem.of("Guest node " + name + " has the name of a resource.", vm.id(), facts.resources().find(name).orElseThrow().id())
+                .at("remote-node")
                 .fix(Renaming.guestNode(vm.id(), FreeName.of(facts, name + "-guest")));
     }
 }

@@ -19,7 +19,7 @@ final class Rem03GuestNotANode implements Rule {
         return facts.nodes().of(Node.Kind.GUEST).flatMap(guest -> facts.nodes().clusterNodes().stream()
                 .filter(node -> node.name().equalsIgnoreCase(guest.name()))
                 .map(node -> Problem.of("Guest node " + guest.name() + " has the name of cluster node " + node.name() + ".",
-                        guest.element(), node.element()))
+                        guest.element(), node.element()).at("remote-node"))
                 .map(problem -> FreeName.rename(facts, problem, guest, guest.name() + "-guest")));
     }
 }

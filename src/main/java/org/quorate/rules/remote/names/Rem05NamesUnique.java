@@ -31,7 +31,7 @@ final class Rem05NamesUnique implements Rule {
         Node last = same.getLast();
         String wanted = last.name() + "-" + same.size();
         Problem problem = Problem.of(same.size() + " guest or remote nodes have the name " + same.getFirst().name() + ".", same.stream()
-                .map(Node::element).toList());
+                .map(Node::element).toList()).at("remote-node");
         return switch (last.kind()) {
             case GUEST -> FreeName.rename(facts, problem, last, wanted);
             case REMOTE -> problem.fix(Edit.rename(last.element(), FreeName.of(facts, wanted)));

@@ -32,6 +32,6 @@ final class Rem06AddressesUnique implements Rule {
         }));
         return ofRemotes.stream().filter(address -> byAddress.get(address).size() > 1)
                 .map(address -> Problem.of(byAddress.get(address).size() + " nodes are reached at " + address + ".",
-                        byAddress.get(address)));
+                        byAddress.get(address)).atValue(address));
     }
 }

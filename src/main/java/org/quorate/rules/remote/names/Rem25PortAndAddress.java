@@ -43,7 +43,8 @@ final class Rem25PortAndAddress implements Rule {
         if (remote.writtenAddress().isPresent()) {
             return other(facts, remote, remote.writtenAddress().get());
         }
-        Problem problem = Problem.of(capital(node) + " has no address: its name must resolve on every cluster node.", node.element());
+        Problem problem = Problem.of(capital(node) + " has no address: its name must resolve on every cluster node.", node.element())
+                .withCase("no-address");
         return Stream.of(drawnAddress(facts, node).map(address -> problem.fix(set(remote, remote.addressOption(), address)))
                 .orElse(problem.as(Severity.INFO)));
     }
@@ -57,7 +58,7 @@ final class Rem25PortAndAddress implements Rule {
             return Stream.empty();
         }
         Problem problem = Problem.of("%s is reached at %s, and its machine has %s.".formatted(capital(remote.node()), written, Names.listed(drawn)),
-                remote.node().element());
+                remote.node().element()).withCase("other-address").at(remote.addressOption());
         for (String address : drawn) {
             problem = problem.choice(set(remote, remote.addressOption(), Addresses.plain(address)));
         }
@@ -79,7 +80,8 @@ final class Rem25PortAndAddress implements Rule {
     private static Stream<Problem> port(Facts facts, Remote remote, String usual) {
         return remote.port().equals(usual) ? Stream.empty()
                 : Stream.of(Problem.of(capital(remote.node()) + " is reached at port " + remote.port()
-                + ", the others at " + usual + ".", remote.node().element()).fix(set(remote, remote.portOption(), usual)));
+                + ", the others at " + usual + ".", remote.node().element())
+                        .withCase("other-port").at(remote.portOption()).fix(set(remote, remote.portOption(), usual)));
     }
 
     private static Edit set(Remote remote, String option, String value) {
