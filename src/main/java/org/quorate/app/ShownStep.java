@@ -12,6 +12,9 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.stage.Window;
 import org.quorate.app.action.Command;
+import org.quorate.app.compare.Version;
+import org.quorate.app.files.Opened;
+import org.quorate.lesson.Lessons;
 
 /// Does in a window what a picture of it is to show.
 ///
@@ -36,10 +39,10 @@ record ShownStep(DesignerWindow window, Scene scene, String selected) {
                 field.setText(what.substring(what.indexOf('=') + 1));
             }
             case "key" -> press(KeyCode.valueOf(what));
-            case "compare" -> window.compareWith(Path.of(what));
-            case "lesson" -> window.learn(what);
+            case "compare" -> compareWith(Path.of(what));
+            case "lesson" -> openLesson(what);
             case "select" -> window.select(what);
-            case "link" -> window.selectLink(what.replace('_', ' '));
+            case "link" -> selectLink(what.replace('_', ' '));
             default -> {
                 if (step.matches("\\d+")) {
                     back(Integer.parseInt(step));
@@ -71,5 +74,18 @@ record ShownStep(DesignerWindow window, Scene scene, String selected) {
         Node owner = scene.getFocusOwner();
         Event.fireEvent(owner, new KeyEvent(KeyEvent.KEY_PRESSED, "", "", key, false, false, false, false));
         Event.fireEvent(owner, new KeyEvent(KeyEvent.KEY_RELEASED, "", "", key, false, false, false, false));
+    }
+
+    private void compareWith(Path earlier) {
+        window.parts().modes().compare().compareWith(new Version(earlier.getFileName().toString(), () -> Opened.read(earlier)));
+    }
+
+    private void openLesson(String prefix) {
+        Lessons.all().stream().filter(folder -> folder.name().startsWith(prefix)).findFirst().ifPresent(window.files()::openLesson);
+    }
+
+    private void selectLink(String captionPart) {
+        var links = window.parts().area().canvas().model().links();
+        links.drawn().stream().filter(link -> link.caption().contains(captionPart)).findFirst().ifPresent(links::select);
     }
 }

@@ -100,7 +100,7 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
                 actions().run(Command.WHAT_IF_MODE);
             }
             window.work().store().begin(Design.EMPTY);
-            ((ComboBox<?>) window.panels().preview().content().lookup("#export-format")).getSelectionModel().selectFirst();
+            ((ComboBox<?>) window.parts().area().panels().preview().content().lookup("#export-format")).getSelectionModel().selectFirst();
             dialogs.forget();
             program.themes().use(Theme.LIGHT);
         });

@@ -28,6 +28,7 @@ import org.quorate.app.dialog.FileProblems;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.files.DesignStore;
 import org.quorate.app.files.Opened;
+import org.quorate.app.mode.Mode;
 import org.quorate.app.preview.PreviewPanel;
 import org.quorate.app.shell.WindowFrame;
 import org.quorate.app.status.StatusItems;
@@ -42,7 +43,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 
 /// The window while two designs are compared: puts its parts together, enters and leaves.
-public final class CompareMode {
+public final class CompareMode implements Mode {
 
     private static final double WIDTH = 0.37;
 
@@ -151,10 +152,17 @@ public final class CompareMode {
         }));
     }
 
+    @Override
     public boolean isOn() {
         return on;
     }
 
+    @Override
+    public Optional<String> titleSuffix() {
+        return Optional.of("Compare");
+    }
+
+    @Override
     public boolean isBusy() {
         return work.isPresent();
     }
@@ -207,7 +215,7 @@ public final class CompareMode {
         compare(other, versions.screen());
     }
 
-    /// @param listener is told when a comparison begins or ends, and when there is more to say of it
+    @Override
     public void listen(Runnable listener) {
         listeners.add(listener);
     }
@@ -217,6 +225,7 @@ public final class CompareMode {
     }
 
     /// What differs, in words; empty while nothing is compared.
+    @Override
     public List<StatusItems.Line> status() {
         return compared.filter(_ -> on).map(Compared::comparison).map(Tally::lines).orElse(List.of());
     }
@@ -358,6 +367,7 @@ public final class CompareMode {
     }
 
     /// Shows the canvas again.
+    @Override
     public void leave() {
         if (on) {
             on = false;

@@ -22,6 +22,7 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.app.files.DesignStore;
 import org.quorate.app.files.Opened;
+import org.quorate.app.mode.Mode;
 import org.quorate.app.shell.WindowFrame;
 import org.quorate.app.stack.StackPanel;
 import org.quorate.app.status.StatusItems;
@@ -40,7 +41,7 @@ import org.quorate.simulate.whatif.TimelineStep;
 import org.quorate.simulate.whatif.UnclearEventException;
 
 /// The window in a lesson: opens and leaves it, and says what may be seen and done meanwhile. Nothing is made before a lesson is opened.
-public final class LessonMode {
+public final class LessonMode implements Mode {
 
     private static final String LOCKED = "Locked: the lesson is about what happens to this, so the remedy lies elsewhere.";
 
@@ -105,25 +106,28 @@ public final class LessonMode {
                 (before, after) -> lesson.filter(_ -> before.topology() != after.topology()).ifPresent(open -> open.course.follow(after)));
     }
 
-    /// @param listener is told when a lesson begins or ends
+    @Override
     public void listen(Runnable listener) {
         listeners.add(listener);
     }
 
+    @Override
     public boolean isOn() {
         return lesson.isPresent();
     }
 
+    @Override
     public boolean isBusy() {
         return lesson.filter(open -> open.course.isBusy() || open.enactment.isBusy()).isPresent();
     }
 
-    /// Its title; empty: there is none.
-    public Optional<String> title() {
-        return lesson.map(open -> open.course.lesson().title());
+    @Override
+    public Optional<String> documentName() {
+        return lesson.map(open -> open.course.lesson().title() + " – Lesson");
     }
 
     /// What the status bar says in the place of its verdicts on the design.
+    @Override
     public List<StatusItems.Line> status() {
         StatusItems.Line none = new StatusItems.Line("", "", "", Optional.empty());
         return lesson.map(_ -> List.of(new StatusItems.Line("Lesson: you work on a copy",
@@ -355,6 +359,7 @@ public final class LessonMode {
     }
 
     /// Ends the lesson; it goes on from here another time.
+    @Override
     public void leave() {
         if (window.mayDropCut().getAsBoolean()) {
             close();

@@ -20,6 +20,7 @@ import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Meaning;
 import org.quorate.app.document.Selection;
+import org.quorate.app.mode.Mode;
 import org.quorate.app.monitor.Prediction;
 import org.quorate.app.monitor.StatusPanel;
 import org.quorate.app.shell.Panel;
@@ -45,7 +46,7 @@ import org.quorate.model.Scenario;
 import org.quorate.simulate.whatif.MomentStatus;
 
 /// The window in what-if: puts its parts together, enters and leaves, and says what is allowed meanwhile.
-public final class WhatIfMode {
+public final class WhatIfMode implements Mode {
 
     private final DesignSession session;
     private final Selection selection;
@@ -155,20 +156,28 @@ public final class WhatIfMode {
         advisor.allow(allowed);
     }
 
+    @Override
     public boolean isOn() {
         return on;
     }
 
-    /// @param listener is told when the mode begins or ends, and when another moment is looked at
+    @Override
     public void listen(Runnable listener) {
         listeners.add(listener);
     }
 
     /// How things stand at the moment that is looked at; empty outside of the mode.
+    @Override
     public List<StatusItems.Line> status() {
         return on ? StatusLines.of(playthrough.facts(), playthrough.snapshot(), () -> open.accept(consequences)) : List.of();
     }
 
+    @Override
+    public Optional<String> titleSuffix() {
+        return Optional.of("What-if");
+    }
+
+    @Override
     public boolean isBusy() {
         return playthrough.isBusy() || probe.isBusy() || scenarios.isBusy() || status.isBusy();
     }
@@ -188,6 +197,7 @@ public final class WhatIfMode {
         open.accept(panel);
     }
 
+    @Override
     public void leave() {
         set(false);
         actions.refresh();

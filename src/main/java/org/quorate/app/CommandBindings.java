@@ -1,0 +1,136 @@
+package org.quorate.app;
+
+import java.util.List;
+import java.util.Set;
+import javafx.scene.Scene;
+import org.quorate.app.action.Actions;
+import org.quorate.app.action.Command;
+import org.quorate.app.action.Handler;
+import org.quorate.app.action.MenuName;
+import org.quorate.app.canvas.CanvasView;
+import org.quorate.app.control.Typing;
+import org.quorate.app.dialog.Dialogs;
+import org.quorate.app.edit.EditCommands;
+import org.quorate.app.edit.LayoutCommands;
+import org.quorate.app.edit.PowerCard;
+import org.quorate.app.edit.Wizards;
+import org.quorate.app.files.FileCommands;
+import org.quorate.app.finder.Finder;
+import org.quorate.app.lesson.LessonMaker;
+import org.quorate.app.palette.QuickAdd;
+import org.quorate.app.picture.PictureCommands;
+import org.quorate.app.problems.ProblemsPanel;
+import org.quorate.app.shell.Notices;
+import org.quorate.app.welcome.PlanChoice;
+import org.quorate.app.welcome.TemplateChoice;
+import org.quorate.drawing.TitleBlock;
+import org.quorate.model.Design;
+import org.quorate.report.Review;
+import org.quorate.rules.CheckResult;
+
+/// Binds each command of a window to the part that runs it.
+final class CommandBindings {
+
+    private static final Set<MenuName> EDITING = Set.of(MenuName.EDIT, MenuName.INSERT, MenuName.ARRANGE, MenuName.CLUSTER);
+
+    private final WindowParts parts;
+    private final WindowFiles files;
+    private final Workspace work;
+    private final Actions actions;
+    private final Dialogs dialogs;
+    private final Notices notices;
+    private final WorkArea area;
+
+    CommandBindings(WindowParts parts, WindowFiles files) {
+        this.parts = parts;
+        this.files = files;
+        work = parts.work();
+        actions = work.actions();
+        dialogs = parts.dialogs();
+        notices = parts.notices();
+        area = parts.area();
+    }
+
+    void bind(Finder finder) {
+        actions.prepareWith(this::prepare);
+        bindFiles();
+        bindEditing(finder);
+        bindOutput();
+        bindModes();
+        new WindowCommands(parts.stage(), parts.program(), actions, dialogs).bind(area.frame(), parts.modes()::openPanel, area.panels(),
+                finder,
+                notices);
+    }
+
+    /// Commits typed text before any command. During a drag, an editing command only cancels the drag.
+    private boolean prepare(Command command) {
+        Scene scene = parts.stage().getScene();
+        Typing.end(scene);
+        if ((command == Command.SAVE || command == Command.SAVE_AS) && Typing.isRefused(scene)) {
+            notices.say("What stands in the red field is not in the design, so it is not saved.");
+        }
+        return !EDITING.contains(command.menu()) || !area.canvas().cancelGesture();
+    }
+
+    private void bindFiles() {
+        FileCommands commands = files.commands();
+        actions.bind(Command.CLOSE, files::close);
+        commands.bind(actions);
+        actions.bind(Command.PLAN,
+                () -> new PlanChoice(dialogs, parts.program().themes().themeProperty(), work.tasks(), work.checker()).ask()
+                        .ifPresent(commands::begin));
+        actions.bind(Command.NEW_FROM_TEMPLATE, () -> new TemplateChoice(dialogs).ask().ifPresent(commands::begin));
+    }
+
+    private void bindEditing(Finder finder) {
+        EditCommands edits = parts.edits();
+        CanvasView canvas = area.canvas();
+        ProblemsPanel problems = area.panels().problems();
+        edits.bind(actions);
+        edits.hasComments(() -> work.store().present().comments());
+        canvas.model().spare(edits::beforeCut);
+        work.store().listen(() -> edits.isKeptIn(work.store().path()));
+        new PowerCard(work.session(), notices).watch();
+        work.session().sayRefused(notices::say);
+        work.session().sayAssumed(assumed -> notices.say(assumed + " You can change that in the inspector."));
+        new Wizards(work.session(), dialogs).bind(actions);
+        new LayoutCommands(work.session(), work.tasks(), dialogs, canvas.model()).bind(actions);
+        actions.bind(Command.APPLY_FIX, Handler.when(problems::hasRemedy, problems::remedy));
+        canvas.bind(actions);
+        canvas.duplicatesBy(edits::duplicate);
+        actions.bind(Command.RENAME,
+                Handler.when(() -> !work.selection().isEmpty(), () -> work.selection().primary().ifPresent(area::rename)));
+        work.store().listen(area.panels().palette()::endSearch);
+        actions.bind(Command.QUICK_ADD, () -> finder.insert(QuickAdd.entries(area.paletteTarget())));
+    }
+
+    private void bindOutput() {
+        parts.reports().bind(actions);
+        PictureCommands.Shown shown = new PictureCommands.Shown(area.canvas().model()::overlay,
+                () -> work.check().value().map(CheckResult::findings).orElse(List.of()));
+        new PictureCommands(work.session(), work.selection(), work.store(), shown, work.tasks(), dialogs, notices).bind(actions);
+        actions.bind(Command.PRINT, () -> area.canvas().print(dialogs, titleBlock(work.session().design(), work.store().text())));
+    }
+
+    private void bindModes() {
+        WindowModes modes = parts.modes();
+        modes.whatIf().bind();
+        modes.compare().bind();
+        actions.bind(Command.CHECK, () -> {
+            work.check().refresh();
+            modes.lesson().check();
+        });
+        LessonMaker maker = new LessonMaker(work.session(), work.store(), work.tasks(), dialogs, area.frame(), files::openLesson);
+        actions.bind(Command.MAKE_LESSON, Handler.when(() -> work.session().design().topology().elements().size() > 0, () -> {
+            if (files.commands().mayLeave()) {
+                maker.begin();
+            }
+        }));
+    }
+
+    /// Uses the hash that also identifies the design in a report.
+    private static TitleBlock titleBlock(Design design, String text) {
+        String revision = design.info().revision().isBlank() ? "" : "revision " + design.info().revision() + " · ";
+        return new TitleBlock(design.title(), revision + "SHA-256 " + Review.hash(text).substring(0, 12));
+    }
+}

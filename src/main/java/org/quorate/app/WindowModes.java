@@ -1,0 +1,84 @@
+package org.quorate.app;
+
+import java.util.List;
+import org.quorate.app.compare.CompareMode;
+import org.quorate.app.compare.Version;
+import org.quorate.app.dialog.Dialogs;
+import org.quorate.app.edit.EditCommands;
+import org.quorate.app.files.Opened;
+import org.quorate.app.files.ReportCommand;
+import org.quorate.app.lesson.FindingsVisibility;
+import org.quorate.app.lesson.LessonMode;
+import org.quorate.app.mode.Modes;
+import org.quorate.app.shell.Panel;
+import org.quorate.app.whatif.WhatIfMode;
+import org.quorate.lesson.LessonFolder;
+import org.quorate.rules.Doubts;
+
+/// Creates the modes of a window, and connects them with each other.
+final class WindowModes {
+
+    private final Workspace work;
+    private final WorkArea area;
+    private final WhatIfMode whatIf;
+    private final CompareMode compare;
+    private final LessonMode lesson;
+
+    /// Actions of the window that modes use.
+    record Requests(Runnable showStartPage, ExportSaving exports, ReportCommand reports, EditCommands edits) {
+    }
+
+    WindowModes(Workspace work, Program program, WorkArea area, Dialogs dialogs, Requests requests) {
+        this.work = work;
+        this.area = area;
+        whatIf = new WhatIfMode(work.session(), work.selection(), work.tasks(), work.actions(), area.canvas(), area.frame(), dialogs,
+                meaning -> work.sight().isBlind() ? List.of()
+                        : Doubts.of(work.checker().apply(meaning.design()), program.rules(), meaning.design(), meaning.facts()));
+        compare = new CompareMode(work.session(), work.store(), work.tasks(), work.actions(), new CompareMode.Window(area.frame(),
+                area.canvas(), dialogs, program.themes().themeProperty(), work.checker(), requests.exports()::save,
+                requests.reports()::since));
+        lesson = new LessonMode(work.session(), work.selection(), work.store(), work.tasks(), work.actions(),
+                new LessonMode.Window(area.frame(), area.canvas(), whatIf, dialogs, requests.showStartPage(), this::compareWithSolution,
+                        this::showFindings, area.panels().inspector()::showLocks, requests.edits()::mayDropCut),
+                program.attempts());
+    }
+
+    Modes all() {
+        return new Modes(List.of(compare, whatIf, lesson));
+    }
+
+    WhatIfMode whatIf() {
+        return whatIf;
+    }
+
+    CompareMode compare() {
+        return compare;
+    }
+
+    LessonMode lesson() {
+        return lesson;
+    }
+
+    /// Opens a panel. What-if has its own Status panel; any other panel ends what-if, unless a lesson controls it.
+    void openPanel(Panel panel) {
+        if (whatIf.isOn() && panel == area.panels().status()) {
+            whatIf.openStatus();
+            return;
+        }
+        if (whatIf.isOn() && !lesson.isOn()) {
+            whatIf.leave();
+        }
+        area.frame().open(panel);
+    }
+
+    private void compareWithSolution(LessonFolder folder) {
+        compare.compareWith(new Version("A solution", () -> Opened.fresh(folder.solution(), List.of())));
+    }
+
+    private void showFindings(FindingsVisibility.Findings findings) {
+        if (work.sight().show(findings)) {
+            work.check().refresh();
+            whatIf.refreshDoubts();
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package org.quorate.app;
+
+import java.util.ArrayList;
+import java.util.List;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import org.quorate.app.action.Actions;
+import org.quorate.app.action.Command;
+import org.quorate.app.action.Handler;
+import org.quorate.app.action.Menus;
+import org.quorate.app.canvas.paint.Colours;
+import org.quorate.app.lesson.LessonsMenu;
+import org.quorate.app.mode.Mode;
+import org.quorate.app.mode.Modes;
+import org.quorate.app.shell.Enlarged;
+import org.quorate.app.shell.StatusBar;
+import org.quorate.app.shell.Toolbar;
+import org.quorate.app.status.StatusItems;
+import org.quorate.app.theme.Themes;
+import org.quorate.drawing.Link;
+import org.quorate.drawing.Token;
+
+/// Builds the scene of a window: menus, toolbar, work area and status bar.
+final class WindowScene {
+
+    private static final List<List<Command>> OUTLINE_MENU = List.of(List.of(Command.RENAME),
+            List.of(Command.COLOCATE_SELECTED, Command.ORDER_SELECTED, Command.TAG_SELECTED),
+            List.of(Command.CUT, Command.COPY, Command.PASTE, Command.DUPLICATE, Command.DELETE));
+
+    private WindowScene() {
+    }
+
+    /// @param layers the work area, and what floats above it
+    static Scene of(WindowParts parts, WindowFiles files, StackPane layers) {
+        Actions actions = parts.work().actions();
+        StatusBar statusBar = statusBar(parts);
+        // A comparison has its buttons at the lower right.
+        Mode compare = parts.modes().compare();
+        compare.listen(() -> StackPane.setAlignment(parts.notices().notes(), compare.isOn() ? Pos.BOTTOM_LEFT : Pos.BOTTOM_RIGHT));
+        BorderPane root = new BorderPane(layers);
+        Enlarged enlarged = new Enlarged(root);
+        actions.bind(Command.PRESENTATION_SIZE, Handler.toggle(enlarged::isOn, () -> enlarged.set(!enlarged.isOn())));
+        root.setTop(new VBox(menus(parts, files).bar(), toolbar(parts), parts.notices().bars()));
+        root.setBottom(statusBar);
+        Scene scene = new Scene(enlarged);
+        Themes themes = parts.program().themes();
+        themes.dress(scene);
+        // The scene's fill is painted for each frame, so a background of the root would paint it twice.
+        enlarged.setStyle("-fx-background-color: null");
+        scene.fillProperty().bind(themes.themeProperty().map(theme -> new Colours(theme.palette()).of(Token.PANEL)));
+        SceneInput.furtherKeys(scene, actions);
+        SceneInput.keysThatTypeNothing(scene);
+        SceneInput.dropFiles(scene, files::open);
+        return scene;
+    }
+
+    private static Menus menus(WindowParts parts, WindowFiles files) {
+        Menus menus = new Menus(parts.work().actions());
+        menus.after(Command.OPEN, files.recentMenu());
+        menus.after(Command.HELP_COMMANDS, new LessonsMenu(parts.program().attempts().progress(), files::openLesson));
+        parts.area().panels().outline().setContextMenu(menus.context(OUTLINE_MENU));
+        return menus;
+    }
+
+    private static Toolbar toolbar(WindowParts parts) {
+        Toolbar toolbar = new Toolbar(parts.work().actions(), parts.area().canvas().zoomProperty());
+        toolbar.visibleProperty().bind(parts.pages().onStartPageProperty().not());
+        toolbar.managedProperty().bind(toolbar.visibleProperty());
+        return toolbar;
+    }
+
+    private static StatusBar statusBar(WindowParts parts) {
+        Workspace work = parts.work();
+        WorkArea area = parts.area();
+        StatusItems status = new StatusItems(work.session(), work.selection(), work.check(), work.quorum(), work.matrix(),
+                () -> area.canvas().model().links().selected().map(Link::caption), area::openPanel);
+        Modes modes = parts.modes().all();
+        modes.listen(() -> status.lend(modes.status()));
+        List<Node> left = new ArrayList<>(status.left());
+        left.add(status.middle());
+        return new StatusBar(left, status.right(), status.spare(), area.frame().regionsShownProperty(), work.tasks());
+    }
+}
