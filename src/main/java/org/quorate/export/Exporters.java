@@ -2,12 +2,12 @@ package org.quorate.export;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.export.ansible.AnsibleExporter;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.export.crmsh.CrmshExporter;
-import org.quorate.export.pcs.AnsibleExporter;
-import org.quorate.export.pcs.PcsExporter;
 import org.quorate.export.drawio.DrawioExporter;
+import org.quorate.export.pcs.PcsExporter;
 import org.quorate.export.svg.SvgExporter;
 
 /// All exporters.

@@ -1,6 +1,6 @@
 package org.quorate.report;
 
-import static org.quorate.export.pcs.ShellQuoting.word;
+import static org.quorate.export.pcs.command.ShellQuoting.word;
 
 import java.util.Locale;
 import java.util.Optional;

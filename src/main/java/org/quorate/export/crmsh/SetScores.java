@@ -3,7 +3,7 @@ package org.quorate.export.crmsh;
 import java.util.List;
 import java.util.Set;
 import org.quorate.cib.XmlElement;
-import org.quorate.export.pcs.ShellQuoting;
+import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.finding.LeftOut;
 
 /// Lists the scores of property sets and default sets, which crmsh drops even from XML, each with the command that sets it.

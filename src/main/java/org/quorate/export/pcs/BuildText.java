@@ -1,11 +1,16 @@
 package org.quorate.export.pcs;
 
-import static org.quorate.export.pcs.ScriptText.INDENTATION;
+import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.export.pcs.PcsPlan.Part;
+import org.quorate.export.pcs.command.PcsPlan.Part;
+import org.quorate.export.pcs.command.PropertySteps;
+import org.quorate.export.pcs.command.ScriptText;
+import org.quorate.export.pcs.command.Secrets;
+import org.quorate.export.pcs.command.Spelling;
+import org.quorate.export.pcs.command.Step;
 
 /// The functions `build`, which works on a copy of the configuration, and `push`, which puts it in place.
 ///

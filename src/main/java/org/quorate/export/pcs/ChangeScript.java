@@ -1,6 +1,6 @@
 package org.quorate.export.pcs;
 
-import static org.quorate.export.pcs.ScriptText.INDENTATION;
+import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +23,20 @@ import org.quorate.export.change.ObjectChange;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.export.pcs.CorosyncCommands.Command;
-import org.quorate.export.pcs.PcsPlan.Device;
-import org.quorate.export.pcs.PcsPlan.Part;
-import org.quorate.export.pcs.PcsPlan.Setup;
+import org.quorate.export.pcs.command.Adapted;
+import org.quorate.export.pcs.command.PcsPlan;
+import org.quorate.export.pcs.command.PcsPlan.Device;
+import org.quorate.export.pcs.command.PcsPlan.Part;
+import org.quorate.export.pcs.command.PcsPlan.Setup;
+import org.quorate.export.pcs.command.PcsPlanner;
+import org.quorate.export.pcs.command.PcsVersion;
+import org.quorate.export.pcs.command.Roles;
+import org.quorate.export.pcs.command.RunTime;
+import org.quorate.export.pcs.command.ScriptText;
+import org.quorate.export.pcs.command.Secrets;
+import org.quorate.export.pcs.command.ShellQuoting;
+import org.quorate.export.pcs.command.Spelling;
+import org.quorate.export.pcs.command.Step;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Bundle;
 import org.quorate.model.ClusterNode;

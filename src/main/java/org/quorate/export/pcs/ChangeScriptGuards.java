@@ -1,9 +1,12 @@
 package org.quorate.export.pcs;
 
-import static org.quorate.export.pcs.ScriptText.INDENTATION;
+import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.export.pcs.command.ScriptText;
+import org.quorate.export.pcs.command.ShellQuoting;
+import org.quorate.export.pcs.command.Spelling;
 
 /// Checks that `build` and `push` add when they change a running cluster, which may differ from the earlier design.
 ///

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.corosync.PcsDefaults;
+import org.quorate.export.pcs.command.SetupWords;
 
 /// Changes of a corosync.conf as pcs's commands. The guarded script has the same in `corosync.py`; a test holds the two together.
 ///

@@ -8,6 +8,9 @@ import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.export.ExportResult.Origin;
 import org.quorate.export.cib.CibElements;
+import org.quorate.export.pcs.command.ScriptText;
+import org.quorate.export.pcs.command.Secrets;
+import org.quorate.export.pcs.command.ShellQuoting;
 
 /// Writes the whole configuration into a guarded script as one piece of XML, in place of the pcs commands.
 record EmbeddedCib(CibElements cib) {

@@ -1,10 +1,15 @@
 package org.quorate.export.pcs;
 
 import java.util.List;
-
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
-import org.quorate.export.pcs.PcsPlan.Part;
+import org.quorate.export.pcs.command.PcsPlan;
+import org.quorate.export.pcs.command.PcsPlan.Part;
+import org.quorate.export.pcs.command.PcsRefusals;
+import org.quorate.export.pcs.command.PcsVersion;
+import org.quorate.export.pcs.command.ScriptText;
+import org.quorate.export.pcs.command.Spelling;
+import org.quorate.export.pcs.command.Step;
 import org.quorate.model.Topology;
 
 /// The commands of one section or of selected elements, to be read or to be run by hand on a copy of the configuration.

@@ -4,8 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.export.pcs.PcsPlan.Setup;
-import org.quorate.export.pcs.PcsPlan.Watchdogs;
+import org.quorate.export.pcs.command.PcsPlan.Setup;
+import org.quorate.export.pcs.command.PcsPlan.Watchdogs;
+import org.quorate.export.pcs.command.PropertySteps;
+import org.quorate.export.pcs.command.ShellQuoting;
+import org.quorate.export.pcs.command.Spelling;
 
 /// The commands that make fresh hosts a cluster.
 record FormingText(Setup setup, Spelling spelling) {

@@ -1,6 +1,6 @@
 package org.quorate.export.pcs;
 
-import static org.quorate.export.pcs.ScriptText.INDENTATION;
+import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,8 +9,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
-import org.quorate.export.pcs.PcsPlan.Device;
-import org.quorate.export.pcs.PcsPlan.Setup;
+import org.quorate.export.pcs.command.PcsPlan;
+import org.quorate.export.pcs.command.PcsPlan.Device;
+import org.quorate.export.pcs.command.PcsPlan.Setup;
+import org.quorate.export.pcs.command.PcsVersion;
+import org.quorate.export.pcs.command.Roles;
+import org.quorate.export.pcs.command.ScriptText;
+import org.quorate.export.pcs.command.ShellQuoting;
+import org.quorate.export.pcs.command.Spelling;
 import org.quorate.model.Info;
 
 /// Writes the guarded script: the variables and commands of one design, followed by the [Runner] or by the lines that load it.

@@ -1,13 +1,16 @@
 package org.quorate.export.pcs;
 
-import static org.quorate.export.pcs.ScriptText.INDENTATION;
+import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.export.pcs.PcsPlan.Part;
+import org.quorate.export.pcs.command.PcsPlan.Part;
+import org.quorate.export.pcs.command.ScriptText;
+import org.quorate.export.pcs.command.Spelling;
+import org.quorate.export.pcs.command.Step;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.FencingLevel.NodeTarget;

@@ -1,6 +1,6 @@
 package org.quorate.export.pcs;
 
-import static org.quorate.export.pcs.ScriptText.INDENTATION;
+import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
 import java.util.List;
 import java.util.Optional;
@@ -8,8 +8,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.export.ExportResult;
-import org.quorate.export.pcs.PcsPlan.Part;
-import org.quorate.export.pcs.PcsPlan.Setup;
+import org.quorate.export.pcs.command.PcsPlan;
+import org.quorate.export.pcs.command.PcsPlan.Part;
+import org.quorate.export.pcs.command.PcsPlan.Setup;
+import org.quorate.export.pcs.command.PcsPlanner;
+import org.quorate.export.pcs.command.PcsVersion;
+import org.quorate.export.pcs.command.PropertySteps;
+import org.quorate.export.pcs.command.Roles;
+import org.quorate.export.pcs.command.ScriptText;
+import org.quorate.export.pcs.command.Spelling;
+import org.quorate.export.pcs.command.Step;
 import org.quorate.model.ElementId;
 import org.quorate.model.Info;
 

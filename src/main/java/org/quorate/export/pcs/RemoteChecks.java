@@ -7,6 +7,8 @@ import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
+import org.quorate.export.pcs.command.ScriptText;
+import org.quorate.export.pcs.command.Spelling;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Topology;
 

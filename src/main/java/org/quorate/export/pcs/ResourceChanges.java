@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
 import org.quorate.export.pcs.Side.Item;
+import org.quorate.export.pcs.command.PcsVersion;
+import org.quorate.export.pcs.command.Step;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
 

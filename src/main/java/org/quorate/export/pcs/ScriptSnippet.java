@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.quorate.export.pcs.command.ScriptText;
 
 /// Copies files from the resource folder `export` into a script.
 final class ScriptSnippet {

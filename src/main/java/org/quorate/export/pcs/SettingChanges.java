@@ -12,6 +12,9 @@ import org.quorate.cib.CibIds;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.export.change.ConfigurationValues;
+import org.quorate.export.pcs.command.PcsLimits;
+import org.quorate.export.pcs.command.PropertySteps;
+import org.quorate.export.pcs.command.Step;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.NvSet;
 

@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
 import org.quorate.export.change.ConfigurationValues;
 import org.quorate.export.cib.CibElements;
+import org.quorate.export.pcs.command.CibPieces;
+import org.quorate.export.pcs.command.PcsPlan;
+import org.quorate.export.pcs.command.Step;
 import org.quorate.model.ElementId;
 import org.quorate.model.Topology;
 

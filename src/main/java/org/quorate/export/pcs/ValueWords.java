@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.quorate.export.change.ConfigurationValues;
+import org.quorate.export.pcs.command.Pairs;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 

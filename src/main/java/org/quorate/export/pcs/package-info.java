@@ -1,8 +1,6 @@
-/// The pcs script: a design as a bash program that builds it with pcs.
+/// Writes the bash scripts that build or change a cluster with pcs: guarded, plain and change scripts.
 ///
-/// Two pure steps: the plan ([PcsPlan], what has to be said, in which order, and of which element) and its rendering
-/// ([PcsScript]). What the script does at run time, apart from the design's own data, is in the
-/// resources `export/pcs/*.bash`. Not here: running anything.
+/// The commands come from the package `command`. The code that is the same for every design is in the resource folder `export`.
 @NullMarked
 package org.quorate.export.pcs;
 

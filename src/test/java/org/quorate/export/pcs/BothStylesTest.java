@@ -16,6 +16,7 @@ import org.quorate.RealTool.Outcome;
 import org.quorate.export.DesignsToExport;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.cib.CibExporter;
+import org.quorate.export.pcs.command.RunTime;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +15,8 @@ import org.quorate.RealTool.Outcome;
 import org.quorate.cib.CibImport;
 import org.quorate.cib.CibParts;
 import org.quorate.export.ExportOptions;
+import org.quorate.export.pcs.command.RunTime;
+import org.quorate.export.pcs.command.Step;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Elements;

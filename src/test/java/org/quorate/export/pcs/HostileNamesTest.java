@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -22,6 +21,7 @@ import org.quorate.Designs;
 import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.export.ExportOptions;
+import org.quorate.export.pcs.command.Spelling;
 import org.quorate.model.AclGroup;
 import org.quorate.model.AclRole;
 import org.quorate.model.AclRole.Permission;

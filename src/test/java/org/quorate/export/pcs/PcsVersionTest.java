@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
+import org.quorate.export.pcs.command.PcsVersion;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Bundle;
 import org.quorate.model.CibRule;

@@ -16,6 +16,7 @@ import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.designfile.DesignFile;
 import org.quorate.export.ExportOptions;
+import org.quorate.export.ansible.AnsibleExporter;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +16,7 @@ import org.quorate.Designs;
 import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.export.ExportOptions;
+import org.quorate.export.pcs.command.Step;
 import org.quorate.model.AclGroup;
 import org.quorate.model.AclRole;
 import org.quorate.model.AclRole.Permission;

@@ -1,0 +1,104 @@
+package org.quorate.export.ansible;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import com.networknt.schema.JsonSchema;
+import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.SpecVersion;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.Designs;
+import org.quorate.export.DesignsToExport;
+import org.quorate.export.ExportOptions;
+import org.quorate.export.pcs.command.RunTime;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.model.ClusterElement;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Design;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.Nv;
+import org.quorate.model.NvSet;
+import org.quorate.model.QuorumDevice;
+
+/// The playbook has the role's variables in the documented form, and a task for everything else.
+class AnsibleExporterTest {
+
+    private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
+
+    private static JsonNode playbook(Design design) throws JsonProcessingException {
+        return YAML.readTree(new AnsibleExporter().export(design, ExportOptions.DEFAULT).text()).get(0);
+    }
+
+    private static void assertDocumented(Design design) throws IOException {
+        JsonSchema schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+                .getSchema(Files.readString(Path.of("src/test/resources/ansible/ha_cluster.schema.json")));
+        JsonNode playbook = playbook(design);
+        assertThat(schema.validate(playbook.get("vars"))).isEmpty();
+        String all = playbook.toString();
+        assertThat(design.topology().all(ClusterElement.class)
+                .filter(element -> !(element instanceof ClusterNode || element instanceof QuorumDevice
+                        || element instanceof FencingLevel)).map(ClusterElement::name).filter(name -> !all.contains(name))).isEmpty();
+        assertThat(design.topology().all(FencingLevel.class).flatMap(level -> level.devices().stream()).filter(name -> !all.contains(name)))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource(DesignsToExport.ALL)
+    void writesEveryDesignAsDocumented(String name) throws IOException, UnusableFileException {
+        Design design = DesignsToExport.named(name);
+        assertDocumented(design.withTopology(RunTime.without(design.topology())));
+    }
+
+    @Test
+    void textIsNeitherYamlNorATemplate() throws JsonProcessingException {
+        for (String value : List.of("{{ lookup('file', '/etc/shadow') }}", "a: b # c", "\"'\\", "yes", "0123", "{% x %}", "ü\u2028")) {
+            Design design = Designs.cluster().nodes(1).resource("a").param("a", "fake", value).design();
+            String text = new AnsibleExporter().export(design, ExportOptions.DEFAULT).text();
+            assertThat(playbook(design).at("/vars/ha_cluster_resource_primitives/0/instance_attrs/0/attrs/0/value").textValue())
+                    .isEqualTo(value);
+            assertThat(text.contains("!unsafe \"")).isEqualTo(value.startsWith("{"));
+        }
+    }
+
+    @Test
+    void secretsAreVariables() throws JsonProcessingException {
+        Design design = Designs.cluster().nodes(1).resource("a").param("a", "fake", "it's QUORATE-SECRET(bmc-1)!").design();
+        assertThat(playbook(design).at("/vars/ha_cluster_resource_primitives/0/instance_attrs/0/attrs/0/value").textValue())
+                .isEqualTo("it's {{ secret_bmc_1 }}!");
+    }
+
+    @Test
+    void whatTheRoleCannotSayTakesNothingElseAway() throws JsonProcessingException {
+        Design design = Designs.cluster().named("shop").nodes(2).links(1).qdevice("ffsplit").capacity("node1", "speed", "fast")
+                .cluster(cluster -> cluster.withResourceDefaults(List.of(NvSet.of(Nv.of("priority", "7")), NvSet.of(Nv.of("note", "")))))
+                .design();
+        JsonNode playbook = playbook(design);
+
+        assertThat(playbook.at("/vars/ha_cluster_node_options/0/corosync_addresses/0").textValue()).isEqualTo("10.0.0.1");
+        assertThat(playbook.at("/post_tasks/0/ansible.builtin.shell/cmd").textValue()).contains("priority=7", "note", "speed");
+        assertThat(new AnsibleExporter().export(design, ExportOptions.DEFAULT).text())
+                .contains("a task after the role adds them: Properties and defaults; Attributes", "have to run on qnetd.example");
+    }
+
+    /// Without its node a service that is meant for it would start elsewhere.
+    @Test
+    void servicesOfGuestsComeWithTheGuests() throws JsonProcessingException {
+        Designs cluster = Designs.cluster().nodes(2).guest("vm", "guest").resource("inside").confine("inside", "guest").resource("other");
+        JsonNode playbook = playbook(cluster.remote("far").fence("f", "fence_virsh", "far", "node1").level("far", 1, "f")
+                .level("node1", 1, "f").design());
+
+        assertThat(playbook.at("/vars/ha_cluster_resource_primitives").findValuesAsText("id")).containsExactly("vm", "other", "f");
+        assertThat(playbook.at("/vars/ha_cluster_stonith_levels").findValuesAsText("target")).containsExactly("node1");
+        assertThat(playbook.at("/post_tasks/0/ansible.builtin.shell/cmd").textValue())
+                .contains("add-guest guest vm", "resource create", "inside", "level add 1 far f");
+    }
+}
