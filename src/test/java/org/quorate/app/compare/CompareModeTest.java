@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.ListView;
@@ -60,13 +61,14 @@ class CompareModeTest {
         changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
         window.commit(Edit.rename(window.design().topology().named(Primitive.class, "web").orElseThrow().id(), "www")
                 .assuming(List.of(new Assumed("Name", "www"))));
-        window.settle();
+        // The note disappears after a few seconds, which a comparison can take on a busy machine.
         Node notes = window.lookup(".notes").query();
-
         assertThat(notes.lookupAll(".label")).isNotEmpty();
+        Bounds covered = notes.localToScene(notes.getBoundsInLocal());
+        window.settle();
+
         assertThat(List.of("#take-back", "#compare-report")).map(id -> window.lookup(id).queryAs(Node.class))
-                .noneMatch(
-                        button -> button.localToScene(button.getBoundsInLocal()).intersects(notes.localToScene(notes.getBoundsInLocal())));
+                .noneMatch(button -> button.localToScene(button.getBoundsInLocal()).intersects(covered));
     }
 
     @Test
