@@ -1,6 +1,5 @@
 package org.quorate.agents;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -47,25 +46,6 @@ public final class AgentPurpose {
             Set.of("ZFS", "Filesystem", "LVM", "LVM-activate", "Raid1", "mdraid", "IPaddr", "IPaddr2", "VirtualDomain", "Xen");
 
     private AgentPurpose() {
-    }
-
-    /// The words by which people mean this agent before others that have them in their names or texts.
-    public static List<String> commonWords(AgentName agent) {
-        return switch (agent.type()) {
-            case "IPaddr2" -> List.of("ip", "vip", "address", "ip address", "floating ip", "floating address", "virtual ip");
-            case "pgsql" -> List.of("pg", "postgres", "postgresql", "database", "db", "sql");
-            case "mysql" -> List.of("mariadb", "database", "db", "sql");
-            case "nfsserver" -> List.of("nfs", "nfs server");
-            case "apache" -> List.of("web", "web server", "web service", "http", "httpd", "apache2");
-            case "nginx" -> List.of("web", "web server", "web service", "http");
-            case "Filesystem" -> List.of("fs", "mount", "file system");
-            case "LVM-activate" -> List.of("lvm", "volume group");
-            case "haproxy" -> List.of("proxy", "load balancer");
-            case "named" -> List.of("dns", "bind");
-            case "postfix" -> List.of("mail", "smtp");
-            case "slapd" -> List.of("ldap");
-            default -> List.of();
-        };
     }
 
     /// Whether it brings an address to a node, or leads the way to it.

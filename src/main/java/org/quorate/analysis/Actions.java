@@ -13,10 +13,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AdvisedOperations;
 import org.quorate.agents.AgentCatalogue;
+import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentMetadata;
+import org.quorate.agents.Verb;
 import org.quorate.model.AgentName;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.CibRule;
+import org.quorate.model.Numbers;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
@@ -32,9 +35,6 @@ public final class Actions {
 
     /// what holds where nobody says anything, in milliseconds
     private static final long DEFAULT_TIMEOUT = 20_000;
-
-    /// the kernel's 90 s, and the agent's 2
-    private static final long NFS_LEASE = 92_000;
 
     private final List<NvSet> defaults;
     private final Optional<String> onFail;
@@ -75,8 +75,7 @@ public final class Actions {
     ///
     /// Source: resource-agents heartbeat/exportfs (`wait_for_leasetime`); Linux fs/nfsd/nfssvc.c (`nfsd4_lease`)
     public static long waitAtStop(Primitive primitive) {
-        return primitive.agent().type().equals("exportfs")
-                && primitive.parameter("wait_for_leasetime_on_stop").filter(CibBoolean::isTrue).isPresent() ? NFS_LEASE : 0;
+        return AgentDescriptions.bundled().of(primitive).value(Verb.WAITS).flatMap(Numbers::integer).orElse(0);
     }
 
     /// Whether the agent waits longer at each stop than the stop may take.

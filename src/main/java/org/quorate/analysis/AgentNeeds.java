@@ -2,9 +2,12 @@ package org.quorate.analysis;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.Trait;
+import org.quorate.agents.Verb;
 import org.quorate.model.AgentName;
 import org.quorate.model.Bundle;
 import org.quorate.model.CibBoolean;
@@ -23,9 +26,6 @@ public final class AgentNeeds {
     /// The meta attribute of a clone that has its instances notified.
     public static final String NOTIFY = "notify";
 
-    private static final String GALERA = "galera";
-    private static final Set<String> REPLICATED = Set.of("redis", "mysql", "mariadb", "pgsql");
-
     private AgentNeeds() {
     }
 
@@ -34,35 +34,18 @@ public final class AgentNeeds {
     /// @param agent      the type, without standard and provider
     /// @param parameters what the resource's parameters are set to
     public static boolean isFencing(String agent, Function<String, Optional<String>> parameters) {
-        return agent.equals("controld") && Stream.of("allow_stonith_disabled", "allow_fencing_disabled")
-                .noneMatch(name -> parameters.apply(name).filter(CibBoolean::isTrue).isPresent());
-    }
-
-    /// Whether an agent refuses to start without notifications, which only instances of a clone get.
-    ///
-    /// @param agent      the type, without standard and provider
-    /// @param parameters what the resource's parameters are set to
-    private static boolean isNotifications(String agent, Function<String, Optional<String>> parameters) {
-        return switch (agent) {
-            case "drbd" -> parameters.apply("ignore_missing_notifications").filter(CibBoolean::isTrue).isEmpty();
-            case "pgsqlms", "ag" -> true;
-            default -> false;
-        };
+        return AgentDescriptions.bundled().describe(AgentName.ocf("pacemaker", agent)).of("", parameters).is(Trait.NEEDS_FENCING);
     }
 
     /// Whether a resource does not start for want of notifications: outside of a clone, and in one that has none. What a bundle hands on
     /// is not judged.
     public static boolean lacksNotifications(Facts facts, Primitive primitive) {
-        return needsNotifications(primitive) && isUnnotified(facts, primitive, areDefaultsKnown(facts));
+        return facts.agent(primitive).is(Trait.NEEDS_NOTIFY) && isUnnotified(facts, primitive, areDefaultsKnown(facts));
     }
 
     /// The same for a prediction, which takes resource defaults that are not known as none.
     public static boolean isTakenAsUnnotified(Facts facts, Primitive primitive) {
-        return needsNotifications(primitive) && isUnnotified(facts, primitive, true);
-    }
-
-    private static boolean needsNotifications(Primitive primitive) {
-        return primitive.agent().standard().equals("ocf") && isNotifications(primitive.agent().type(), primitive::parameter);
+        return facts.agent(primitive).is(Trait.NEEDS_NOTIFY) && isUnnotified(facts, primitive, true);
     }
 
     private static boolean areDefaultsKnown(Facts facts) {
@@ -73,7 +56,7 @@ public final class AgentNeeds {
     ///
     /// Source: resource-agents heartbeat/redis.in, mysql, mariadb.in and pgsql (their action `notify`)
     public static boolean missesPromotions(Facts facts, Primitive primitive) {
-        return primitive.agent().provider().equals(Optional.of("heartbeat")) && REPLICATED.contains(primitive.agent().type())
+        return facts.agent(primitive).is(Trait.FOLLOWS_NOTIFY)
                 && facts.resources().cloneOf(primitive.name()).filter(Clone::isPromotable).isPresent()
                 && isUnnotified(facts, primitive, areDefaultsKnown(facts));
     }
@@ -82,7 +65,7 @@ public final class AgentNeeds {
     ///
     /// Source: Microsoft, High availability and data protection for availability group configurations
     public static Stream<Primitive> withoutMajority(Facts facts) {
-        return facts.topology().all(Primitive.class).filter(each -> each.agent().equals(AgentName.ocf("mssql", "ag")))
+        return facts.primitives(Trait.NEEDS_MAJORITY)
                 .filter(each -> facts.resources().cloneOf(each.name()).filter(clone -> Math.min(facts.locations().allowed(each).size(),
                         clone.meta("clone-max").flatMap(Numbers::integer).orElse(Integer.MAX_VALUE)) == 2).isPresent());
     }
@@ -102,40 +85,38 @@ public final class AgentNeeds {
     ///
     /// Source: resource-agents heartbeat/pgsql (`have_master_right`)
     public static boolean listsNoNode(Facts facts, Primitive primitive) {
-        return !replicas(primitive).isEmpty() && strangeReplicas(facts, primitive).equals(replicas(primitive));
+        List<String> replicas = replicas(facts.agent(primitive));
+        return !replicas.isEmpty() && strangeReplicas(facts, primitive).equals(replicas);
     }
 
     /// The names in the `node_list` of PostgreSQL; none for other agents.
     public static List<String> replicas(Primitive primitive) {
-        return primitive.parameter("node_list").filter(list -> primitive.agent().type().equals("pgsql") && !list.isBlank())
+        return replicas(AgentDescriptions.bundled().of(primitive));
+    }
+
+    /// The nodes that an agent can promote; none if it has no such list.
+    public static List<String> replicas(AgentBehaviour agent) {
+        return agent.value(Verb.REPLICAS).filter(list -> !list.isBlank())
                 .map(list -> List.of(list.strip().split("\\s+"))).orElse(List.of());
     }
 
     /// Those of [#replicas] that are known to be no node.
     public static List<String> strangeReplicas(Facts facts, Primitive primitive) {
         boolean isKnown = !facts.nodes().all().isEmpty() && !facts.topology().cluster().unknown().contains(ClusterPart.NODES);
-        return replicas(primitive).stream()
+        return replicas(facts.agent(primitive)).stream()
                 .filter(name -> isKnown && facts.nodes().all().stream().map(Node::name).noneMatch(name::equalsIgnoreCase)).toList();
     }
 
     /// The nodes that may run a Galera instance and on which its agent refuses to start. The agent knows the replicas of a bundle by the
     /// names of their hosts, and these are not judged.
     public static List<Node> unnamed(Facts facts, Primitive primitive) {
-        AgentName agent = primitive.agent();
-        return !agent.standard().equals("ocf") || !agent.type().equals(GALERA) || facts.resources().outermost(primitive) instanceof Bundle
-                ? List.of()
-                : facts.locations().allowed(primitive).stream()
-                        .filter(node -> isUnnamed(agent.type(), primitive::parameter, node.name())).toList();
+        return facts.agent(primitive).value(Verb.PEERS).filter(_ -> !(facts.resources().outermost(primitive) instanceof Bundle)).stream()
+                .flatMap(peers -> facts.locations().allowed(primitive).stream()
+                        .filter(node -> !isNamed(primitive::parameter, peers, node.name())))
+                .toList();
     }
 
-    /// Whether an agent refuses to start on a node that its configuration does not name.
-    ///
     /// Source: resource-agents heartbeat/galera (`pcmk_to_galera_name`, `galera_start`)
-    private static boolean isUnnamed(String agent, Function<String, Optional<String>> parameters, String node) {
-        return agent.equals(GALERA)
-                && parameters.apply("wsrep_cluster_address").filter(address -> !isNamed(parameters, address, node)).isPresent();
-    }
-
     private static boolean isNamed(Function<String, Optional<String>> parameters, String address, String node) {
         Optional<String> map = parameters.apply("cluster_host_map").filter(text -> !text.isBlank());
         Optional<String> name = map.isEmpty() ? Optional.of(node) : Stream.of(map.get().replace(" ", "").split(";"))

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.agents.Trait;
 import org.quorate.model.CibRule;
 import org.quorate.model.LocationConstraint;
-import org.quorate.model.Primitive;
 import org.quorate.model.Score;
 
 /// What location constraints make of a node whose agents tell that it has lost its network.
@@ -19,8 +19,8 @@ public final class ConnectionLoss {
 
     public ConnectionLoss(Facts facts) {
         this.facts = facts;
-        Set<String> zero = facts.topology().all(Primitive.class).filter(AgentAttributes::isOfNetwork)
-                .flatMap(each -> AgentAttributes.of(each).keySet().stream()).collect(Collectors.toSet());
+        Set<String> zero = facts.primitives(Trait.CONNECTIVITY)
+                .flatMap(each -> facts.agent(each).attributes().keySet().stream()).collect(Collectors.toSet());
         ToldAttributes told = facts.toldAttributes();
         connected = new RuleMatch(facts.nodes(), told, facts.topology().cluster());
         lost = new RuleMatch(facts.nodes(), name -> zero.contains(name) ? Optional.of("0") : told.byAgent(name),

@@ -5,13 +5,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.Trait;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 
 /// All facts of a topology, each computed when first asked for and then kept. Safe for several threads.
 public final class Facts {
 
     private final Topology topology;
+    private final AgentDescriptions agents;
     private final List<ClusterNode> strays;
     private final Optional<Observed> observed;
     private final boolean wantsFixes;
@@ -53,13 +59,14 @@ public final class Facts {
         this.observed = observed;
         ties = new Lazy<>(() -> Tie.in(written));
         this.topology = topology;
+        agents = AgentDescriptions.of(topology);
         this.strays = List.copyOf(strays);
         origins = new Lazy<>(() -> Origins.of(topology));
         sbd = new Lazy<>(() -> new SbdFacts(topology, origins()));
         gaps = new Lazy<>(() -> Gap.of(this));
         corosyncUnread = new Lazy<>(() -> CorosyncNumbers.unread(topology));
         pacemakerUnread = new Lazy<>(() -> PacemakerValues.unread(topology));
-        resources = new Lazy<>(() -> Resources.of(topology));
+        resources = new Lazy<>(() -> Resources.of(topology, agents));
         nodes = new Lazy<>(() -> Nodes.of(topology));
         toldAttributes = new Lazy<>(() -> ToldAttributes.of(topology, nodes()));
         attributeVariants = new Lazy<>(() -> PossibleAttributes.variants(this));
@@ -118,6 +125,21 @@ public final class Facts {
     /// have the ids of the design's; an edit is made to those, not to these.
     public Topology topology() {
         return topology;
+    }
+
+    /// The descriptions of agents, built-in and from the user's profile.
+    public AgentDescriptions agents() {
+        return agents;
+    }
+
+    /// The behaviour of a resource or fence device, by its agent's description.
+    public AgentBehaviour agent(Primitive primitive) {
+        return agents.of(primitive);
+    }
+
+    /// The primitives whose agents have a trait, in document order.
+    public Stream<Primitive> primitives(Trait trait) {
+        return topology.all(Primitive.class).filter(each -> agent(each).is(trait));
     }
 
     /// The nodes that only the CIB has, and corosync.conf has not. No other fact counts them.

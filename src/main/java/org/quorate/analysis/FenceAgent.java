@@ -1,6 +1,12 @@
 package org.quorate.analysis;
 
-/// How the agents of fence devices work, by their names.
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.Trait;
+import org.quorate.agents.Verb;
+import org.quorate.model.AgentName;
+
+/// The way a fence agent works, by the `cuts` statement of the agent catalogue. Methods that take a name know the built-in agents only.
 public enum FenceAgent {
     /// talks to the target's management controller: one target a device
     CONTROLLER,
@@ -26,36 +32,34 @@ public enum FenceAgent {
 
     /// @param type the agent's name, `fence_ipmilan`
     public static FenceAgent of(String type) {
-        String name = type.startsWith("external/") ? type.substring("external/".length()) : type.substring(type.startsWith("fence_") ? "fence_".length() : 0);
-        return switch (name) {
-            case "ipmilan", "ipmilanplus", "idrac", "ilo", "ilo2", "ilo3", "ilo3_ssh", "ilo4", "ilo4_ssh", "ilo5", "ilo5_ssh", "ilo_ssh",
-                 "ilo_mp", "imm", "rsa", "rsb", "drac", "drac5", "redfish", "ipmi", "riloe", "amt", "amt_ws",
-                 "alom", "rcd_serial", "ipdu_single" -> CONTROLLER;
-            case "apc", "apc_snmp", "raritan", "raritan_px3", "eaton_snmp", "eaton_ssh", "eps", "wti", "ipdu", "ipdu_snmp", "netio",
-                 "tripplite_snmp", "nut", "rackpdu", "cdu", "cyberpower_ssh", "emerson", "lindy_pdu", "shelly" -> OUTLET;
-            case "lpar", "bladecenter", "bladecenter_snmp", "ibmblade", "compute_chassis", "hpblade", "ilo_moonshot", "intelmodular", "cisco_ucs",
-                 "hds_cb", "ibmz", "ironic" -> CHASSIS;
-            case "virsh", "virt", "xvm", "vmware_rest", "vmware_soap", "vmware", "vmware_vcloud", "vmware_ws", "rhevm", "ovirt", "xenapi", "pve", "openstack",
-                 "aws", "gce", "azure_arm", "ibm_vpc", "ibm_powervs", "nova", "compute", "evacuate", "libvirt", "vcenter", "kubevirt",
-                 "docker", "vbox", "cloudstack", "aliyun", "zvm", "zvmip", "hetzner_cloud", "ecloud", "ldom", "nutanix_ahv", "ovm" -> HYPERVISOR;
-            case "scsi", "mpath", "brocade", "sanbox2", "cisco_mds", "ifmib", "azure_shared" -> FABRIC;
-            case "sbd" -> SBD;
-            case "watchdog" -> WATCHDOG;
-            case "kdump" -> KDUMP;
-            case "ssh", "ssh-bad", "suicide" -> SOFTWARE;
-            case "null", "heuristics_ping" -> PRETENCE;
-            default -> name.startsWith("dummy") ? PRETENCE : OTHER;
+        return of(bundled(type));
+    }
+
+    public static FenceAgent of(AgentBehaviour agent) {
+        return switch (agent.value(Verb.CUTS).orElse("power")) {
+            case "power controller" -> CONTROLLER;
+            case "power outlet" -> OUTLET;
+            case "power chassis" -> CHASSIS;
+            case "power hypervisor" -> HYPERVISOR;
+            case "power sbd" -> SBD;
+            case "power watchdog" -> WATCHDOG;
+            case "power software" -> SOFTWARE;
+            case "storage" -> FABRIC;
+            case "nothing kdump" -> KDUMP;
+            case "nothing" -> PRETENCE;
+            default -> OTHER;
         };
+    }
+
+    private static AgentBehaviour bundled(String type) {
+        return AgentDescriptions.bundled().describe(AgentName.stonith(type)).byDefault();
     }
 
     /// Whether an agent knows only the virtual machines of one hypervisor.
     ///
     /// @param type the agent's name
     public static boolean isLocalToHypervisor(String type) {
-        return switch (type) {
-            case "fence_virsh", "fence_virt", "fence_xvm", "fence_vbox", "fence_docker", "external/libvirt" -> true;
-            default -> false;
-        };
+        return bundled(type).is(Trait.ONE_HYPERVISOR);
     }
 
     /// Whether an agent cuts its target off from storage by reservations, so that the target itself must get its access
@@ -65,7 +69,7 @@ public enum FenceAgent {
     ///
     /// @param type the agent's name
     public static boolean isUnfencedOnTarget(String type) {
-        return type.equals("fence_scsi") || type.equals("fence_mpath");
+        return bundled(type).is(Trait.RESERVATION);
     }
 
     /// Whether an agent of a single machine's controller says that it can list its targets, which is true in a chassis only: a fencer that
@@ -75,7 +79,7 @@ public enum FenceAgent {
     ///
     /// @param type the agent's name
     public static boolean isAskedForList(String type) {
-        return type.equals("fence_drac5");
+        return bundled(type).is(Trait.CLAIMS_LIST);
     }
 
     /// Whether a device of this kind works only while its target does its part, or not at all: no stand-in for one that acts from outside.

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.quorate.agents.Trait;
 import org.quorate.analysis.FenceFailure.Kind;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
@@ -186,7 +187,7 @@ public final class FenceAvailability {
     /// The matrix leaves this to FEN-15, so that the other rules go on judging a device that is not filled in yet.
     private Optional<FenceFailure> unaddressed(FencingMatrix.Way way) {
         return way.cells().stream().flatMap(cell -> fencing.device(cell.device()).stream())
-                .filter(device -> FenceLogin.lacking(device.primitive()).contains(FenceLogin.ADDRESS)).findFirst()
+                .filter(device -> FenceLogin.lacking(device).contains(FenceLogin.ADDRESS)).findFirst()
                 .map(device -> FenceFailure.of(Kind.NO_ADDRESS, device.name()));
     }
 
@@ -230,7 +231,7 @@ public final class FenceAvailability {
                     FenceFailure.of(Kind.CONTROLLER_DEAD, host.name())));
             case OUTLET -> paths.wiring().pdu(device).map(Pdu::id).map(pdu -> works(pdu, Kind.PDU_DEAD, name(pdu)));
             case HYPERVISOR -> topology.find(target.machine(), VirtualMachine.class).flatMap(VirtualMachine::host)
-                    .filter(_ -> FenceAgent.isLocalToHypervisor(device.primitive().agent().type()))
+                    .filter(_ -> device.behaviour().is(Trait.ONE_HYPERVISOR))
                     .map(host -> works(host, Kind.HYPERVISOR_DEAD, name(host)));
             case SBD -> Optional.of(new Need(this::mostDisksWork, FenceFailure.of(Kind.DISKS_LOST)));
             case CHASSIS, FABRIC, WATCHDOG, PRETENCE, OTHER -> Optional.empty();

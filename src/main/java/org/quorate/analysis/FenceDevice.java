@@ -9,6 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentDescription;
+import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.Trait;
+import org.quorate.agents.Verb;
 import org.quorate.model.Primitive;
 
 /// A fence device with what its parameters say of its targets.
@@ -19,8 +24,19 @@ import org.quorate.model.Primitive;
 /// @param listed  whether the parameters name targets at all; if not, the device decides by asking itself (or takes any)
 /// @param hostCheck how Pacemaker finds out which nodes the device can fence: `pcmk_host_check`, or what follows from the agent and the other parameters
 /// @param enabled not `target-role=Stopped`
+/// @param description of its agent
 public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> targets, Map<String, List<String>> ports,
-                          boolean listed, String hostCheck, boolean enabled) {
+                          boolean listed, String hostCheck, boolean enabled, AgentDescription description) {
+
+    /// A device with a built-in agent.
+    public FenceDevice(Primitive primitive, FenceAgent agent, Set<String> targets, Map<String, List<String>> ports,
+                       boolean listed, String hostCheck, boolean enabled) {
+        this(primitive, agent, targets, ports, listed, hostCheck, enabled, AgentDescriptions.bundled().describe(primitive.agent()));
+    }
+
+    public AgentBehaviour behaviour() {
+        return description.of(primitive);
+    }
 
     /// The ports that `pcmk_host_map` gives for a node, ignoring case; empty: none.
     public List<String> ports(String node) {
@@ -34,19 +50,19 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
                 && Stream.of("port", "plug").flatMap(name -> primitive.parameter(name).stream()).allMatch("dynamic"::equals);
     }
 
-    static FenceDevice of(Primitive primitive, Optional<String> targetRole) {
+    static FenceDevice of(Primitive primitive, Optional<String> targetRole, AgentDescription description) {
+        AgentBehaviour behaviour = description.of(primitive);
         Map<String, List<String>> ports = mapped(primitive.parameter("pcmk_host_map").orElse(""));
         boolean told = Stream.of("pcmk_host_list", "pcmk_host_map").anyMatch(name -> primitive.parameter(name).filter(text -> !text.isBlank()).isPresent());
         Set<String> targets = new LinkedHashSet<>(listed(primitive.parameter("pcmk_host_list").orElse("")));
         targets.addAll(ports.keySet());
-        if (!primitive.agent().type().startsWith("fence_")) {
-            Stream.of("hostname", "hostlist").flatMap(name -> primitive.parameter(name).stream()).flatMap(names -> Stream.of(names.split("[\\s,;]+")))
-                    .filter(name -> !name.isEmpty()).forEach(targets::add);
-        }
+        behaviour.words(Verb.TARGETS).stream().flatMap(name -> primitive.parameter(name).stream())
+                .flatMap(names -> Stream.of(names.split("[\\s,;]+"))).filter(name -> !name.isEmpty()).forEach(targets::add);
         boolean enabled = targetRole.filter("Stopped"::equalsIgnoreCase).isEmpty();
-        FenceAgent agent = FenceAgent.of(primitive.agent().type());
+        FenceAgent agent = FenceAgent.of(behaviour);
         return new FenceDevice(primitive, agent, java.util.Collections.unmodifiableSet(targets),
-                java.util.Collections.unmodifiableMap(ports), !targets.isEmpty(), hostCheck(primitive, agent, told || !targets.isEmpty()), enabled);
+                java.util.Collections.unmodifiableMap(ports), !targets.isEmpty(),
+                hostCheck(primitive, isOnlyForOne(behaviour, agent), told || !targets.isEmpty()), enabled, description);
     }
 
     /// A name ends at the first character that is no letter, digit, underscore, dash or dot; a line break separates nothing.
@@ -81,7 +97,7 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
     ///
     /// Source: metadata of fence_mpath and fence_scsi: "This key should be unique to a node"
     public Optional<String> key() {
-        return !FenceAgent.isUnfencedOnTarget(primitive.agent().type()) ? Optional.empty()
+        return !behaviour().is(Trait.RESERVATION) ? Optional.empty()
                 : primitive.parameter("key").or(() -> primitive.parameter("plug")).filter(key -> !key.equals("dynamic"));
     }
 
@@ -115,19 +131,19 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
         }
         return switch (hostCheck) {
             case "static-list" -> named ? Reach.YES : Reach.NO;
-            case "dynamic-list" -> isOnlyForOne(primitive, agent) ? Reach.NO : Reach.UNKNOWN;
+            case "dynamic-list" -> isOnlyForOne(behaviour(), agent) ? Reach.NO : Reach.UNKNOWN;
             case "none", "status" -> named ? Reach.YES : agent.isSingleTarget() ? Reach.TAKEN_FOR : Reach.UNKNOWN;
             default -> Reach.NO;
         };
     }
 
-    private static String hostCheck(Primitive primitive, FenceAgent agent, boolean listed) {
+    private static String hostCheck(Primitive primitive, boolean isOnlyForOne, boolean listed) {
         return primitive.parameter("pcmk_host_check").map(check -> check.strip().toLowerCase(Locale.ROOT))
-                .orElse(listed ? "static-list" : isOnlyForOne(primitive, agent) ? "status" : "dynamic-list");
+                .orElse(listed ? "static-list" : isOnlyForOne ? "status" : "dynamic-list");
     }
 
-    private static boolean isOnlyForOne(Primitive primitive, FenceAgent agent) {
-        return agent.isSingleTarget() && !FenceAgent.isAskedForList(primitive.agent().type());
+    private static boolean isOnlyForOne(AgentBehaviour behaviour, FenceAgent agent) {
+        return agent.isSingleTarget() && !behaviour.is(Trait.CLAIMS_LIST);
     }
 
     /// Whether a device covers a node.

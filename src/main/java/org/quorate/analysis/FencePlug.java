@@ -2,6 +2,8 @@ package org.quorate.analysis;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.Verb;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 
@@ -13,19 +15,14 @@ public record FencePlug(String pattern, String words) {
     /// each of them counts instead of the host map
     private static final List<String> FIXED = List.of("uuid", "key", "plug", "port");
 
-    private static Optional<FencePlug> of(String agent) {
-        return switch (agent) {
-            case "fence_pve" -> Optional.of(new FencePlug("\\d+", "the number of the virtual machine"));
-            case "fence_aws", "fence_aliyun" -> Optional.of(new FencePlug("i-.+", "the id of the instance, which begins with i-"));
-            case "fence_openstack" -> Optional.of(new FencePlug("[\\p{XDigit}-]{32,}", "the UUID of the instance"));
-            case "fence_mpath" -> Optional.of(new FencePlug("(0x)?\\p{XDigit}+", "the node's reservation key, in hexadecimal"));
-            default -> Optional.empty();
-        };
+    private static Optional<FencePlug> of(AgentBehaviour agent) {
+        List<String> words = agent.words(Verb.PLUG);
+        return words.stream().findFirst().map(pattern -> new FencePlug(pattern, String.join(" ", words.subList(1, words.size()))));
     }
 
     /// What the agent wants, if it is known to be handed something else for a node.
     public static Optional<FencePlug> missed(FenceDevice device, String node) {
-        return of(device.primitive().agent().type())
+        return of(device.behaviour())
                 .filter(plug -> handed(device, node).stream().anyMatch(each -> !each.strip().matches(plug.pattern())));
     }
 

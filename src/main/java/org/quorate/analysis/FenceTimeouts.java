@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.agents.Trait;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Topology;
 
@@ -49,7 +50,7 @@ public final class FenceTimeouts {
     public Optional<Limit> ofAgent(FenceDevice device) {
         boolean old = topology.cluster().property("dc-version").filter(version -> WITH_OLD_AGENTS.matcher(version).matches()).isPresent();
         boolean counts = device.primitive().parameter("disable_timeout").map(value -> !CibBoolean.isTrue(value)).orElse(old);
-        if (!device.primitive().agent().type().equals("fence_sbd") || !counts) {
+        if (!device.behaviour().is(Trait.OWN_TIMEOUT) || !counts) {
             return Optional.empty();
         }
         long timeout = device.primitive().parameter("power_timeout").flatMap(Durations::millis).orElse(POWER_TIMEOUT);
@@ -59,7 +60,7 @@ public final class FenceTimeouts {
     /// What ends every try with a device before it can succeed; empty: nothing, as far as is known. `external/sbd` raises a
     /// `stonith-timeout` that is too short.
     public Optional<Limit> tooShort(FenceDevice device) {
-        boolean raised = device.primitive().agent().type().startsWith("external/");
+        boolean raised = device.behaviour().is(Trait.RAISES_TIMEOUT);
         return device.agent() != FenceAgent.SBD ? Optional.empty()
                 : sbd.messageWait().flatMap(needed -> Stream.concat(Stream.of(ofPacemaker(device)), ofAgent(device).stream())
                         .filter(limit -> limit.millis() <= needed && !(raised && limit.equals(ofAll())))

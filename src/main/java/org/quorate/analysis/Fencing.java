@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentDescriptions;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.FencingLevel;
@@ -57,7 +58,9 @@ public final class Fencing {
     }
 
     static Fencing of(Topology topology, Nodes nodes, SbdFacts sbd, Origins origins) {
-        return new Fencing(topology, nodes, sbd, topology.fenceDevices().map(device -> FenceDevice.of(device, role(device, topology))).toList(),
+        AgentDescriptions agents = AgentDescriptions.of(topology);
+        return new Fencing(topology, nodes, sbd,
+                topology.fenceDevices().map(device -> FenceDevice.of(device, role(device, topology), agents.describe(device.agent()))).toList(),
                 origins.hasDevices(topology.cluster()));
     }
 

@@ -3,8 +3,8 @@ package org.quorate.analysis;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.agents.Asset;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
@@ -14,16 +14,17 @@ public final class OwnAddresses {
 
     private final Map<String, String> holders = new HashMap<>();
 
-    private OwnAddresses(Topology topology) {
+    private OwnAddresses(Facts facts) {
+        Topology topology = facts.topology();
         topology.all(ClusterNode.class).forEach(node -> Stream.concat(Stream.of(node.name()), node.addresses().stream())
                 .filter(address -> !address.isEmpty())
                 .forEach(address -> holders.put(Addresses.plain(address), "the node " + node.name())));
-        topology.all(Primitive.class).filter(each -> Set.of("IPaddr2", "IPaddr").contains(each.agent().type())).forEach(each -> each
-                .parameter("ip").ifPresent(address -> holders.put(Addresses.plain(address), "the floating address " + each.name())));
+        topology.all(Primitive.class).forEach(each -> facts.agent(each).provided(Asset.ADDRESS)
+                .forEach(address -> holders.put(Addresses.plain(address), "the floating address " + each.name())));
     }
 
     public static OwnAddresses of(Facts facts) {
-        return facts.keep(OwnAddresses.class, "", () -> new OwnAddresses(facts.topology()));
+        return facts.keep(OwnAddresses.class, "", () -> new OwnAddresses(facts));
     }
 
     /// What has an address or a name, in words; empty: nothing of the cluster.

@@ -6,11 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.agents.Trait;
+import org.quorate.agents.Verb;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
@@ -34,8 +35,6 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
     private static final String PCSD = "2224/tcp";
     private static final String QNETD = "5403/tcp";
     private static final String WATCHDOG = "/dev/watchdog";
-    /// agents that manage what each system has
-    private static final Set<String> PLAIN = Set.of("Dummy", "Stateful", "IPaddr2", "IPaddr", "Filesystem", "ping", "MailTo", "ClusterMon");
 
     public Preparation {
         machines = List.copyOf(machines);
@@ -75,7 +74,7 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
             Map<String, List<String>> software = new TreeMap<>();
             Map<String, List<String>> units = new TreeMap<>();
             nodes.forEach(node -> resources(facts, node).stream().map(Primitive::agent).distinct()
-                    .filter(agent -> !PLAIN.contains(agent.type()))
+                    .filter(agent -> !facts.agents().describe(agent).byDefault().is(Trait.SELF_CONTAINED))
                     .forEach(agent -> (agent.standard().equals("systemd") ? units : software)
                             .computeIfAbsent(agent.type(), _ -> new ArrayList<>()).add(node.name())));
             all.add(new Preparation(nodes.stream().map(Node::name).toList(), needs, software, units));
@@ -157,10 +156,9 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
         if (facts.topology().fenceDevices().findAny().isPresent()) {
             packages.add("fence-agents");
         }
-        // Debian 13's fence-agents only suggests this package. Debian 12 does not have it.
-        if (facts.topology().fenceDevices().anyMatch(device -> device.agent().type().equals("fence_sbd"))) {
-            packages.add("fence-agents-sbd (if available)");
-        }
+        // Debian 13's fence-agents only suggests these packages. Debian 12 does not have them.
+        facts.topology().fenceDevices().flatMap(device -> facts.agent(device).words(Verb.PACKAGE).stream()).distinct()
+                .forEach(name -> packages.add(name + " (if available)"));
         if (facts.topology().quorumDevice().isPresent()) {
             packages.add("corosync-qdevice");
             services.add("corosync-qdevice");
@@ -171,7 +169,7 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
         }
         Map<String, String> ports = new LinkedHashMap<>(tool.ports());
         IntStream.range(0, Math.max(1, facts.links().count())).forEach(link -> ports.put(facts.links().port(link) + "/udp", "corosync"));
-        if (resources.stream().anyMatch(primitive -> primitive.agent().type().equals("controld"))) {
+        if (resources.stream().anyMatch(primitive -> facts.agent(primitive).is(Trait.LOCK_MANAGER))) {
             ports.put(LOCK_MANAGER, "the lock manager");
         }
         return new Needs(Term.CLUSTER_NODE, packages, services, ports,

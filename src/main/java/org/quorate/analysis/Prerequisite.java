@@ -5,74 +5,60 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.model.NvSet;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.Asset;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 
 /// Something that one resource names in its parameters and another one brings: a directory, a device, an iSCSI target, an address.
 ///
 /// @param what as the user's parameter has it
-public record Prerequisite(Primitive user, String what, Primitive bringer) {
+/// @param brought all that the bringer brings: the mount point above a path
+public record Prerequisite(Primitive user, String what, Primitive bringer, String brought) {
+
+    private static final List<Asset> KINDS = List.of(Asset.PATH, Asset.TARGET, Asset.ADDRESS);
+
+    /// For a bringer with a built-in agent.
+    public Prerequisite(Primitive user, String what, Primitive bringer) {
+        this(user, what, bringer, brought(AgentDescriptions.bundled().of(bringer)).findFirst().orElse(what));
+    }
 
     /// In the order of the users.
     public static Stream<Prerequisite> all(Topology topology) {
+        AgentDescriptions agents = AgentDescriptions.of(topology);
         Map<String, List<Primitive>> bringers = new HashMap<>();
-        topology.all(Primitive.class)
-                .forEach(each -> brought(each).forEach(what -> bringers.computeIfAbsent(what, _ -> new ArrayList<>()).add(each)));
+        topology.all(Primitive.class).forEach(
+                each -> brought(agents.of(each)).forEach(what -> bringers.computeIfAbsent(what, _ -> new ArrayList<>()).add(each)));
         return topology.all(Primitive.class).filter(user -> !bringers.isEmpty() && !user.isFenceDevice()).flatMap(user -> {
             Map<String, Prerequisite> found = new LinkedHashMap<>();
-            used(user).forEach(what -> around(what).filter(place -> brought(user).noneMatch(place::equals))
-                    .flatMap(place -> bringers.getOrDefault(place, List.of()).stream())
-                    .forEach(bringer -> found.putIfAbsent(bringer.name(), new Prerequisite(user, what, bringer))));
+            List<String> own = brought(agents.of(user)).toList();
+            used(user, agents.of(user)).forEach(what -> around(what).filter(place -> !own.contains(place))
+                    .forEach(place -> bringers.getOrDefault(place, List.of())
+                            .forEach(bringer -> found.putIfAbsent(bringer.name(), new Prerequisite(user, what, bringer, place)))));
             return found.values().stream();
         });
     }
 
-    /// All that the bringer brings: the mount point above a path.
-    public String brought() {
-        return brought(bringer).findAny().orElseThrow();
-    }
-
-    /// Whether a resource brings anything of the kind.
+    /// Whether a resource with a built-in agent brings anything of the kind.
     public static boolean isBringer(Primitive primitive) {
-        return brought(primitive).findAny().isPresent();
+        return isBringer(AgentDescriptions.bundled().of(primitive));
     }
 
-    private static Stream<String> brought(Primitive primitive) {
-        return (switch (primitive.agent().type()) {
-            case "Filesystem" -> primitive.parameter("directory").map(path -> path.strip().replaceAll("/+$", ""));
-            case "LVM-activate", "LVM" -> primitive.parameter("vgname").or(() -> primitive.parameter("volgrpname"))
-                    .filter(group -> !group.isEmpty())
-                    .map(group -> ("/dev/" + group + "/" + primitive.parameter("lvname").orElse("")).replaceFirst("/$", ""));
-            case "Raid1" -> primitive.parameter("raiddev");
-            case "mdraid" -> primitive.parameter("md_dev");
-            case "crypt" -> primitive.parameter("crypt_dev").map(name -> "/dev/mapper/" + name);
-            case "iSCSITarget" -> primitive.parameter("iqn");
-            case "IPaddr2", "IPaddr" -> primitive.parameter("ip");
-            default -> Optional.<String>empty();
-        }).filter(what -> !what.isEmpty()).stream();
+    public static boolean isBringer(AgentBehaviour agent) {
+        return brought(agent).findAny().isPresent();
     }
 
-    private static Stream<String> used(Primitive primitive) {
+    private static Stream<String> brought(AgentBehaviour agent) {
+        return KINDS.stream().flatMap(agent::provided);
+    }
+
+    /// Each parameter with an absolute path counts as a use.
+    private static Stream<String> used(Primitive primitive, AgentBehaviour agent) {
         Stream<String> paths = primitive.instanceAttributes().stream().flatMap(set -> set.pairs().stream())
                 .flatMap(pair -> pair.text().stream()).filter(text -> text.startsWith("/"));
-        return switch (primitive.agent().type()) {
-            case "iSCSILogicalUnit" -> Stream.concat(paths, primitive.parameter("target_iqn").stream());
-            case "pgsql" -> Stream.concat(paths, unsaid(primitive, "pgdata", "/var/lib/pgsql/data"));
-            case "mysql", "mariadb" -> Stream.concat(paths, unsaid(primitive, "datadir", "/var/lib/mysql"));
-            case "apache", "nginx" -> Stream.concat(paths, primitive.parameter("statusurl").or(() -> primitive.parameter("status10url"))
-                    .map(url -> url.replaceFirst("^\\w+://([\\d.]+).*", "$1")).filter(host -> host.matches("[\\d.]+")).stream());
-            case "IPsrcaddr" -> primitive.parameter("ipaddress").stream();
-            case "nfsnotify" -> Stream.concat(paths, primitive.parameter("source_host").stream());
-            case "Route" -> primitive.parameter("source").stream();
-            default -> paths;
-        };
-    }
-
-    private static Stream<String> unsaid(Primitive primitive, String parameter, String preset) {
-        return NvSet.names(primitive.instanceAttributes(), parameter) ? Stream.empty() : Stream.of(preset);
+        return Stream.concat(paths, KINDS.stream().flatMap(agent::used));
     }
 
     /// A path and the directories above it. `/dev/mapper/group-volume`, where each `-` of a name stands twice, is `/dev/group/volume`, too.

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.Trait;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Group;
@@ -25,15 +27,18 @@ public final class Resources {
     private final Map<String, Resource> byName;
     private final Map<String, String> parents;
     private final Map<String, Set<String>> collective;
+    private final AgentDescriptions agents;
 
     /// @param collective what templates and tags stand for
-    private Resources(Map<String, Resource> byName, Map<String, String> parents, Map<String, Set<String>> collective) {
+    private Resources(Map<String, Resource> byName, Map<String, String> parents, Map<String, Set<String>> collective,
+                      AgentDescriptions agents) {
+        this.agents = agents;
         this.byName = byName;
         this.parents = parents;
         this.collective = collective;
     }
 
-    static Resources of(Topology topology) {
+    static Resources of(Topology topology, AgentDescriptions agents) {
         Map<String, Resource> byName = new LinkedHashMap<>();
         Map<String, String> parents = new HashMap<>();
         topology.all(Resource.class).forEach(resource -> {
@@ -45,7 +50,7 @@ public final class Resources {
         topology.all(Tag.class).forEach(tag -> collective.put(tag.name(), tag.references().stream()
                 .flatMap(reference -> byName.containsKey(reference) ? Stream.of(reference) : collective.getOrDefault(reference, Set.of()).stream())
                 .collect(Collectors.toCollection(LinkedHashSet::new))));
-        return new Resources(byName, parents, collective);
+        return new Resources(byName, parents, collective, agents);
     }
 
     private static Set<String> madeFrom(Topology topology, Template template) {
@@ -86,11 +91,7 @@ public final class Resources {
 
     /// The primitives that make up a cluster file system: lock managers, shared volumes, GFS2 and OCFS2.
     public Stream<Primitive> clusterStorage() {
-        return all().filter(Primitive.class::isInstance).map(Primitive.class::cast).filter(primitive -> switch (primitive.agent().type()) {
-            case "controld", "o2cb", "lvmlockd", "clvm", "clvmd" -> true;
-            case "Filesystem" -> primitive.parameter("fstype").filter(type -> type.equals("gfs2") || type.equals("ocfs2")).isPresent();
-            default -> false;
-        });
+        return all().filter(Primitive.class::isInstance).map(Primitive.class::cast).filter(primitive -> agents.of(primitive).is(Trait.CLUSTER_STORAGE));
     }
 
     /// In document order.

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentDescriptions;
 import org.quorate.analysis.Known.Source;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.ClusterNode;
@@ -28,6 +29,7 @@ public final class SbdFacts {
     private static final int SYNC_TIMEOUT = 30_000;
 
     private final Topology topology;
+    private final AgentDescriptions agents;
     private final Origins origins;
     private final Supplier<Boolean> waits = new Lazy<>(() -> wanted().filter(value -> !value.strip().matches("[+-]?0+[a-z]*")).isPresent());
     private final Supplier<Boolean> hinted = new Lazy<>(this::isHinted);
@@ -35,6 +37,7 @@ public final class SbdFacts {
 
     SbdFacts(Topology topology, Origins origins) {
         this.topology = topology;
+        agents = AgentDescriptions.of(topology);
         this.origins = origins;
     }
 
@@ -48,7 +51,7 @@ public final class SbdFacts {
         if (told.isPresent() && !hasHeader() && !isPartOnly(told.get())) {
             return Known.absent(Source.DESIGN);
         }
-        List<String> ofDevices = topology.fenceDevices().filter(SbdFacts::isDisk).flatMap(SbdFacts::disks).distinct().toList();
+        List<String> ofDevices = topology.fenceDevices().filter(this::isDisk).flatMap(SbdFacts::disks).distinct().toList();
         if (!ofDevices.isEmpty()) {
             return Known.of(ofDevices, Source.CIB);
         }
@@ -58,7 +61,7 @@ public final class SbdFacts {
     /// Whether somebody has told an option of sbd beside a CIB whose fence devices need disks, and nothing of the disks.
     private boolean isPartOnly(Sbd told) {
         return topology.cluster().validateWith().isPresent() && !told.options().containsKey("SBD_DEVICE")
-                && topology.fenceDevices().anyMatch(SbdFacts::isDisk);
+                && topology.fenceDevices().anyMatch(this::isDisk);
     }
 
     /// whether somebody says what stands on the disks, and so that there are some
@@ -66,8 +69,8 @@ public final class SbdFacts {
         return topology.cluster().sbd().filter(sbd -> !sbd.header().isEmpty()).isPresent();
     }
 
-    private static boolean isDisk(Primitive device) {
-        return FenceAgent.of(device.agent().type()) == FenceAgent.SBD;
+    private boolean isDisk(Primitive device) {
+        return FenceAgent.of(agents.of(device)) == FenceAgent.SBD;
     }
 
     private static Stream<String> disks(Primitive device) {
@@ -77,7 +80,7 @@ public final class SbdFacts {
 
     /// whether the CIB has traces of sbd
     private boolean isHinted() {
-        return haveWatchdog().orElse(false) || waits() || topology.fenceDevices().anyMatch(SbdFacts::isDisk);
+        return haveWatchdog().orElse(false) || waits() || topology.fenceDevices().anyMatch(this::isDisk);
     }
 
     /// `have-watchdog`: the controller writes down whether it found sbd.
@@ -95,7 +98,7 @@ public final class SbdFacts {
 
     /// Whether the nodes are told by way of disks, wherever that shows.
     public boolean hasDisks() {
-        return disks().value().isPresent() || hasHeader() || topology.fenceDevices().anyMatch(SbdFacts::isDisk);
+        return disks().value().isPresent() || hasHeader() || topology.fenceDevices().anyMatch(this::isDisk);
     }
 
     /// How long whoever writes a message to the disks waits until it counts as read, in ms: `msgwait` of their header.

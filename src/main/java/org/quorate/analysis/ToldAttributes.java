@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentDescriptions;
 import org.quorate.model.CibRule;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
@@ -19,7 +20,8 @@ public final class ToldAttributes {
     private final List<String> unknown;
 
     private ToldAttributes(Topology topology, Nodes nodes) {
-        topology.all(Primitive.class).forEach(primitive -> AgentAttributes.of(primitive).forEach(byAgents::putIfAbsent));
+        AgentDescriptions agents = AgentDescriptions.of(topology);
+        topology.all(Primitive.class).forEach(primitive -> agents.of(primitive).attributes().forEach(byAgents::putIfAbsent));
         Predicate<String> isConfigured = name -> nodes.all().stream().anyMatch(node -> nodes.attribute(node.name(), name).isPresent());
         unknown = topology.all(LocationConstraint.class).flatMap(ToldAttributes::asked).distinct()
                 .filter(name -> !name.startsWith("#") && !byAgents.containsKey(name) && !isConfigured.test(name)).toList();

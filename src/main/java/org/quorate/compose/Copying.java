@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Fencing;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram.Point;
@@ -223,7 +224,7 @@ public final class Copying {
     }
 
     private static boolean isWatchdog(Primitive device) {
-        return device.isFenceDevice() && device.agent().type().equals("fence_watchdog");
+        return device.isFenceDevice() && FenceAgent.of(device.agent().type()) == FenceAgent.WATCHDOG;
     }
 
     private static Spot aside(Spot spot, Design clip, ElementId id) {

@@ -9,6 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.Trait;
+import org.quorate.agents.Verb;
 import org.quorate.model.AclRole;
 import org.quorate.model.Alert;
 import org.quorate.model.Bundle;
@@ -40,12 +44,6 @@ final class Transcript {
             CibRule.NodeExpression.class, CibRule.DateExpression.class, CibRule.TimeParts.class, CibRule.ResourceExpression.class,
             CibRule.OperationExpression.class, ResourceSet.class, Bundle.PortMapping.class, Bundle.Storage.class, Bundle.StorageMapping.class,
             AclRole.Permission.class, Alert.Recipient.class, Alert.SelectedAttribute.class);
-
-    /// By agent, the parameters that name data of which two resources must not both take care. No next value can be guessed.
-    private static final Map<String, List<String>> ONE_OF_A_KIND = Map.of("Filesystem", List.of("device", "directory"),
-            "LVM-activate", List.of("vgname"), "LVM", List.of("volgrpname"), "drbd", List.of("drbd_resource"), "iSCSITarget", List.of("iqn"),
-            "iSCSILogicalUnit", List.of("path"), "exportfs", List.of("directory", "fsid"), "VirtualDomain", List.of("config"),
-            "pgsql", List.of("pgdata"), "mysql", List.of("datadir"));
 
     private static final Pattern DOMAIN_FILE = Pattern.compile("[^/]+(?=\\.xml$)");
 
@@ -137,7 +135,7 @@ final class Transcript {
             result = result.withMetaAttributes(NvSet.with(result.metaAttributes(), "remote-addr", address));
         }
         result = withOwnDomain(result);
-        for (String parameter : ONE_OF_A_KIND.getOrDefault(primitive.agent().type(), List.of())) {
+        for (String parameter : agent(primitive).words(Verb.UNIQUE)) {
             if (isTaken(result, parameter)) {
                 result = result.withInstanceAttributes(NvSet.with(result.instanceAttributes(), parameter, Optional.empty()));
             }
@@ -147,7 +145,7 @@ final class Transcript {
 
     /// What is copied with its file system would go on using that of the original.
     private Primitive withoutFilesOfOriginals(Primitive copy) {
-        List<String> mounts = into.all(Primitive.class).filter(each -> each.agent().type().equals("Filesystem") && names.containsKey(each.name()))
+        List<String> mounts = into.all(Primitive.class).filter(each -> agent(each).is(Trait.MOUNT) && names.containsKey(each.name()))
                 .flatMap(each -> each.parameter("directory").stream()).map(path -> path.replaceFirst("/*$", "/")).toList();
         Primitive result = copy;
         for (Nv pair : copy.instanceAttributes().stream().flatMap(set -> set.pairs().stream()).toList()) {
@@ -158,6 +156,10 @@ final class Transcript {
         return result;
     }
 
+    private static AgentBehaviour agent(Primitive primitive) {
+        return AgentDescriptions.bundled().of(primitive);
+    }
+
     private boolean isTaken(Primitive copy, String parameter) {
         Optional<String> value = copy.parameter(parameter);
         return value.isPresent() && into.all(Primitive.class).anyMatch(other -> other.agent().type().equals(copy.agent().type())
@@ -166,7 +168,7 @@ final class Transcript {
 
     /// a libvirt definition that is named after a machine is named after its copy
     private Primitive withOwnDomain(Primitive primitive) {
-        return primitive.parameter("config").filter(_ -> primitive.machine().isPresent() || primitive.agent().type().equals("VirtualDomain"))
+        return primitive.parameter("config").filter(_ -> primitive.machine().isPresent() || agent(primitive).is(Trait.LIBVIRT))
                 .map(file -> DOMAIN_FILE.matcher(file).replaceFirst(name -> Matcher.quoteReplacement(names.getOrDefault(name.group(), name.group()))))
                 .map(file -> primitive.withInstanceAttributes(NvSet.with(primitive.instanceAttributes(), "config", Optional.of(Value.of(file)))))
                 .orElse(primitive);

@@ -1,6 +1,9 @@
 package org.quorate.drawing;
 
 import java.util.Optional;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.Trait;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
@@ -176,10 +179,7 @@ final class ServiceLook implements Look {
     }
 
     private static Icon icon(Primitive primitive) {
-        return switch (primitive.agent().type()) {
-            case "apache", "nginx", "httpd", "haproxy", "tomcat", "apache2" -> Icon.WEB;
-            case "pgsql", "pgsqlms", "postgresql", "mysql", "mariadb", "galera", "oracle", "db2", "redis", "SAPHana", "SAPHanaController" -> Icon.DATABASE;
-            default -> Icon.SERVICE;
-        };
+        AgentBehaviour agent = AgentDescriptions.bundled().of(primitive);
+        return agent.is(Trait.WEB) ? Icon.WEB : agent.is(Trait.DATABASE) ? Icon.DATABASE : Icon.SERVICE;
     }
 }

@@ -5,6 +5,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.Trait;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -19,10 +21,6 @@ import org.quorate.model.VirtualMachine;
 /// The machines behind nodes and resources, of which a cluster's files say nothing: a host for each cluster node and
 /// remote node, a virtual machine for each resource that starts one.
 final class Machines {
-
-    /// agents that start what can run an operating system of its own
-    private static final Set<String> VM_AGENTS = Set.of("ocf:heartbeat:VirtualDomain", "ocf:heartbeat:Xen", "ocf:heartbeat:lxc",
-            "ocf:heartbeat:ManageVE", "ocf:heartbeat:vmware");
 
     private final Set<ElementId> taken = new HashSet<>();
     private final List<Element> machines = new ArrayList<>();
@@ -72,7 +70,7 @@ final class Machines {
     }
 
     private static boolean startsMachine(Primitive primitive) {
-        return VM_AGENTS.contains(primitive.agent().toString()) || primitive.guestNode().isPresent();
+        return AgentDescriptions.bundled().of(primitive).is(Trait.MACHINE) || primitive.guestNode().isPresent();
     }
 
     private Optional<ElementId> host(String name) {

@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.Trait;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
@@ -75,7 +77,7 @@ public record Goals(List<String> gone, List<String> found, Severity clean, Map<K
         }
 
         private static boolean isMachine(Primitive primitive) {
-            return primitive.agent().type().equals("VirtualDomain");
+            return AgentDescriptions.bundled().of(primitive).is(Trait.MACHINE);
         }
 
         private static boolean isOpaque(Primitive primitive) {

@@ -1,19 +1,34 @@
 package org.quorate.model;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The meaning of a design, without its picture: rules, analysis, simulation and export read this and nothing else.
-public record Topology(Elements elements, Cluster cluster, Intentions intentions) {
+///
+/// @param ownAgents the descriptions of agents from the user's profile, by agent name. A design file does not store them.
+public record Topology(Elements elements, Cluster cluster, Intentions intentions, Map<String, String> ownAgents) {
 
     public static final Topology EMPTY = new Topology(Elements.EMPTY, Cluster.EMPTY, Intentions.NONE);
 
+    public Topology {
+        ownAgents = Ordered.copyOf(ownAgents);
+    }
+
+    public Topology(Elements elements, Cluster cluster, Intentions intentions) {
+        this(elements, cluster, intentions, Map.of());
+    }
+
+    public Topology withOwnAgents(Map<String, String> newAgents) {
+        return newAgents.equals(ownAgents) ? this : new Topology(elements, cluster, intentions, newAgents);
+    }
+
     public Topology withElements(Elements newElements) {
-        return new Topology(newElements, cluster, intentions);
+        return new Topology(newElements, cluster, intentions, ownAgents);
     }
 
     public Topology withCluster(Cluster newCluster) {
-        return new Topology(elements, newCluster, intentions);
+        return new Topology(elements, newCluster, intentions, ownAgents);
     }
 
     public <E extends Element> Stream<E> all(Class<E> type) {

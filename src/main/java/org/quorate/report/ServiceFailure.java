@@ -4,7 +4,8 @@ import static org.quorate.export.pcs.command.ShellQuoting.word;
 
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
+import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.Trait;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 
@@ -18,7 +19,7 @@ final class ServiceFailure {
 
     /// Whether it brings others what they need, and serves nobody itself: a test of such a resource says less.
     static boolean isAid(Primitive service) {
-        return Set.of("IPaddr2", "IPaddr", "Filesystem", "azure-lb", "gcp-ilb").contains(service.agent().type());
+        return AgentDescriptions.bundled().of(service).is(Trait.AID);
     }
 
     /// A command that ends this instance and no other. It finds the instance as the agent does: by its pid file, or by the file that the

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ColocationConstraint;
@@ -55,7 +56,7 @@ final class Software {
     /// those at which clients reach the services
     private static List<Html> addresses(Review review, List<String> names) {
         List<String> addresses = review.services().stream().filter(each -> names.contains(each.name()))
-                .filter(each -> each.agent().type().startsWith("IPaddr")).flatMap(each -> each.parameter("ip").stream()).toList();
+                .flatMap(each -> review.facts().agent(each).provided(Asset.ADDRESS)).toList();
         return addresses.isEmpty() ? List.of() : List.of(Html.of("small", Names.listed(addresses, MOST_TIES)));
     }
 

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
 import org.quorate.model.Cluster;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Constraint;
@@ -36,7 +37,7 @@ final class UncopiedReferences {
     private static final String START = "# Not copied: ";
     private static final Pattern LINE = Pattern.compile("^" + START + "(.+?), id (\\S+): (.*)$", Pattern.MULTILINE);
     private static final Set<Term> PLUGGED_INTO = EnumSet.of(Term.POWER_FEED, Term.PDU, Term.NETWORK, Term.SWITCH, Term.STORAGE);
-    private static final Set<String> NEEDING_SBD = Set.of("fence_watchdog", "fence_sbd");
+    private static final Set<FenceAgent> NEEDING_SBD = EnumSet.of(FenceAgent.WATCHDOG, FenceAgent.SBD);
     /// more of one kind are counted
     private static final int NAMED = 3;
 
@@ -53,7 +54,7 @@ final class UncopiedReferences {
 
     private static final List<Whole> WHOLES = List.of(
             new Whole("the settings of SBD", design -> cluster(design).sbd().isPresent(),
-                    (_, clip) -> clip.fenceDevices().anyMatch(device -> NEEDING_SBD.contains(device.agent().type()))),
+                    (_, clip) -> clip.fenceDevices().anyMatch(device -> NEEDING_SBD.contains(FenceAgent.of(device.agent().type())))),
             new Whole("the settings of corosync", design -> !cluster(design).corosync().equals(Corosync.DEFAULT),
                     UncopiedReferences::hasAllNodes),
             new Whole("the cluster's properties", design -> !cluster(design).properties().isEmpty(), UncopiedReferences::hasAllNodes),

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import org.quorate.agents.AgentCatalogue;
-import org.quorate.agents.AgentPurpose;
+import org.quorate.agents.AgentDescriptions;
 import org.quorate.app.kind.Kind;
 import org.quorate.compose.PaletteItem;
 import org.quorate.model.AgentName;
@@ -28,7 +28,7 @@ record Piece(String id, String title, String detail, List<String> called, Kind k
         return AgentCatalogue.bundled().entries().stream().filter(entry -> isService(entry.name()))
                 .sorted(Comparator.comparing(entry -> entry.name().type().toLowerCase(Locale.ROOT)))
                 .map(entry -> new Piece("agent-" + entry.name().type(), entry.name().type(), entry.text(),
-                        AgentPurpose.commonWords(entry.name()), Kind.SERVICE,
+                        AgentDescriptions.bundled().describe(entry.name()).searchWords(), Kind.SERVICE,
                         () -> target.insert(entry.name()), () -> target.insertSeveral(entry.name()), () -> target.begin(entry.name())))
                 .toList();
     }

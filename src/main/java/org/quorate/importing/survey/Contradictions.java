@@ -2,6 +2,9 @@ package org.quorate.importing.survey;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.Asset;
+import org.quorate.agents.Trait;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
@@ -28,14 +31,15 @@ public final class Contradictions {
 
     /// Interfaces that resources name, and that the text of a node does not list.
     public static Stream<String> ofInterfaces(Topology topology, String node, String text) {
-        if (topology.all(Primitive.class).anyMatch(primitive -> primitive.agent().type().startsWith("iface-"))) {
+        if (topology.all(Primitive.class).anyMatch(primitive -> AgentDescriptions.bundled().of(primitive).is(Trait.INTERFACE))) {
             // the cluster makes interfaces itself
             return Stream.empty();
         }
         Interfaces said = new Interfaces(text);
         List<String> lacking = topology.all(Primitive.class)
                 .filter(primitive -> primitive.instanceAttributes().stream().allMatch(set -> set.rule().isEmpty()))
-                .flatMap(primitive -> primitive.parameter(primitive.agent().type().equals("ethmonitor") ? "interface" : "nic").stream()
+                .flatMap(primitive -> Stream
+                        .concat(AgentDescriptions.bundled().of(primitive).used(Asset.INTERFACE), primitive.parameter("nic").stream())
                         .map(device -> device.replaceFirst(":.*", "")).filter(device -> !device.isEmpty() && said.lacks(device))
                         .map(device -> "%s (for %s)".formatted(device, primitive.name())))
                 .toList();

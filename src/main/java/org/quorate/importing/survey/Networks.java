@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.Asset;
 import org.quorate.importing.survey.Interfaces.Address;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
@@ -34,8 +36,8 @@ public final class Networks {
         this.topology = topology;
         this.said = said;
         said.forEach((machine, text) -> interfaces.put(machine, new Interfaces(text.text())));
-        floating = topology.all(Primitive.class).filter(primitive -> primitive.agent().type().matches("IPaddr2?|IPv6addr"))
-                .flatMap(primitive -> primitive.parameter("ip").or(() -> primitive.parameter("ipv6addr")).stream())
+        floating = topology.all(Primitive.class)
+                .flatMap(primitive -> AgentDescriptions.bundled().of(primitive).provided(Asset.ADDRESS))
                 .collect(Collectors.toSet());
     }
 

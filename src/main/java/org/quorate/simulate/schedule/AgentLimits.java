@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.Trait;
 import org.quorate.analysis.AgentDemand;
 import org.quorate.analysis.AgentNeeds;
 import org.quorate.analysis.Facts;
@@ -48,7 +49,7 @@ final class AgentLimits {
     }
 
     private static Optional<Reason> refusal(Facts facts, Primitive primitive) {
-        if (!facts.fencing().isEnabled() && AgentNeeds.isFencing(primitive.agent().type(), primitive::parameter)) {
+        if (!facts.fencing().isEnabled() && facts.agent(primitive).is(Trait.NEEDS_FENCING)) {
             return Optional.of(Reason.REFUSED);
         }
         if (AgentNeeds.isTakenAsUnnotified(facts, primitive)) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.agents.AgentDescriptions;
 import org.quorate.cib.XmlElement;
 
 /// Reads a [SchedulingProblem] from a CIB.
@@ -49,21 +50,23 @@ final class ProblemReading {
     /// the attributes set by agents that constraints, or the rules of health, ask for
     final Set<String> asked;
     private final CibTree cib;
+    private final AgentDescriptions agents;
 
-    static SchedulingProblem fresh(XmlElement cib) {
-        return new SchedulingProblem(new ProblemReading(new CibTree(cib), Past.NONE));
+    static SchedulingProblem fresh(XmlElement cib, AgentDescriptions agents) {
+        return new SchedulingProblem(new ProblemReading(new CibTree(cib), Past.NONE, agents));
     }
 
     static SchedulingProblem of(XmlElement cib, Past past) {
-        return new SchedulingProblem(new ProblemReading(new CibTree(cib), past));
+        return new SchedulingProblem(new ProblemReading(new CibTree(cib), past, AgentDescriptions.bundled()));
     }
 
     /// The problem of the same CIB, with what names mean by now.
     SchedulingProblem again(Set<String> started, Set<String> seen, Map<String, Map<String, String>> attributes) {
-        return new SchedulingProblem(new ProblemReading(cib, new Past(started, seen, attributes, Map.of(), List.of(), true)));
+        return new SchedulingProblem(new ProblemReading(cib, new Past(started, seen, attributes, Map.of(), List.of(), true), agents));
     }
 
-    private ProblemReading(CibTree cib, Past past) {
+    private ProblemReading(CibTree cib, Past past, AgentDescriptions agents) {
+        this.agents = agents;
         this.cib = cib;
         now = cib.time();
         RuleEvaluation rules = new RuleEvaluation(cib, now);
@@ -72,7 +75,7 @@ final class ProblemReading {
         NodeReading nodeReading = new NodeReading(cib, sets);
         nodeReading.read(past.orphans());
         List<String> amounts = new ArrayList<>(ResourceReading.amounts(cib));
-        ResourceReading resources = new ResourceReading(cib, sets, nodeReading, options, amounts, past);
+        ResourceReading resources = new ResourceReading(cib, sets, nodeReading, options, amounts, past, agents);
         resources.read();
         nodes = nodeReading.nodes();
         items = resources.items;

@@ -12,8 +12,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentDescriptions;
 import org.quorate.analysis.Actions;
-import org.quorate.analysis.AgentAttributes;
 import org.quorate.analysis.PromotionScores;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.AgentName;
@@ -38,13 +39,16 @@ final class ResourceReading {
     final List<Item> top = new ArrayList<>();
     /// attributes of capacity, by number
     final List<String> amounts;
+    private final AgentDescriptions agents;
     private final Templates templates;
     private final CloneReading clones;
     private final BundleReading bundles;
     private final List<XmlElement> orphans;
     private final int mostNodes;
 
-    ResourceReading(CibTree cib, NameValues sets, NodeReading nodes, ClusterOptions options, List<String> amounts, ProblemReading.Past past) {
+    ResourceReading(CibTree cib, NameValues sets, NodeReading nodes, ClusterOptions options, List<String> amounts, ProblemReading.Past past,
+                    AgentDescriptions agents) {
+        this.agents = agents;
         this.cib = cib;
         this.sets = sets;
         this.nodes = nodes;
@@ -173,9 +177,11 @@ final class ResourceReading {
         Function<String, Optional<String>> parameter = name -> Optional.ofNullable(parameters.get().get(name));
         // units of systemd and the like can have the same names
         String type = item.xml.attribute("class").filter("ocf"::equals).flatMap(_ -> item.xml.attribute("type")).orElse("");
-        item.sets = AgentAttributes.of(type, item.base, parameter);
-        item.scores = PromotionScores.of(type, parameter);
-        item.withoutRoles = !type.isEmpty() && !Actions.mayPromote(AgentName.ocf(item.xml.attribute("provider").orElse(""), type));
+        AgentName name = AgentName.ocf(item.xml.attribute("provider").orElse(""), type);
+        AgentBehaviour behaviour = agents.describe(name).of(item.base, parameter);
+        item.sets = behaviour.attributes();
+        item.scores = PromotionScores.of(behaviour);
+        item.withoutRoles = !type.isEmpty() && !Actions.mayPromote(name);
         item.refusal = item.targetRole != Role.STOPPED ? null
                 : Stream.of(Reason.values()).filter(reason -> reason.name().equals(item.meta.get(REFUSAL))).findAny().orElse(null);
     }

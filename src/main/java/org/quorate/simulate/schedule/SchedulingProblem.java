@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.quorate.agents.AgentDescriptions;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.NodeIds;
 import org.quorate.analysis.Release;
@@ -96,7 +97,7 @@ public final class SchedulingProblem {
 
     /// @param info says which Pacemaker the design is for
     public static SchedulingProblem of(Facts facts, Info info) {
-        return of(cib(facts, info));
+        return ProblemReading.fresh(cib(facts, info), facts.agents());
     }
 
     /// The CIB of a design as a running cluster has it, without a status.
@@ -123,7 +124,7 @@ public final class SchedulingProblem {
 
     /// The problem of a CIB whose `<status>`, if it has one, is left aside.
     public static SchedulingProblem of(XmlElement cib) {
-        return ProblemReading.fresh(cib);
+        return ProblemReading.fresh(cib, AgentDescriptions.bundled());
     }
 
     /// The problem as it is in a state: guest nodes without an entry have names for rules only while they are up, ids within anonymous clones

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.quorate.analysis.AgentAttributes;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
@@ -130,7 +129,7 @@ final class LoneNodes {
         Set<Resource> dependent = constrained.stream().flatMap(name -> facts.resources().find(name).stream())
                 .map(facts.resources()::outermost).collect(Collectors.toSet());
         // through an attribute that an agent sets, any resource can depend on another one
-        boolean hasAttributes = facts.topology().all(Primitive.class).anyMatch(each -> !AgentAttributes.of(each).isEmpty());
+        boolean hasAttributes = facts.topology().all(Primitive.class).anyMatch(each -> !facts.agent(each).attributes().isEmpty());
         Map<String, Integer> numbers = new HashMap<>();
         services.forEach(name -> numbers.put(name, numbers.size()));
         Set<String> shared = new HashSet<>();

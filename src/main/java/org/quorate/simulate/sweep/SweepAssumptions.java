@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.agents.Trait;
+import org.quorate.agents.Verb;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Node;
-import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.VirtualMachine;
 import org.quorate.text.Count;
@@ -51,7 +52,7 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
     }
 
     private static Optional<String> ofStorage(Facts facts) {
-        List<String> devices = facts.topology().all(Primitive.class).filter(service -> service.agent().type().equals("Filesystem"))
+        List<String> devices = facts.primitives(Trait.MOUNT)
                 .flatMap(service -> service.parameter("device").stream()).filter(device -> !device.startsWith("/dev/drbd")).distinct()
                 .toList();
         return devices.isEmpty() || facts.topology().all(SharedStorage.class).findAny().isPresent() ? Optional.empty()
@@ -79,8 +80,8 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
     }
 
     private static Stream<String> ofFencing(Facts facts) {
-        return facts.topology().fenceDevices().filter(device -> device.agent().type().equals("fence_heuristics_ping"))
-                .flatMap(device -> device.parameter("ping_targets").stream()
+        return facts.topology().fenceDevices()
+                .flatMap(device -> facts.agent(device).value(Verb.PINGS).stream()
                         .map(targets -> ("%s switches nothing off: it lets its way go on only if its ping of %s succeeds. "
                                 + "The predictions take that for granted.").formatted(device.name(),
                                         Names.listed(List.of(targets.strip().split("\\s*,\\s*"))))));

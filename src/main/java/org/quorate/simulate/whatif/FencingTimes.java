@@ -54,7 +54,7 @@ final class FencingTimes {
     }
 
     private static boolean isCloud(FenceDevice device) {
-        return Platform.of(device.primitive()).isPresent();
+        return Platform.of(device.behaviour()).isPresent();
     }
 
     /// Where the times of a device come from.

@@ -16,7 +16,7 @@ import javafx.scene.layout.VBox;
 import javafx.stage.Popup;
 import org.jspecify.annotations.Nullable;
 import org.quorate.agents.AgentCatalogue;
-import org.quorate.agents.AgentPurpose;
+import org.quorate.agents.AgentDescriptions;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.inspector.editor.Changes;
 import org.quorate.app.inspector.editor.Codec;
@@ -138,7 +138,7 @@ public final class AgentEditor implements Editor<AgentName> {
 
     /// All words have to be there, in the name or in the text.
     static List<AgentCatalogue.Entry> matching(AgentCatalogue catalogue, String search) {
-        return Search.in(catalogue.entries(), entry -> entry.name().type(), entry -> AgentPurpose.commonWords(entry.name()),
+        return Search.in(catalogue.entries(), entry -> entry.name().type(), entry -> AgentDescriptions.bundled().describe(entry.name()).searchWords(),
                 entry -> entry.name() + " " + entry.text(), search).toList();
     }
 

@@ -1,0 +1,102 @@
+package org.quorate.agents;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import org.quorate.model.CibBoolean;
+
+/// One fact about an agent: a verb, its words, and the conditions under which it applies.
+record AgentStatement(Verb verb, List<String> words, List<Condition> conditions) {
+
+    private static final List<String> VERBS = Verb.words(Verb.values());
+    private static final Pattern SPACES = Pattern.compile("\\s+");
+
+    /// `if NAME=PATTERN`, `if NAME` for a Boolean, or the same with `unless`.
+    record Condition(boolean expected, String parameter, Optional<Pattern> pattern) {
+
+        boolean holds(ResourceValues values) {
+            return expected == values.value(parameter)
+                    .filter(value -> pattern.map(form -> form.matcher(value).matches()).orElseGet(() -> CibBoolean.isTrue(value)))
+                    .isPresent();
+        }
+    }
+
+    /// Parses statements that semicolons separate.
+    ///
+    /// @throws IllegalArgumentException with a sentence for users
+    static List<AgentStatement> parseAll(String text) {
+        List<AgentStatement> statements = new ArrayList<>();
+        for (String each : text.split(";", -1)) {
+            if (!each.isBlank()) {
+                statements.add(parse(List.of(SPACES.split(each.strip(), -1))));
+            }
+        }
+        return statements;
+    }
+
+    private static AgentStatement parse(List<String> all) {
+        require(all.getFirst(), VERBS);
+        Verb verb = Verb.values()[VERBS.indexOf(all.getFirst())];
+        int end = 1;
+        while (end < all.size() && !isConjunction(all.get(end))) {
+            end++;
+        }
+        List<String> words = all.subList(1, end);
+        if (words.size() < verb.least()) {
+            throw new IllegalArgumentException("\"%s\" is incomplete.".formatted(String.join(" ", all)));
+        }
+        switch (verb) {
+            case IS -> words.forEach(word -> require(word, verb.choices()));
+            case CUTS, CLOUD -> require(String.join(" ", words), verb.choices());
+            case OWNS, PROVIDES, USES, SCORE -> require(words.getFirst(), verb.choices());
+            case PLUG -> pattern(words.getFirst());
+            default -> {
+            }
+        }
+        words.stream().skip(verb == Verb.PLUG ? 1 : 0).forEach(ResourceValues::validate);
+        return new AgentStatement(verb, words, conditions(all.subList(end, all.size())));
+    }
+
+    private static List<Condition> conditions(List<String> words) {
+        List<Condition> conditions = new ArrayList<>();
+        for (int i = 0; i < words.size(); i += 2) {
+            if (!isConjunction(words.get(i)) || i + 1 == words.size()) {
+                throw new IllegalArgumentException(
+                        "\"%s\" is not a condition. Use if NAME=PATTERN or unless NAME=PATTERN.".formatted(String.join(" ", words)));
+            }
+            String[] sides = words.get(i + 1).split("=", 2);
+            conditions.add(new Condition(words.get(i).equals("if"), sides[0],
+                    sides.length == 1 ? Optional.empty() : Optional.of(pattern(sides[1]))));
+        }
+        return List.copyOf(conditions);
+    }
+
+    private static boolean isConjunction(String word) {
+        return word.equals("if") || word.equals("unless");
+    }
+
+    static Pattern pattern(String text) {
+        try {
+            return Pattern.compile(text);
+        } catch (PatternSyntaxException wrong) {
+            throw new IllegalArgumentException("%s is not a regular expression: %s.".formatted(text, wrong.getDescription()), wrong);
+        }
+    }
+
+    static void require(String word, List<String> choices) {
+        if (!choices.contains(word)) {
+            throw new IllegalArgumentException("\"%s\" is not valid here. Use one of: %s.".formatted(word, String.join(", ", choices)));
+        }
+    }
+
+    boolean applies(ResourceValues values) {
+        for (Condition condition : conditions) {
+            if (!condition.holds(values)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

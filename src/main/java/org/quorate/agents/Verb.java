@@ -1,0 +1,81 @@
+package org.quorate.agents;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/// The first word of a statement in the catalogue.
+public enum Verb {
+    IS(1, words(Trait.values())),
+    OWNS(2, words(Asset.values())),
+    PROVIDES(2, words(Asset.values())),
+    USES(2, words(Asset.values())),
+    /// the parameters whose values a copy of the resource must not keep
+    UNIQUE(1),
+    /// a node attribute and its value while all is well
+    SETS(2),
+    /// a promotion score
+    SCORE(2, List.of("promoted", "replica", "failed")),
+    /// the manual step before a former primary starts again
+    REJOINS(1),
+    /// the nodes that can be promoted
+    REPLICAS(1),
+    /// the address that must list each node where the resource starts
+    PEERS(1),
+    /// the milliseconds that each stop waits
+    WAITS(1),
+    /// the program or image that a generic agent starts
+    RUNS(1),
+    /// search words
+    CALLED(1),
+    CLOUD(1, List.of("azure", "aws", "google-cloud", "ibm-cloud", "alibaba-cloud", "oracle-cloud", "openstack", "hetzner-cloud", "ecloud")),
+    /// the effect of a fence agent
+    CUTS(1, List.of("power", "power controller", "power outlet", "power chassis", "power hypervisor", "power sbd", "power watchdog",
+            "power software", "storage", "nothing", "nothing kdump")),
+    /// the parameters that name the targets of a fence device
+    TARGETS(1),
+    /// the disks that a fence device cuts off
+    DISKS(1),
+    /// the pattern of a target's port, and its description
+    PLUG(2),
+    /// the hosts that a fence device pings
+    PINGS(1),
+    /// an agent with bundled metadata that takes the same login
+    LOGIN(1),
+    /// a package that the agent needs
+    PACKAGE(1),
+    /// an agent whose built-in statements apply too
+    LIKE(1);
+
+    private final int least;
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final List<String> choices;
+
+    Verb(int least) {
+        this(least, List.of());
+    }
+
+    Verb(int least, List<String> choices) {
+        this.least = least;
+        this.choices = choices;
+    }
+
+    /// The catalogue's spelling of a constant.
+    static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    static List<String> words(Enum<?>[] constants) {
+        return Stream.of(constants).map(Verb::word).toList();
+    }
+
+    /// The least number of words after the verb.
+    int least() {
+        return least;
+    }
+
+    /// The values of the fixed part of a statement. Empty: there is no fixed part.
+    List<String> choices() {
+        return choices;
+    }
+}
