@@ -35,7 +35,8 @@ public final class AgentDescriptions {
             List<AgentStatement> statements = AgentStatement.parseAll(text);
             return Stream.of(names.split(", ", -1)).map(String::strip).map(name -> new Line(name,
                     name.endsWith("/") && name.indexOf('/') < name.length() - 1
-                            ? Optional.of(AgentStatement.pattern(name.substring(name.indexOf('/') + 1, name.length() - 1))) : Optional.empty(),
+                            ? Optional.of(AgentStatement.pattern(name.substring(name.indexOf('/') + 1, name.length() - 1)))
+                            : Optional.empty(),
                     statements));
         }
 

@@ -2,6 +2,7 @@ package org.quorate.agents;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -38,7 +39,7 @@ record AgentStatement(Verb verb, List<String> words, List<Condition> conditions)
 
     private static AgentStatement parse(List<String> all) {
         require(all.getFirst(), VERBS);
-        Verb verb = Verb.values()[VERBS.indexOf(all.getFirst())];
+        Verb verb = Verb.valueOf(all.getFirst().toUpperCase(Locale.ROOT));
         int end = 1;
         while (end < all.size() && !isConjunction(all.get(end))) {
             end++;

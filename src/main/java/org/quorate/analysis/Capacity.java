@@ -121,6 +121,11 @@ public final class Capacity {
         return !hosts.isEmpty() && hosts.stream().noneMatch(node -> offer(node).isEmpty()) && !needs.get().isEmpty();
     }
 
+    /// The virtual machines whose demand is not known. They do not count as empty: with any of them, spare capacity is not known.
+    public List<Primitive> unsized() {
+        return vms().filter(vm -> demand(vm).isEmpty()).toList();
+    }
+
     /// The virtual machines and services that find no place on these nodes when each takes the first node with room, those of high
     /// priority and great demand first.
     ///

@@ -82,7 +82,9 @@ public final class FenceAvailability {
     }
 
     /// One step of a node with what its devices need.
-    private record Try(Fencing.Step step, Optional<FenceFailure> never, List<Use> uses) {
+    ///
+    /// @param isGuess whether it has a device whose targets are not known
+    private record Try(Fencing.Step step, Optional<FenceFailure> never, boolean isGuess, List<Use> uses) {
     }
 
     /// @param executors who may execute it, with the ports of each on the device's network: it counts as reached where there is none.
@@ -95,9 +97,19 @@ public final class FenceAvailability {
     }
 
     /// Whether what is behind any way of fencing a node works during an outage, whoever uses it and however it is configured.
+    /// A device whose targets are not known does not count where the matrix says that it cannot fence the node.
     public boolean canFence(Node node, Outage outage) {
+        return canFence(node, outage, each -> !each.isGuess() || each.never().filter(FenceFailure.Always.class::isInstance).isEmpty());
+    }
+
+    /// The same without any device whose targets are not known.
+    public boolean canCertainlyFence(Node node, Outage outage) {
+        return canFence(node, outage, each -> !each.isGuess());
+    }
+
+    private boolean canFence(Node node, Outage outage, Predicate<Try> counts) {
         return !fencing.isKnown() || fencing.isByWatchdog(node)
-                || tries(node).stream().anyMatch(each -> each.uses().stream()
+                || tries(node).stream().filter(counts).anyMatch(each -> each.uses().stream()
                         .allMatch(use -> use.needs().stream().allMatch(need -> need.holds().test(outage))));
     }
 
@@ -180,7 +192,7 @@ public final class FenceAvailability {
     private List<Try> read(Node node) {
         return matrix.byDevice().filter(row -> row.node().equals(node)).findFirst().stream().flatMap(row -> row.ways().stream())
                 .map(way -> new Try(new Fencing.Step(way.level(), way.cells().stream().map(FencingMatrix.Cell::device).toList()),
-                        FenceFailure.of(way.verdict()).or(() -> unaddressed(way)),
+                        FenceFailure.of(way.verdict()).or(() -> unaddressed(way)), way.verdict().has(Verdict.Cause.TARGETS_UNKNOWN),
                         way.cells().stream().map(cell -> use(cell.device(), node)).toList())).toList();
     }
 

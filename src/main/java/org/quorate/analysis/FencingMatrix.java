@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
@@ -73,6 +74,14 @@ public record FencingMatrix(List<Row> rows) {
                 .map(nodes -> "No levels order the devices of %s: Pacemaker may take any first, but a watchdog last.".formatted(Names.listed(nodes, 3)));
     }
 
+    /// Says which nodes no device covers for certain; empty: there is no such node.
+    public Optional<String> unconfirmed(Predicate<Node> among) {
+        List<ByDevice> open = byDevice().filter(row -> among.test(row.node()) && !row.unconfirmed().isEmpty()).toList();
+        return open.isEmpty() ? Optional.empty() : Optional.of("Whether %s can fence %s is not known. Set pcmk_host_list or pcmk_host_map.".formatted(
+                Names.listed(open.stream().flatMap(row -> row.unconfirmed().stream()).distinct().toList(), 3),
+                Names.listed(open.stream().map(row -> row.node().name()).toList(), 3)));
+    }
+
     /// The rows of guest nodes.
     public Stream<WithHost> withHost() {
         return rows.stream().filter(WithHost.class::isInstance).map(WithHost.class::cast);
@@ -121,6 +130,14 @@ public record FencingMatrix(List<Row> rows) {
         /// Whether there are possible ways and each of them hangs on this.
         public boolean dependsOn(Verdict.Cause cause) {
             return !possible().isEmpty() && possible().stream().allMatch(way -> way.verdict().has(cause));
+        }
+
+        /// The devices on which the node's fencing depends although their targets are not known. Empty: a device certainly covers the
+        /// node, or none can.
+        public List<String> unconfirmed() {
+            return !enabled || !dependsOn(Verdict.Cause.TARGETS_UNKNOWN) ? List.of()
+                    : possible().stream().flatMap(way -> way.cells().stream())
+                            .filter(cell -> cell.verdict().has(Verdict.Cause.TARGETS_UNKNOWN)).map(Cell::device).distinct().toList();
         }
 
         /// Whether its own watchdog is all there is.

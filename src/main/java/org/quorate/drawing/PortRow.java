@@ -82,7 +82,9 @@ final class PortRow {
             return;
         }
         int total = host.memory().get();
-        String text = "%d / %d GiB".formatted(Math.round(used / 1024.0), Math.round(total / 1024.0));
+        boolean isComplete = box.children(Box.Kind.VM).allMatch(vm -> memory(vm.id()) > 0);
+        String sum = isComplete ? Long.toString(Math.round(used / 1024.0)) : used == 0 ? "?" : Math.round(used / 1024.0) + "+?";
+        String text = "%s / %d GiB".formatted(sum, Math.round(total / 1024.0));
         if (left + METER + 7 + pen.textWidth(text, Font.text(10, Weight.REGULAR)) > right) {
             return;
         }

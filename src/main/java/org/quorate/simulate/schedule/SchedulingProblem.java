@@ -252,6 +252,11 @@ public final class SchedulingProblem {
         return item(instance).filter(item -> item.connection && item.parent == null && item.meta.containsKey("internal-rsc")).isPresent();
     }
 
+    /// The instance in which a guest node or a bundle's node runs; empty for other nodes.
+    public Optional<String> container(String node) {
+        return item(node).filter(item -> item.connection).map(item -> item.container).map(container -> container.id);
+    }
+
     /// The primitive instances of the clone that an instance belongs to, those of other members of a cloned group aside; empty: it belongs to none.
     public List<String> cloneOf(String instance) {
         return item(instance).filter(item -> item.top().variant == Variant.CLONE && item.top().parent == null)

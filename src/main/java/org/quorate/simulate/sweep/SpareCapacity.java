@@ -26,7 +26,7 @@ final class SpareCapacity {
     /// @param services in the order of their numbers
     SpareCapacity(Facts facts, List<Resource> services) {
         Capacity capacity = facts.capacity();
-        known = capacity.isKnown();
+        known = capacity.isKnown() && capacity.unsized().isEmpty();
         facts.nodes().clusterNodes().stream().filter(node -> !facts.nodes().isStandby(node.name())).forEach(node -> offers.put(node.name(), capacity.offer(node)));
         Map<String, Integer> numbers = new HashMap<>();
         for (int i = 0; i < services.size(); i++) {

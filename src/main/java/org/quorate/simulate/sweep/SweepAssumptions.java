@@ -9,6 +9,8 @@ import org.quorate.agents.Verb;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.StorageUse;
+import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.VirtualMachine;
 import org.quorate.text.Count;
@@ -37,8 +39,9 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
     }
 
     public static SweepAssumptions of(Facts facts) {
-        return new SweepAssumptions(ofQuorum(facts).stream().toList(), ofFencing(facts).toList(), ofStorage(facts).stream().toList(),
-                ofHosts(facts).stream().toList());
+        return new SweepAssumptions(ofQuorum(facts).stream().toList(),
+                Stream.concat(ofFencing(facts), facts.fencingMatrix().unconfirmed(_ -> true).stream()).toList(),
+                ofStorage(facts).stream().toList(), ofHosts(facts).stream().toList());
     }
 
     private static Optional<String> ofHosts(Facts facts) {
@@ -55,7 +58,13 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
         List<String> devices = facts.primitives(Trait.MOUNT)
                 .flatMap(service -> service.parameter("device").stream()).filter(device -> !device.startsWith("/dev/drbd")).distinct()
                 .toList();
-        return devices.isEmpty() || facts.topology().all(SharedStorage.class).findAny().isPresent() ? Optional.empty()
+        if (facts.topology().all(SharedStorage.class).findAny().isPresent()) {
+            List<String> unlinked = StorageUse.of(facts).unlinked().stream().map(Primitive::name).toList();
+            return unlinked.isEmpty() ? Optional.empty()
+                    : Optional.of("The impact of a storage failure on %s is not known: no volume is linked to %s.".formatted(
+                            Names.listed(unlinked, NAMED), Count.form(unlinked.size(), "this resource", "these resources")));
+        }
+        return devices.isEmpty() ? Optional.empty()
                 : Optional.of("The storage behind %s is not in the design, and was not tried. Its loss stops what is mounted from it."
                         .formatted(Names.listed(devices, NAMED)));
     }

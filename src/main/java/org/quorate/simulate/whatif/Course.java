@@ -2,6 +2,7 @@ package org.quorate.simulate.whatif;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Node;
 import org.quorate.simulate.quorum.PartitionVotes;
@@ -29,6 +30,17 @@ record Course(List<Event> events, ClusterCondition before, Set<String> left, Jud
     /// Whether corosync has to form the membership anew because nodes are lost or the network has parted.
     boolean isMembershipChanged() {
         return judged.lost().stream().anyMatch(Node::isClusterNode) || judged.partitions().size() > 1 || !judged.isQuorate();
+    }
+
+    /// Whether a node can still run actions. A guest node or a bundle's node can as long as its container and that one's host can.
+    boolean isAlive(String node) {
+        Situation situation = judged.situation();
+        return !situation.stuck().contains(node) && (!situation.gone().contains(node) || left.contains(node)) && isContainerAlive(node);
+    }
+
+    boolean isContainerAlive(String node) {
+        return before.running().problem().container(node).map(container -> !judged.situation().failing().contains(container)
+                && Optional.ofNullable(before.placement().get(container)).map(this::isAlive).orElse(true)).orElse(true);
     }
 
     /// Whether some partition had quorum before.

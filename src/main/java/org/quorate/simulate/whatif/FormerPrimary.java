@@ -38,7 +38,8 @@ public record FormerPrimary(String resource, String node, String until) {
 
     private static Optional<FormerPrimary> of(Facts facts, String resource, String node) {
         return facts.resources().find(resource).filter(Primitive.class::isInstance).map(Primitive.class::cast)
-                .flatMap(primitive -> PromotionScores.of(facts.agent(primitive)).rejoining()).map(until -> new FormerPrimary(resource, node, until));
+                .flatMap(primitive -> PromotionScores.of(facts.agent(primitive)).rejoining())
+                .map(until -> new FormerPrimary(resource, node, until));
     }
 
     /// The state in which the agents have refused to start them.

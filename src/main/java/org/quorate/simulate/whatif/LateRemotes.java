@@ -26,7 +26,7 @@ record LateRemotes(Course course, List<Late> remotes) {
     }
 
     /// One of them, with the resource that connects to it.
-    record Late(String name, Primitive connection) {
+    record Late(String name, Primitive connection, Monitor monitor) {
     }
 
     static LateRemotes of(Facts facts, Course course) {
@@ -34,7 +34,7 @@ record LateRemotes(Course course, List<Late> remotes) {
         for (Node lost : course.judged().lost()) {
             Optional<Primitive> connection = facts.topology().find(lost.element(), Primitive.class);
             if (course.isMembershipChanged() && lost.kind() == Node.Kind.REMOTE && connection.isPresent()) {
-                remotes.add(new Late(lost.name(), connection.get()));
+                remotes.add(new Late(lost.name(), connection.get(), Monitor.of(facts.actions(), connection)));
             }
         }
         return new LateRemotes(course, remotes);
@@ -71,7 +71,7 @@ record LateRemotes(Course course, List<Late> remotes) {
     }
 
     private static TimelineStep monitor(Late late, When planned) {
-        Monitor monitor = Monitor.of(Optional.of(late.connection()));
+        Monitor monitor = late.monitor();
         return step(late, When.EVENTS, When.later(planned, monitor.failsAfter(When.EVENTS)), "monitor fails",
                 "The monitor of the connection to %s has failed: it no longer answers.".formatted(late.name()), monitor.origin());
     }

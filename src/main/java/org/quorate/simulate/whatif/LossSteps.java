@@ -55,7 +55,7 @@ final class LossSteps {
     static boolean isStopped(Fate fate, Course course) {
         Situation now = course.judged().situation();
         return course.judged().isQuorate() && fate.turn() == Turn.LOST && !now.failing().contains(fate.instance()) && !now.banned().contains(fate.instance())
-                && fate.from().filter(node -> !now.gone().contains(node) && !now.stuck().contains(node)).isPresent();
+                && fate.from().filter(node -> !now.gone().contains(node) && !now.stuck().contains(node) && course.isContainerAlive(node)).isPresent();
     }
 
     private static boolean stopsWithoutQuorum(Fate fate, Course course) {

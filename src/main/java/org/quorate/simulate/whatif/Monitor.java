@@ -16,18 +16,19 @@ record Monitor(long interval, long timeout) {
     /// Source: lib/pengine/remote.c (`pe_create_remote_xml`)
     static final Monitor OF_GUEST = new Monitor(30 * Timeline.SECOND, 30 * Timeline.SECOND);
 
-    static Monitor of(Optional<Primitive> resource) {
-        return withTimes(resource.flatMap(primitive -> Operations.of(primitive, "monitor")));
+    private static final Monitor GUESSED = new Monitor(60 * Timeline.SECOND, 20 * Timeline.SECOND);
+
+    static Monitor of(Actions actions, Optional<Primitive> resource) {
+        return resource.flatMap(primitive -> Operations.of(primitive, "monitor").map(monitor -> of(actions, primitive, monitor))).orElse(GUESSED);
     }
 
     /// That of a resource, else the one that its agent advises.
-    static Monitor orAdvised(Primitive resource) {
-        return withTimes(Operations.of(resource, "monitor").or(() -> Optional.of(Actions.advisedMonitor(resource))));
+    static Monitor orAdvised(Actions actions, Primitive resource) {
+        return of(actions, resource, Operations.of(resource, "monitor").orElseGet(() -> Actions.advisedMonitor(resource)));
     }
 
-    private static Monitor withTimes(Optional<Operation> monitor) {
-        return new Monitor(monitor.flatMap(operation -> Durations.millis(operation.interval())).orElse(60 * Timeline.SECOND),
-                monitor.flatMap(Operations::timeout).orElse(20 * Timeline.SECOND));
+    private static Monitor of(Actions actions, Primitive resource, Operation monitor) {
+        return new Monitor(Durations.millis(monitor.interval()).orElse(GUESSED.interval), actions.timeout(resource, monitor).orElse(GUESSED.timeout));
     }
 
     /// when what is watched does not answer

@@ -85,7 +85,7 @@ final class NoticingSteps {
         if (remotes.isEmpty()) {
             return Optional.empty();
         }
-        Monitor monitor = Monitor.of(remotes.stream().flatMap(node -> facts.topology().find(node.element(), Primitive.class).stream())
+        Monitor monitor = Monitor.of(facts.actions(), remotes.stream().flatMap(node -> facts.topology().find(node.element(), Primitive.class).stream())
                 .filter(primitive -> Operations.of(primitive, "monitor").isPresent()).findFirst());
         List<String> names = remotes.stream().map(Node::name).toList();
         return Optional.of(step(Kind.DETECTION, start, monitor.failsAfter(start),
@@ -117,7 +117,7 @@ final class NoticingSteps {
                     failed.stream().filter(primitive -> primitive.guestNode().isPresent()).map(Primitive::id).toList(), Monitor.OF_GUEST.origin()));
         }
         // what is known to have no monitor is not noticed at all; to the others pcs adds the agent's own
-        Monitor monitor = (watched.isEmpty() ? failed : watched).stream().map(Monitor::orAdvised).max(Comparator.comparingLong(Monitor::interval)).orElseThrow();
+        Monitor monitor = (watched.isEmpty() ? failed : watched).stream().map(each -> Monitor.orAdvised(facts.actions(), each)).max(Comparator.comparingLong(Monitor::interval)).orElseThrow();
         return Optional.of(step(Kind.DETECTION, start, start.plus(monitor.interval() / 2, monitor.interval() + monitor.timeout()),
                 "%s failed: monitor %s".formatted(Names.listed(names, Prose.MOST), Durations.seconds(monitor.interval())),
                 "The %s of %s %s failed.".formatted(Count.form(names.size(), "monitor", "monitors"), Names.listed(names, Prose.MOST), Count.form(names.size(), "has", "have")),

@@ -2,10 +2,13 @@ package org.quorate.simulate.whatif;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.StorageUse;
 import org.quorate.model.Element;
 import org.quorate.model.Equipment;
 import org.quorate.model.Machine;
@@ -13,9 +16,11 @@ import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
+import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
 import org.quorate.simulate.whatif.Outcome.Fate;
 import org.quorate.simulate.whatif.Outcome.Turn;
+import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Lists what a prediction depends on beyond the configuration: agent decisions, node state, operator actions and client needs.
@@ -34,7 +39,9 @@ final class PredictionCaveats {
         Stream<Gap> ofOperators = outcome.after().former().stream().filter(each -> outcome.after().up().contains(each.node()))
                 .map(each -> new Gap("whether somebody has seen to the former primary of %s on %s".formatted(each.resource(), each.node()),
                         "no; it stays stopped until " + each.until()));
-        return Stream.of(ofAgents, ofOperators, ofClients, ofPower(facts.topology(), outcome).stream(), ofCycles(facts, outcome))
+        return Stream.of(ofAgents, ofOperators, ofClients, ofPower(facts.topology(), outcome).stream(), ofCycles(facts, outcome),
+                ofTargets(facts, outcome),
+                ofStorage(facts, part -> outcome.dead().stream().anyMatch(death -> death.part().equals(part))).stream())
                 .flatMap(gaps -> gaps);
     }
 
@@ -53,6 +60,25 @@ final class PredictionCaveats {
         }).map(Element::name).toList();
         return open.isEmpty() ? Optional.empty()
                 : Optional.of(new Gap("what feeds " + Names.listed(open, 4), "something that never fails"));
+    }
+
+    /// Pacemaker asks a device without a host list for its targets. The machine's name is a caveat of its own.
+    private static Stream<Gap> ofTargets(Facts facts, Outcome outcome) {
+        return outcome.fenced().stream().filter(Outcome.Fencing::possible)
+                .flatMap(each -> each.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
+                        .filter(device -> device.reach(each.node()) == FenceDevice.Reach.UNKNOWN && !device.asksForNameOf(each.node()))
+                        .map(device -> new Gap("whether %s can fence %s".formatted(device.name(), each.node()),
+                                "yes; if the device does not list the node, fencing fails")));
+    }
+
+    /// A storage that is down may hold the data of resources that are linked to no storage.
+    static Optional<Gap> ofStorage(Facts facts, Predicate<Part> isDown) {
+        List<String> down =
+                facts.topology().all(SharedStorage.class).filter(each -> isDown.test(Part.of(each.id()))).map(Element::name).toList();
+        List<String> unlinked = down.isEmpty() ? List.of() : StorageUse.of(facts).unlinked().stream().map(Element::name).toList();
+        return unlinked.isEmpty() ? Optional.empty()
+                : Optional.of(new Gap("whether the data of %s is on %s".formatted(Names.listed(unlinked, 4), Names.listed(down, 4)),
+                        "no; no volume is linked to " + Count.form(unlinked.size(), "this resource", "these resources")));
     }
 
     /// Many controllers refuse to cycle a machine that is off.

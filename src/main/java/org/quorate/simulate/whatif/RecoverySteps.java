@@ -92,7 +92,7 @@ final class RecoverySteps {
         }
         List<RecoveryAction> actions = new ArrayList<>();
         if (fate.role().before() && (!fate.role().after() || fate.turn() != Turn.KEPT) && fate.from().isPresent()) {
-            actions.add(isAlive(fate.from().get(), course)
+            actions.add(course.isAlive(fate.from().get())
                     ? new RecoveryAction(Deed.DEMOTE, primitive, fate, planned, STOP, limit(primitive, "demote"))
                     : new RecoveryAction(Deed.DEMOTE, primitive, fate, fenced, 0, 0));
         }
@@ -151,7 +151,7 @@ final class RecoverySteps {
     /// What went with its node counts as stopped once that is fenced, and a machine that has crashed is off already. Others may have to stop before.
     private RecoveryAction stop(Primitive primitive, Fate fate, When planned, When fenced, Course course) {
         boolean machine = primitive.machine().isPresent();
-        boolean runs = !(machine && isFailed(fate.instance(), course)) && isAlive(fate.from().orElseThrow(), course);
+        boolean runs = !(machine && isFailed(fate.instance(), course)) && course.isAlive(fate.from().orElseThrow());
         return runs ? new RecoveryAction(Deed.STOP, primitive, fate, planned, (machine ? MACHINE_STOP : STOP) + Actions.waitAtStop(primitive), limit(primitive, "stop"))
                 : new RecoveryAction(Deed.STOP, primitive, fate, fenced, 0, 0);
     }
@@ -171,16 +171,6 @@ final class RecoverySteps {
 
     private Optional<Primitive> primitive(Fate fate) {
         return facts.resources().find(fate.resource()).filter(Primitive.class::isInstance).map(Primitive.class::cast);
-    }
-
-    /// a guest lives where the machine that it runs in does
-    private boolean isAlive(String node, Course course) {
-        Situation situation = course.judged().situation();
-        boolean lives = !situation.stuck().contains(node) && (!situation.gone().contains(node) || course.left().contains(node));
-        Optional<String> vm = facts.nodes().find(node).flatMap(found -> facts.topology().find(found.element(), Primitive.class)).filter(found -> !found.isRemoteConnection())
-                .map(Primitive::name);
-        Optional<String> host = vm.flatMap(name -> Optional.ofNullable(course.before().placement().get(name)));
-        return lives && vm.filter(name -> isFailed(name, course)).isEmpty() && host.map(each -> isAlive(each, course)).orElse(true);
     }
 
     private static TimelineStep step(Kind kind, Lane lane, When begin, When end, String label, String text, List<RecoveryAction> about, String origin) {

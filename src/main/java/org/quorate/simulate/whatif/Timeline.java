@@ -6,13 +6,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
 import org.quorate.simulate.schedule.Assignment;
-import org.quorate.text.Count;
-import org.quorate.text.Names;
 import org.quorate.simulate.whatif.TimelineStep.Ending;
 import org.quorate.simulate.whatif.TimelineStep.Kind;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 /// When things happen: a typical time and the worst that the design's timeouts allow, phase after phase. Typical times of fencing and
 /// booting are experience, not configuration.
@@ -29,7 +30,7 @@ final class Timeline {
     }
 
     /// @return in the order of the typical times
-    static List<TimelineStep> of(Facts facts, FencingOrder order, EventWords words, Course course) {
+    static List<TimelineStep> of(Facts facts, FencingOrder order, EventWords words, Course course, Outage outage) {
         Phase noticing = new NoticingSteps(facts).after(When.EVENTS, course);
         LateRemotes late = LateRemotes.of(facts, course);
         Phase planning = new PlanningSteps(facts).after(noticing.end(), course, late);
@@ -44,18 +45,20 @@ final class Timeline {
         List<TimelineStep> following = Stream.of(noticing.steps(), planning.steps(), lateNoticing.steps(), loss.steps(), fencing.steps(), lateFencing.steps(), recovery.steps(),
                 lateLoss.steps()).flatMap(List::stream)
                 .sorted(Comparator.comparingLong(TimelineStep::typical)).toList();
-        String end = course.events().isEmpty() ? "Nothing has happened yet." : end(course, following.isEmpty());
+        String end = course.events().isEmpty() ? "Nothing has happened yet." : end(course, following.isEmpty(),
+                PredictionCaveats.ofStorage(facts, part -> !outage.works(part)).isPresent());
         return Stream.concat(Stream.of(new Timeline(facts, words).event(course.events(), end)), following.stream()).toList();
     }
 
-    private static String end(Course course, boolean isAll) {
+    private static String end(Course course, boolean isAll, boolean isStorageUnknown) {
         List<String> blocked = FailedOperations.blocked(course.before(), course.events());
         if (!blocked.isEmpty()) {
             return ". %s blocked now: the cluster leaves %s alone until the failure is cleaned up (pcs resource cleanup %s).".formatted(
                     blocked.size() == 1 ? "It is" : Names.listed(blocked, Prose.MOST) + " are", Count.form(blocked.size(), "it", "them"),
                     Assignment.resource(blocked.getFirst()));
         }
-        return !isAll ? "." : course.idle() ? ": it was so already." : ": the cluster goes on as before.";
+        return !isAll ? "." : course.idle() ? ": it was so already."
+                : isStorageUnknown ? ": the impact is not known, because resources are linked to no storage." : ": the cluster goes on as before.";
     }
 
     private TimelineStep event(List<Event> events, String end) {

@@ -13,6 +13,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.StorageUse;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
@@ -63,11 +64,8 @@ final class Upkeep {
         return new Need(primitive.name(), numbers(Stream.of(Part.of(machine))), numbers(IntStream.rangeClosed(1, count).mapToObj(number -> Part.port(machine, number))));
     }
 
-    /// The resources whose `device` is a volume of a storage, or a partition of one.
     private Stream<Need> mounted(SharedStorage storage) {
-        List<String> volumes = storage.luns().stream().flatMap(lun -> lun.device().stream()).toList();
-        return facts.topology().all(Primitive.class).filter(primitive -> !primitive.isFenceDevice() && primitive.parameter("device")
-                        .filter(device -> volumes.contains(device) || volumes.contains(device.replaceFirst("-part\\d+$", ""))).isPresent())
+        return StorageUse.of(facts).mountedFrom(storage)
                 .map(primitive -> new Need(primitive.name(), numbers(Stream.of(Part.of(storage.id()))), new BitSet()));
     }
 

@@ -228,7 +228,7 @@ public final class WhatIf {
         List<PartitionOutcome> partitions = partitions(judged);
         List<TimelineStep> timeline = Timeline.of(facts, order, words, new Course(events, changed, left, judged, partitions, judge.apart(judged), fenced,
                 fates.stream().filter(fate -> !fate.isUnnoticed()).toList(),
-                changed.equals(before) && left.isEmpty() && crashed.isEmpty()));
+                changed.equals(before) && left.isEmpty() && crashed.isEmpty()), outage);
         List<Warning> warnings = new ArrayList<>(judged.warnings());
         List<String> forgotten = crashed.stream().filter(before.running()::forgets).map(Assignment::resource).distinct().sorted().toList();
         if (!forgotten.isEmpty()) {
