@@ -20,7 +20,7 @@ public final class AgentBehaviour {
     }
 
     /// Whether a statement gives the trait, or other statements imply it.
-    public boolean is(Trait trait) {
+    public boolean is(AgentTrait trait) {
         for (AgentStatement statement : description.giving(trait)) {
             if (statement.applies(values)) {
                 return true;
@@ -29,9 +29,9 @@ public final class AgentBehaviour {
         return switch (trait) {
             case ADDRESS -> claims(Asset.ADDRESS);
             case STORAGE -> claims(Asset.DEVICE) || claims(Asset.POOL);
-            case EXCLUSIVE -> claims(Asset.ADDRESS) || claims(Asset.DEVICE) || claims(Asset.POOL) || is(Trait.MACHINE);
-            case INDEPENDENT -> is(Trait.MACHINE);
-            case PER_NODE -> is(Trait.NEEDED_EVERYWHERE);
+            case EXCLUSIVE -> claims(Asset.ADDRESS) || claims(Asset.DEVICE) || claims(Asset.POOL) || is(AgentTrait.MACHINE);
+            case INDEPENDENT -> is(AgentTrait.MACHINE);
+            case PER_NODE -> is(AgentTrait.NEEDED_EVERYWHERE);
             case WATCHER -> value(Verb.RUNS).filter(AgentDescriptions::isWatchingProgram).isPresent();
             default -> false;
         };

@@ -13,11 +13,11 @@ import org.quorate.model.Primitive;
 public final class AgentDescription {
 
     private final Map<Verb, List<AgentStatement>> statements;
-    private final Map<Trait, List<AgentStatement>> traits = new EnumMap<>(Trait.class);
+    private final Map<AgentTrait, List<AgentStatement>> traits = new EnumMap<>(AgentTrait.class);
 
     AgentDescription(List<AgentStatement> all) {
         statements = all.stream().collect(Collectors.groupingBy(AgentStatement::verb));
-        for (Trait trait : Trait.values()) {
+        for (AgentTrait trait : AgentTrait.values()) {
             String word = Verb.word(trait);
             traits.put(trait, all(Verb.IS).stream().filter(each -> each.words().contains(word)).toList());
         }
@@ -48,7 +48,7 @@ public final class AgentDescription {
         return statements.getOrDefault(verb, List.of());
     }
 
-    List<AgentStatement> giving(Trait trait) {
+    List<AgentStatement> giving(AgentTrait trait) {
         return traits.getOrDefault(trait, List.of());
     }
 }

@@ -108,7 +108,7 @@ public final class AgentDescriptions {
     /// @param program a path, or an image with or without its tag
     static boolean isWatchingProgram(String program) {
         return BUNDLED.describe(new AgentName("service", Optional.empty(), program.replaceFirst("[:@][^/]*$", ""))).byDefault()
-                .is(Trait.WATCHER);
+                .is(AgentTrait.WATCHER);
     }
 
     private static List<Line> read() {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /// The first word of a statement in the catalogue.
 public enum Verb {
-    IS(1, words(Trait.values())),
+    IS(1, words(AgentTrait.values())),
     OWNS(2, words(Asset.values())),
     PROVIDES(2, words(Asset.values())),
     USES(2, words(Asset.values())),

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.quorate.agents.AgentDescriptions;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.model.AgentName;
 import org.quorate.model.Primitive;
 
@@ -19,7 +19,7 @@ public final class AgentAttributes {
 
     /// Whether a resource tells how well its node is connected, and 0 when it is not.
     public static boolean isOfNetwork(Primitive primitive) {
-        return AgentDescriptions.bundled().of(primitive).is(Trait.CONNECTIVITY);
+        return AgentDescriptions.bundled().of(primitive).is(AgentTrait.CONNECTIVITY);
     }
 
     /// Those of a resource. Units of systemd and the like can have the names of agents, and set none.

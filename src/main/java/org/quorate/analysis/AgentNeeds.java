@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentDescriptions;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
 import org.quorate.model.AgentName;
 import org.quorate.model.Bundle;
@@ -34,18 +34,18 @@ public final class AgentNeeds {
     /// @param agent      the type, without standard and provider
     /// @param parameters what the resource's parameters are set to
     public static boolean isFencing(String agent, Function<String, Optional<String>> parameters) {
-        return AgentDescriptions.bundled().describe(AgentName.ocf("pacemaker", agent)).of("", parameters).is(Trait.NEEDS_FENCING);
+        return AgentDescriptions.bundled().describe(AgentName.ocf("pacemaker", agent)).of("", parameters).is(AgentTrait.NEEDS_FENCING);
     }
 
     /// Whether a resource does not start for want of notifications: outside of a clone, and in one that has none. What a bundle hands on
     /// is not judged.
     public static boolean lacksNotifications(Facts facts, Primitive primitive) {
-        return facts.agent(primitive).is(Trait.NEEDS_NOTIFY) && isUnnotified(facts, primitive, areDefaultsKnown(facts));
+        return facts.agent(primitive).is(AgentTrait.NEEDS_NOTIFY) && isUnnotified(facts, primitive, areDefaultsKnown(facts));
     }
 
     /// The same for a prediction, which takes resource defaults that are not known as none.
     public static boolean isTakenAsUnnotified(Facts facts, Primitive primitive) {
-        return facts.agent(primitive).is(Trait.NEEDS_NOTIFY) && isUnnotified(facts, primitive, true);
+        return facts.agent(primitive).is(AgentTrait.NEEDS_NOTIFY) && isUnnotified(facts, primitive, true);
     }
 
     private static boolean areDefaultsKnown(Facts facts) {
@@ -56,7 +56,7 @@ public final class AgentNeeds {
     ///
     /// Source: resource-agents heartbeat/redis.in, mysql, mariadb.in and pgsql (their action `notify`)
     public static boolean missesPromotions(Facts facts, Primitive primitive) {
-        return facts.agent(primitive).is(Trait.FOLLOWS_NOTIFY)
+        return facts.agent(primitive).is(AgentTrait.FOLLOWS_NOTIFY)
                 && facts.resources().cloneOf(primitive.name()).filter(Clone::isPromotable).isPresent()
                 && isUnnotified(facts, primitive, areDefaultsKnown(facts));
     }
@@ -65,7 +65,7 @@ public final class AgentNeeds {
     ///
     /// Source: Microsoft, High availability and data protection for availability group configurations
     public static Stream<Primitive> withoutMajority(Facts facts) {
-        return facts.primitives(Trait.NEEDS_MAJORITY)
+        return facts.primitives(AgentTrait.NEEDS_MAJORITY)
                 .filter(each -> facts.resources().cloneOf(each.name()).filter(clone -> Math.min(facts.locations().allowed(each).size(),
                         clone.meta("clone-max").flatMap(Numbers::integer).orElse(Integer.MAX_VALUE)) == 2).isPresent());
     }

@@ -15,13 +15,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
+import org.quorate.model.Numbers;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
-import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.Topology;
+import org.quorate.text.Names;
 
 /// What nodes offer and what virtual machines ask for.
 ///
@@ -124,6 +125,12 @@ public final class Capacity {
     /// The virtual machines whose demand is not known. They do not count as empty: with any of them, spare capacity is not known.
     public List<Primitive> unsized() {
         return vms().filter(vm -> demand(vm).isEmpty()).toList();
+    }
+
+    /// Names the virtual machines whose demand is not known; empty: there is none.
+    public Optional<String> unsizedText() {
+        return Optional.of(unsized()).filter(vms -> !vms.isEmpty())
+                .map(vms -> "The size of %s is not known.".formatted(Names.listed(vms.stream().map(Primitive::name).toList(), 3)));
     }
 
     /// The virtual machines and services that find no place on these nodes when each takes the first node with room, those of high

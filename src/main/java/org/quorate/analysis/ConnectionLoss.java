@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.model.CibRule;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Score;
@@ -19,7 +19,7 @@ public final class ConnectionLoss {
 
     public ConnectionLoss(Facts facts) {
         this.facts = facts;
-        Set<String> zero = facts.primitives(Trait.CONNECTIVITY)
+        Set<String> zero = facts.primitives(AgentTrait.CONNECTIVITY)
                 .flatMap(each -> facts.agent(each).attributes().keySet().stream()).collect(Collectors.toSet());
         ToldAttributes told = facts.toldAttributes();
         connected = new RuleMatch(facts.nodes(), told, facts.topology().cluster());

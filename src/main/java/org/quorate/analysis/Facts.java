@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentDescriptions;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
@@ -138,7 +138,7 @@ public final class Facts {
     }
 
     /// The primitives whose agents have a trait, in document order.
-    public Stream<Primitive> primitives(Trait trait) {
+    public Stream<Primitive> primitives(AgentTrait trait) {
         return topology.all(Primitive.class).filter(each -> agent(each).is(trait));
     }
 

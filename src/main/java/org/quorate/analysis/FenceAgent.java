@@ -2,7 +2,7 @@ package org.quorate.analysis;
 
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentDescriptions;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
 import org.quorate.model.AgentName;
 
@@ -59,7 +59,7 @@ public enum FenceAgent {
     ///
     /// @param type the agent's name
     public static boolean isLocalToHypervisor(String type) {
-        return bundled(type).is(Trait.ONE_HYPERVISOR);
+        return bundled(type).is(AgentTrait.ONE_HYPERVISOR);
     }
 
     /// Whether an agent cuts its target off from storage by reservations, so that the target itself must get its access
@@ -69,7 +69,7 @@ public enum FenceAgent {
     ///
     /// @param type the agent's name
     public static boolean isUnfencedOnTarget(String type) {
-        return bundled(type).is(Trait.RESERVATION);
+        return bundled(type).is(AgentTrait.RESERVATION);
     }
 
     /// Whether an agent of a single machine's controller says that it can list its targets, which is true in a chassis only: a fencer that
@@ -79,7 +79,7 @@ public enum FenceAgent {
     ///
     /// @param type the agent's name
     public static boolean isAskedForList(String type) {
-        return bundled(type).is(Trait.CLAIMS_LIST);
+        return bundled(type).is(AgentTrait.CLAIMS_LIST);
     }
 
     /// Whether a device of this kind works only while its target does its part, or not at all: no stand-in for one that acts from outside.

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.FenceFailure.Kind;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
@@ -243,7 +243,7 @@ public final class FenceAvailability {
                     FenceFailure.of(Kind.CONTROLLER_DEAD, host.name())));
             case OUTLET -> paths.wiring().pdu(device).map(Pdu::id).map(pdu -> works(pdu, Kind.PDU_DEAD, name(pdu)));
             case HYPERVISOR -> topology.find(target.machine(), VirtualMachine.class).flatMap(VirtualMachine::host)
-                    .filter(_ -> device.behaviour().is(Trait.ONE_HYPERVISOR))
+                    .filter(_ -> device.behaviour().is(AgentTrait.ONE_HYPERVISOR))
                     .map(host -> works(host, Kind.HYPERVISOR_DEAD, name(host)));
             case SBD -> Optional.of(new Need(this::mostDisksWork, FenceFailure.of(Kind.DISKS_LOST)));
             case CHASSIS, FABRIC, WATCHDOG, PRETENCE, OTHER -> Optional.empty();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentDescription;
 import org.quorate.agents.AgentDescriptions;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
 import org.quorate.model.Primitive;
 
@@ -97,7 +97,7 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
     ///
     /// Source: metadata of fence_mpath and fence_scsi: "This key should be unique to a node"
     public Optional<String> key() {
-        return !behaviour().is(Trait.RESERVATION) ? Optional.empty()
+        return !behaviour().is(AgentTrait.RESERVATION) ? Optional.empty()
                 : primitive.parameter("key").or(() -> primitive.parameter("plug")).filter(key -> !key.equals("dynamic"));
     }
 
@@ -143,7 +143,7 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
     }
 
     private static boolean isOnlyForOne(AgentBehaviour behaviour, FenceAgent agent) {
-        return agent.isSingleTarget() && !behaviour.is(Trait.CLAIMS_LIST);
+        return agent.isSingleTarget() && !behaviour.is(AgentTrait.CLAIMS_LIST);
     }
 
     /// Whether a device covers a node.

@@ -7,8 +7,8 @@ import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentMetadata;
+import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Parameter;
-import org.quorate.agents.Trait;
 import org.quorate.agents.Verb;
 import org.quorate.model.AgentName;
 import org.quorate.model.NvSet;
@@ -59,7 +59,7 @@ public enum FenceLogin {
         AgentName kin = new AgentName(agent.standard(), agent.provider(), behaviour.value(Verb.LOGIN).orElse(agent.type()));
         List<Parameter> parameters = AgentCatalogue.bundled().find(kin).map(AgentMetadata::parameters).orElse(List.of());
         boolean address = parameters.stream().anyMatch(each -> each.name().equals(ADDRESS.parameter));
-        boolean user = behaviour.is(Trait.NEEDS_USER)
+        boolean user = behaviour.is(AgentTrait.NEEDS_USER)
                 || address && parameters.stream().anyMatch(each -> each.name().equals(USER.parameter) && each.required());
         List<FenceLogin> needs = new ArrayList<>();
         if (address) {
@@ -68,7 +68,7 @@ public enum FenceLogin {
         if (user) {
             needs.add(USER);
         }
-        if (user || behaviour.is(Trait.NEEDS_PASSWORD)) {
+        if (user || behaviour.is(AgentTrait.NEEDS_PASSWORD)) {
             needs.add(PASSWORD);
         }
         return needs;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Verdict.Cause;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -117,7 +117,7 @@ public final class FencePaths {
             case OUTLET -> physical(device, node).map(host -> Verdict.all(Stream.of(outlet(device, node, host), network(device, node))))
                     .orElseGet(() -> notOnHost(device, node));
             case HYPERVISOR -> hypervisor(device, node);
-            case FABRIC -> device.behaviour().is(Trait.RESERVATION) && !node.isClusterNode()
+            case FABRIC -> device.behaviour().is(AgentTrait.RESERVATION) && !node.isClusterNode()
                     ? Verdict.of(Cause.FABRIC_ON_REMOTE, device.name() + " must switch " + node.name() + " on from " + node.name()
                             + " itself, and remote nodes execute nothing")
                     : network(device, node);
@@ -199,7 +199,7 @@ public final class FencePaths {
         if (topology.find(node.machine(), Host.class).isPresent()) {
             return Verdict.of(Cause.WRONG_MACHINE, node.name() + " is a virtual machine of the platform that " + device.name() + " asks");
         }
-        if (!device.behaviour().is(Trait.ONE_HYPERVISOR)) {
+        if (!device.behaviour().is(AgentTrait.ONE_HYPERVISOR)) {
             return network(device, node);
         }
         return Verdict.of(Cause.NEEDS_HYPERVISOR, vm.flatMap(VirtualMachine::host).map(this::nameOf)

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Topology;
 
@@ -50,7 +50,7 @@ public final class FenceTimeouts {
     public Optional<Limit> ofAgent(FenceDevice device) {
         boolean old = topology.cluster().property("dc-version").filter(version -> WITH_OLD_AGENTS.matcher(version).matches()).isPresent();
         boolean counts = device.primitive().parameter("disable_timeout").map(value -> !CibBoolean.isTrue(value)).orElse(old);
-        if (!device.behaviour().is(Trait.OWN_TIMEOUT) || !counts) {
+        if (!device.behaviour().is(AgentTrait.OWN_TIMEOUT) || !counts) {
             return Optional.empty();
         }
         long timeout = device.primitive().parameter("power_timeout").flatMap(Durations::millis).orElse(POWER_TIMEOUT);
@@ -60,7 +60,7 @@ public final class FenceTimeouts {
     /// What ends every try with a device before it can succeed; empty: nothing, as far as is known. `external/sbd` raises a
     /// `stonith-timeout` that is too short.
     public Optional<Limit> tooShort(FenceDevice device) {
-        boolean raised = device.behaviour().is(Trait.RAISES_TIMEOUT);
+        boolean raised = device.behaviour().is(AgentTrait.RAISES_TIMEOUT);
         return device.agent() != FenceAgent.SBD ? Optional.empty()
                 : sbd.messageWait().flatMap(needed -> Stream.concat(Stream.of(ofPacemaker(device)), ofAgent(device).stream())
                         .filter(limit -> limit.millis() <= needed && !(raised && limit.equals(ofAll())))

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;
@@ -74,7 +74,7 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
             Map<String, List<String>> software = new TreeMap<>();
             Map<String, List<String>> units = new TreeMap<>();
             nodes.forEach(node -> resources(facts, node).stream().map(Primitive::agent).distinct()
-                    .filter(agent -> !facts.agents().describe(agent).byDefault().is(Trait.SELF_CONTAINED))
+                    .filter(agent -> !facts.agents().describe(agent).byDefault().is(AgentTrait.SELF_CONTAINED))
                     .forEach(agent -> (agent.standard().equals("systemd") ? units : software)
                             .computeIfAbsent(agent.type(), _ -> new ArrayList<>()).add(node.name())));
             all.add(new Preparation(nodes.stream().map(Node::name).toList(), needs, software, units));
@@ -169,7 +169,7 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
         }
         Map<String, String> ports = new LinkedHashMap<>(tool.ports());
         IntStream.range(0, Math.max(1, facts.links().count())).forEach(link -> ports.put(facts.links().port(link) + "/udp", "corosync"));
-        if (resources.stream().anyMatch(primitive -> facts.agent(primitive).is(Trait.LOCK_MANAGER))) {
+        if (resources.stream().anyMatch(primitive -> facts.agent(primitive).is(AgentTrait.LOCK_MANAGER))) {
             ports.put(LOCK_MANAGER, "the lock manager");
         }
         return new Needs(Term.CLUSTER_NODE, packages, services, ports,

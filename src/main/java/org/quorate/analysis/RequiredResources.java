@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.model.Clone;
 import org.quorate.model.Primitive;
 
@@ -87,7 +87,7 @@ public final class RequiredResources {
     /// The networks of these clouds do not listen to ARP. An agent of one's own may tell them.
     private Optional<Lack> inCloud() {
         boolean isTold = facts.topology().all(Primitive.class).filter(each -> !each.isFenceDevice())
-                .anyMatch(each -> facts.agent(each).is(Trait.ADDRESS) && Platform.of(facts.agent(each)).isPresent()
+                .anyMatch(each -> facts.agent(each).is(AgentTrait.ADDRESS) && Platform.of(facts.agent(each)).isPresent()
                         || each.agent().type().equals("anything") || each.agent().type().startsWith("haproxy")
                         || each.agent().provider().filter(name -> !Set.of("heartbeat", "pacemaker", "suse", "linbit").contains(name))
                                 .isPresent());

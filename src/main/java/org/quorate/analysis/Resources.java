@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentDescriptions;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Group;
@@ -91,7 +91,7 @@ public final class Resources {
 
     /// The primitives that make up a cluster file system: lock managers, shared volumes, GFS2 and OCFS2.
     public Stream<Primitive> clusterStorage() {
-        return all().filter(Primitive.class::isInstance).map(Primitive.class::cast).filter(primitive -> agents.of(primitive).is(Trait.CLUSTER_STORAGE));
+        return all().filter(Primitive.class::isInstance).map(Primitive.class::cast).filter(primitive -> agents.of(primitive).is(AgentTrait.CLUSTER_STORAGE));
     }
 
     /// In document order.

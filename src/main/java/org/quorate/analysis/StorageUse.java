@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
-import org.quorate.agents.Trait;
 import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.VirtualMachine;
@@ -42,9 +42,9 @@ public final class StorageUse {
         Set<Primitive> mounted = all.stream().flatMap(this::mountedFrom).collect(Collectors.toSet());
         return facts.topology().all(Primitive.class).filter(each -> !mounted.contains(each)).filter(each -> {
             AgentBehaviour agent = facts.agent(each);
-            return agent.is(Trait.MACHINE)
+            return agent.is(AgentTrait.MACHINE)
                     ? facts.topology().find(each.machine(), VirtualMachine.class).filter(vm -> !vm.storage().isEmpty()).isEmpty()
-                    : agent.is(Trait.STORAGE) && agent.is(Trait.EXCLUSIVE)
+                    : agent.is(AgentTrait.STORAGE) && agent.is(AgentTrait.EXCLUSIVE)
                             && devices(each).noneMatch(device -> device.startsWith("/dev/drbd"));
         }).toList();
     }

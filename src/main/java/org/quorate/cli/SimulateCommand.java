@@ -2,6 +2,7 @@ package org.quorate.cli;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,8 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Scenario;
+import org.quorate.profile.Places;
+import org.quorate.profile.Profiles;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.whatif.Engine;
@@ -96,7 +99,7 @@ final class SimulateCommand implements Callable<Integer> {
         } finally {
             log.print("prediction", format == Format.json ? streams.err() : streams.out());
         }
-        Design design = assuming.in(named.design());
+        Design design = Profiles.withAgents(assuming.in(named.design()), Path.of(named.name()), Places.ofUser().profile());
         Optional<Scenario> played = scenario == null ? Optional.empty() : Optional.of(named(design, scenario));
         if (played.isPresent() && (!failures.isEmpty() || !events.isEmpty() || !later.isEmpty())) {
             throw new Refusal("--scenario says itself what happens; leave out --fail, --do and --then");

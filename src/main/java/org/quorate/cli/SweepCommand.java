@@ -1,6 +1,7 @@
 package org.quorate.cli;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,9 @@ import org.quorate.cli.output.SweepReport;
 import org.quorate.finding.Finding;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.profile.Places;
+import org.quorate.profile.Profiles;
+import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.whatif.Engine;
@@ -40,6 +44,9 @@ final class SweepCommand implements Callable<Integer> {
     @Option(names = "--all", description = "power supplies, networks and links, too")
     private boolean all;
 
+    @Option(names = "--returns", description = "also fail each node, bring it back, and list the resources that its return interrupts")
+    private boolean returns;
+
     @Option(names = "--format", defaultValue = "text", description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
     private Format format = Format.text;
 
@@ -60,7 +67,7 @@ final class SweepCommand implements Callable<Integer> {
             throw new Refusal("--order is 1, 2 or 3, and not " + order);
         }
         DesignFiles.Named named = beginning.reading(files).readOne(inputs);
-        Design design = assuming.in(named.design());
+        Design design = Profiles.withAgents(assuming.in(named.design()), Path.of(named.name()), Places.ofUser().profile());
         Facts facts = Facts.of(design.topology());
         CompletableFuture<List<Finding>> doubts = Caveats.seek(design, facts, named.name());
         WhatIf whatIf = beginning.of(facts, design.info(), Engine.BUILT_IN, named);
@@ -68,7 +75,8 @@ final class SweepCommand implements Callable<Integer> {
         try (ProgressLine progress = new ProgressLine(streams, "trying failures")) {
             result = Sweep.of(facts, whatIf, all).run(order, progress::show, () -> Thread.currentThread().isInterrupted());
         }
-        SweepReport report = new SweepReport(facts, design.info(), whatIf, Caveats.of(doubts, whatIf, List.of()));
+        SweepReport report = new SweepReport(facts, design.info(), whatIf, Caveats.of(doubts, whatIf, List.of()),
+                returns && whatIf.refusal().isEmpty() ? NodeReturn.ofAll(facts, whatIf) : List.of());
         if (format == Format.json) {
             report.json(result, streams.out());
         } else {

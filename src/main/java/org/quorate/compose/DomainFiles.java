@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentDescriptions;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;
@@ -23,7 +23,7 @@ final class DomainFiles {
     }
 
     private static Optional<Assumed> kept(Topology before, Topology after, Primitive now) {
-        return now.parameter("config").filter(_ -> now.machine().isPresent() || AgentDescriptions.of(after).of(now).is(Trait.LIBVIRT))
+        return now.parameter("config").filter(_ -> now.machine().isPresent() || AgentDescriptions.of(after).of(now).is(AgentTrait.LIBVIRT))
                 .filter(path -> before.find(now.id(), Primitive.class).stream().flatMap(old -> names(old, before))
                         .anyMatch(name -> isNamed(path, name) && names(now, after).noneMatch(name::equals)))
                 .map(path -> new Assumed("Libvirt definition", now.name() + " still has " + path));

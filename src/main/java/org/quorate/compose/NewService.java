@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.quorate.agents.AdvisedOperations;
 import org.quorate.agents.AgentDescriptions;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Node;
 import org.quorate.model.AgentName;
 import org.quorate.model.Element;
@@ -31,7 +31,7 @@ final class NewService {
 
     /// `nginx1`, `ip1`; `service1` where the agent is not chosen yet
     private static String name(Draft draft) {
-        String stem = draft.agent().map(agent -> AgentDescriptions.bundled().describe(agent).byDefault().is(Trait.ADDRESS) ? "ip" : agent.type().toLowerCase(Locale.ROOT).replaceAll("[^a-z].*", ""))
+        String stem = draft.agent().map(agent -> AgentDescriptions.bundled().describe(agent).byDefault().is(AgentTrait.ADDRESS) ? "ip" : agent.type().toLowerCase(Locale.ROOT).replaceAll("[^a-z].*", ""))
                 .filter(letters -> !letters.isEmpty()).orElse("service");
         return draft.fresh().next(draft.all(Primitive.class).map(Primitive::name).filter(each -> each.matches(stem + "\\d+")), stem + "1");
     }

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentDescriptions;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
 import org.quorate.model.AclRole;
 import org.quorate.model.Alert;
@@ -145,7 +145,7 @@ final class Transcript {
 
     /// What is copied with its file system would go on using that of the original.
     private Primitive withoutFilesOfOriginals(Primitive copy) {
-        List<String> mounts = into.all(Primitive.class).filter(each -> agent(each).is(Trait.MOUNT) && names.containsKey(each.name()))
+        List<String> mounts = into.all(Primitive.class).filter(each -> agent(each).is(AgentTrait.MOUNT) && names.containsKey(each.name()))
                 .flatMap(each -> each.parameter("directory").stream()).map(path -> path.replaceFirst("/*$", "/")).toList();
         Primitive result = copy;
         for (Nv pair : copy.instanceAttributes().stream().flatMap(set -> set.pairs().stream()).toList()) {
@@ -168,7 +168,7 @@ final class Transcript {
 
     /// a libvirt definition that is named after a machine is named after its copy
     private Primitive withOwnDomain(Primitive primitive) {
-        return primitive.parameter("config").filter(_ -> primitive.machine().isPresent() || agent(primitive).is(Trait.LIBVIRT))
+        return primitive.parameter("config").filter(_ -> primitive.machine().isPresent() || agent(primitive).is(AgentTrait.LIBVIRT))
                 .map(file -> DOMAIN_FILE.matcher(file).replaceFirst(name -> Matcher.quoteReplacement(names.getOrDefault(name.group(), name.group()))))
                 .map(file -> primitive.withInstanceAttributes(NvSet.with(primitive.instanceAttributes(), "config", Optional.of(Value.of(file)))))
                 .orElse(primitive);

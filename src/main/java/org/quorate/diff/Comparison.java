@@ -89,7 +89,7 @@ public final class Comparison {
     }
 
     private Verdicts judge(Design design, Scope scope) {
-        return Verdicts.of(design, Facts.withoutFixes(design.topology(), status), checker, scope);
+        return Verdicts.of(design, Facts.withoutFixes(checker.described(design).topology(), status), checker, scope);
     }
 
     private static int elsewhere(Design before, Design after) {

@@ -3,7 +3,7 @@ package org.quorate.drawing;
 import java.util.Optional;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentDescriptions;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
@@ -180,6 +180,6 @@ final class ServiceLook implements Look {
 
     private static Icon icon(Primitive primitive) {
         AgentBehaviour agent = AgentDescriptions.bundled().of(primitive);
-        return agent.is(Trait.WEB) ? Icon.WEB : agent.is(Trait.DATABASE) ? Icon.DATABASE : Icon.SERVICE;
+        return agent.is(AgentTrait.WEB) ? Icon.WEB : agent.is(AgentTrait.DATABASE) ? Icon.DATABASE : Icon.SERVICE;
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.agents.AgentDescriptions;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -70,7 +70,7 @@ final class Machines {
     }
 
     private static boolean startsMachine(Primitive primitive) {
-        return AgentDescriptions.bundled().of(primitive).is(Trait.MACHINE) || primitive.guestNode().isPresent();
+        return AgentDescriptions.bundled().of(primitive).is(AgentTrait.MACHINE) || primitive.guestNode().isPresent();
     }
 
     private Optional<ElementId> host(String name) {

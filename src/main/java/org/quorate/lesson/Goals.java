@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentDescriptions;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
@@ -77,7 +77,7 @@ public record Goals(List<String> gone, List<String> found, Severity clean, Map<K
         }
 
         private static boolean isMachine(Primitive primitive) {
-            return AgentDescriptions.bundled().of(primitive).is(Trait.MACHINE);
+            return AgentDescriptions.bundled().of(primitive).is(AgentTrait.MACHINE);
         }
 
         private static boolean isOpaque(Primitive primitive) {

@@ -8,7 +8,8 @@ import org.quorate.rules.Rule;
 ///
 /// @param severities rule id to `error`, `warning`, `info` or `off`
 /// @param rules      its own rules
-record Profile(Map<String, String> severities, List<Rule> rules) {
+/// @param agents     its own agents, with their statements in the format of the agent catalogue
+record Profile(Map<String, String> severities, List<Rule> rules, Map<String, String> agents) {
 
     public Profile {
         severities = Map.copyOf(severities);

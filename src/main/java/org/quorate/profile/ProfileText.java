@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentDescriptions;
 import org.quorate.designfile.form.Field;
 import org.quorate.designfile.form.Form;
 import org.quorate.designfile.form.Forms;
@@ -38,8 +39,11 @@ final class ProfileText {
         OFF
     }
 
-    private record Written(Map<String, Level> severities, List<HouseRule> rules) {
+    private record Written(Optional<String> quorate, Map<String, Level> severities, List<HouseRule> rules, Map<String, String> agents) {
     }
+
+    /// The only format that a profile names. One without a version has the keys of the releases before it.
+    private static final String FORMAT = "3";
 
     private static final Form<Map<String, Condition>> CONDITIONS = Forms.map(Optional::of, key -> key, new ConditionForm(), Style.FLOW);
 
@@ -58,9 +62,11 @@ final class ProfileText {
             Field.required("require", CONDITIONS, "What has to be so."));
 
     private static final RecordForm<Written> PROFILE = RecordForm.of(Written.class, "a profile", "What a team asks of its designs.",
+            Field.optional("quorate", Forms.TEXT, "The format version."),
             Field.withDefault("severities", Forms.map(Optional::of, key -> key, Forms.word(Level.class), Style.FLOW), Map.of(),
                     "Rule ids to severities."),
-            Field.list("rules", RULE, "Rules of the team."));
+            Field.list("rules", RULE, "Rules of the team."),
+            Field.withDefault("agents", Forms.map(Optional::of, key -> key, Forms.TEXT, Style.FLOW), Map.of(), "Agents of the team."));
 
     private ProfileText() {
     }
@@ -75,7 +81,14 @@ final class ProfileText {
         }
         Map<String, String> severities = written.get().severities().entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().name().toLowerCase(Locale.ROOT)));
-        return new Profile(severities, List.copyOf(written.get().rules()));
+        return new Profile(severities, List.copyOf(written.get().rules()), written.get().agents());
+    }
+
+    /// Reads only the agents, which needs no rules. Empty if the profile has a mistake in its form or its agents.
+    static Map<String, String> agents(String text) {
+        Problems problems = new Problems();
+        return YamlReader.read(text, problems).flatMap(document -> read(document.root(), new Reading(problems)))
+                .filter(_ -> !problems.areFatal()).map(Written::agents).orElse(Map.of());
     }
 
     private static Optional<Written> read(Node root, Rules standard, Problems problems) {
@@ -90,7 +103,31 @@ final class ProfileText {
             severities.entries().stream().filter(entry -> !known.contains(entry.name())).forEach(entry -> reading.problem(entry.key(),
                     "There is no rule %s.%s".formatted(entry.name(), Similar.hint(entry.name(), known))));
         }
+        return read(root, reading);
+    }
+
+    private static Optional<Written> read(Node root, Reading reading) {
+        if (root instanceof Mapping mapping) {
+            mapping.value("quorate").filter(version -> !(version instanceof Scalar scalar && scalar.text().equals(FORMAT))).ifPresent(
+                    version -> reading.problem(version,
+                            "This Quorate reads profiles of format %s, and profiles without a version.".formatted(FORMAT)));
+            mapping.entries().stream().filter(entry -> entry.name().equals("agents") && mapping.value("quorate").isEmpty())
+                    .forEach(entry -> reading.problem(entry.key(),
+                            "The key agents needs format %1$s. Add the line quorate: %1$s.".formatted(FORMAT)));
+            mapping.value("agents").filter(Mapping.class::isInstance).map(Mapping.class::cast)
+                    .ifPresent(agents -> agents.entries().forEach(agent -> checkAgent(agent, reading)));
+        }
         return PROFILE.read(root, "The profile", reading);
+    }
+
+    private static void checkAgent(Entry agent, Reading reading) {
+        if (agent.value() instanceof Scalar statements) {
+            try {
+                AgentDescriptions.bundled().with(Map.of(agent.name(), statements.text()));
+            } catch (IllegalArgumentException malformed) {
+                reading.problem(statements, "%s: %s".formatted(agent.name(), malformed.getMessage()));
+            }
+        }
     }
 
     /// What the form cannot know: which ids are taken, and which keys the subjects have.

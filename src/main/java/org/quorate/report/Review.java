@@ -81,7 +81,7 @@ public record Review(
     ///
     /// @param status of that CIB
     public static Review of(Design design, String text, Optional<Observed> status, Checker checker) {
-        Facts facts = Facts.of(design.topology(), status);
+        Facts facts = Facts.of(checker.described(design).topology(), status);
         CheckResult result = checker.check(design, facts);
         WhatIf whatIf = WhatIf.of(facts, design.info(), Engine.BUILT_IN);
         return new Review(

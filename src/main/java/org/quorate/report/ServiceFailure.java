@@ -5,7 +5,7 @@ import static org.quorate.export.pcs.command.ShellQuoting.word;
 import java.util.Locale;
 import java.util.Optional;
 import org.quorate.agents.AgentDescriptions;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 
@@ -19,7 +19,7 @@ final class ServiceFailure {
 
     /// Whether it brings others what they need, and serves nobody itself: a test of such a resource says less.
     static boolean isAid(Primitive service) {
-        return AgentDescriptions.bundled().of(service).is(Trait.AID);
+        return AgentDescriptions.bundled().of(service).is(AgentTrait.AID);
     }
 
     /// A command that ends this instance and no other. It finds the instance as the agent does: by its pid file, or by the file that the

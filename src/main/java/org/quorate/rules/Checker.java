@@ -16,6 +16,7 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Settings;
+import org.quorate.model.Topology;
 
 /// Holds a design against the rules. How bad a problem is, is settled here: the design's settings, else the rule for this
 /// problem, else the rule's page. What settings switch off or accept is muted, not hidden.
@@ -26,6 +27,7 @@ public final class Checker {
     private final Rules rules;
     private final Map<String, String> severities;
     private final Supplier<LocalDate> today;
+    private final Map<String, String> agents;
 
     public Checker(Rules rules) {
         this(rules, Map.of(), LocalDate::now);
@@ -34,9 +36,33 @@ public final class Checker {
     /// @param severities what counts where the design's settings say nothing of a rule: `error`, `warning`, `info` or `off`
     /// @param today      the day on which waivers are judged
     public Checker(Rules rules, Map<String, String> severities, Supplier<LocalDate> today) {
+        this(rules, severities, today, Map.of());
+    }
+
+    private Checker(Rules rules, Map<String, String> severities, Supplier<LocalDate> today, Map<String, String> agents) {
+        this.agents = agents;
         this.rules = rules;
         this.severities = Map.copyOf(severities);
         this.today = today;
+    }
+
+    /// The same with descriptions of the user's own agents, in the format of the agent catalogue.
+    public Checker withAgents(Map<String, String> own) {
+        return new Checker(rules, severities, today, own);
+    }
+
+    /// The design with the user's own agents, so that its facts and predictions know them too.
+    public Design described(Design design) {
+        return agents.isEmpty() ? design : design.withTopology(design.topology().withOwnAgents(agents));
+    }
+
+    private Facts described(Design design, Facts facts) {
+        if (agents.isEmpty() || facts.topology().ownAgents().equals(agents)) {
+            return facts;
+        }
+        Topology topology = described(design).topology();
+        return facts.keep(Facts.class, agents,
+                () -> facts.wantsFixes() ? Facts.of(topology, facts.observed()) : Facts.withoutFixes(topology, facts.observed()));
     }
 
     /// Whether settings may give it to a rule.
@@ -60,12 +86,12 @@ public final class Checker {
 
     /// The same with some of the rules, chosen by id.
     public CheckResult check(Design design, Facts facts, Predicate<String> only) {
-        return together(rules.checks().stream().filter(rule -> only.test(rule.id())).map(rule -> check(rule, design, facts)).toList());
+        return together(rules.checks().stream().filter(rule -> only.test(rule.id())).map(rule -> check(rule, described(design), described(design, facts))).toList());
     }
 
     /// The same on all processors, for somebody who waits for it.
     public CheckResult checkInParallel(Design design, Facts facts) {
-        return together(rules.checks().parallelStream().map(rule -> check(rule, design, facts)).toList());
+        return together(rules.checks().parallelStream().map(rule -> check(rule, described(design), described(design, facts))).toList());
     }
 
     private CheckResult check(Rule rule, Design design, Facts facts) {
@@ -115,7 +141,9 @@ public final class Checker {
         return findings(design, Facts.of(design.topology()), only);
     }
 
-    List<Finding> findings(Design design, Facts facts, Set<String> only) {
+    List<Finding> findings(Design written, Facts plain, Set<String> only) {
+        Design design = described(written);
+        Facts facts = described(written, plain);
         return rules.checks().stream().filter(rule -> only.contains(rule.id()) && isAbleToJudge(rule, facts))
                 .flatMap(rule -> certain(found(rule, design, facts).toList(), rule, design, facts).stream())
                 .filter(finding -> accepted(finding, design.settings()).isEmpty()).toList();

@@ -32,9 +32,9 @@ class AgentDescriptionsTest {
     @Test
     void allConditionsMustHold() {
         String text = "is server if mode=a|b unless off";
-        assertThat(own(text, Map.of("mode", "b")).is(Trait.SERVER)).isTrue();
-        assertThat(own(text, Map.of("mode", "ab")).is(Trait.SERVER)).isFalse();
-        assertThat(own(text, Map.of("mode", "b", "off", "yes")).is(Trait.SERVER)).isFalse();
+        assertThat(own(text, Map.of("mode", "b")).is(AgentTrait.SERVER)).isTrue();
+        assertThat(own(text, Map.of("mode", "ab")).is(AgentTrait.SERVER)).isFalse();
+        assertThat(own(text, Map.of("mode", "b", "off", "yes")).is(AgentTrait.SERVER)).isFalse();
     }
 
     @Test
@@ -46,16 +46,16 @@ class AgentDescriptionsTest {
     @Test
     void likeTakesOverABuiltInAgentAndEarlierStatementsWin() {
         AgentBehaviour agent = own("score promoted 7; like pgsqlms", Map.of());
-        assertThat(agent.is(Trait.NEEDS_NOTIFY)).isTrue();
+        assertThat(agent.is(AgentTrait.NEEDS_NOTIFY)).isTrue();
         assertThat(agent.value(Verb.SCORE, "promoted")).contains("7");
         assertThat(agent.value(Verb.SCORE, "replica")).contains("1000");
     }
 
     @Test
     void aUnitSharesOnlyWhatIsSaidOfItsProgram() {
-        assertThat(bundled("systemd:redis@6379.service").is(Trait.DATABASE)).isTrue();
-        assertThat(bundled("systemd:redis").is(Trait.ANONYMOUS)).isFalse();
-        assertThat(bundled("ocf:heartbeat:redis").is(Trait.ANONYMOUS)).isTrue();
+        assertThat(bundled("systemd:redis@6379.service").is(AgentTrait.DATABASE)).isTrue();
+        assertThat(bundled("systemd:redis").is(AgentTrait.ANONYMOUS)).isFalse();
+        assertThat(bundled("ocf:heartbeat:redis").is(AgentTrait.ANONYMOUS)).isTrue();
     }
 
     @ParameterizedTest

@@ -19,8 +19,9 @@ class PublicReportsTest {
 
     private static JsonNode json(String command, String file, String... more) throws JsonProcessingException {
         Stream<String> files = file.endsWith(".yaml") || file.endsWith(".sh") ? Stream.of(file) : Stream.of(file, "corosync.conf");
+        Stream<String> rest = file.endsWith(".sh") ? Stream.of("--assume", "rest=none") : Stream.empty();
         return new ObjectMapper().readTree(Answer.to(Stream
-                .of(Stream.of(command, "--format", "json"), files.map(FOLDER::concat), Stream.of(more)).flatMap(words -> words)
+                .of(Stream.of(command, "--format", "json"), files.map(FOLDER::concat), Stream.of(more), rest).flatMap(words -> words)
                 .toArray(String[]::new)).out());
     }
 
@@ -30,9 +31,29 @@ class PublicReportsTest {
 
     @ParameterizedTest
     @CsvSource({"plugin-lists-other-nodes.txt, FEN-03, 3", "fence-compute-switches-nothing-off.xml, FEN-53, 1",
-            "pdu-without-map.yaml, DOM-02, 4"})
+            "pdu-without-map.yaml, DOM-02, 4", "kindred-agents.yaml, RES-57, 4", "one-target-two-resources.xml, RES-49, 1",
+            "reservations-split-over-devices.sh, FEN-62, 1", "fence-agent-needs-moving-address.xml, FEN-63, 1",
+            "bundle-attributes-in-container.xml, RES-66, 1", "address-before-promotion.xml, RES-52, 1",
+            "cloud-nodes-with-domain.sh, FEN-57, 1", "follower-probed-on-remotes.xml, RES-19, 1",
+            "colocation-against-order.xml, RES-64, 1"})
     void theCauseIsFound(String file, String rule, int count) throws JsonProcessingException {
         assertThat(rules(json("check", file), "findings")).filteredOn(rule::equals).hasSize(count);
+    }
+
+    @Test
+    void onlyWhatIsNotKnownIsSkipped() throws JsonProcessingException {
+        assertThat(rules(json("check", "vm-definition-on-unwatched-mount.sh"), "unjudged")).contains("RES-38");
+        assertThat(rules(json("check", "cloud-nodes-with-domain.sh"), "unjudged")).contains("FEN-03");
+        assertThat(rules(json("check", "map-asked-for-though-given.xml"), "unjudged")).isNotEmpty().doesNotContain("FEN-57");
+    }
+
+    @Test
+    void aSweepCanTryTheReturnOfEachNode() throws JsonProcessingException {
+        JsonNode returns = json("sweep", "fence-agent-needs-moving-address.xml", "--returns").get("returns");
+        assertThat(returns).hasSize(7).anySatisfy(each -> {
+            assertThat(each.get("node").asText()).isEqualTo("worker2");
+            assertThat(each.get("interrupted")).extracting(JsonNode::asText).contains("api0");
+        });
     }
 
     @Test

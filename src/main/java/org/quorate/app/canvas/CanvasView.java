@@ -18,7 +18,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.transform.Affine;
 import javafx.scene.transform.Scale;
 import org.quorate.agents.AgentDescriptions;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.canvas.gesture.Gesture;
@@ -233,7 +233,7 @@ public final class CanvasView extends Region implements CanvasSlot {
     /// The same with a service, by its agent.
     public void insert(AgentName agent) {
         model.catchUp();
-        new Insertion(model, choices, Optional.of(agent)).insert(PaletteItem.SERVICE, AgentDescriptions.bundled().describe(agent).byDefault().is(Trait.ADDRESS));
+        new Insertion(model, choices, Optional.of(agent)).insert(PaletteItem.SERVICE, AgentDescriptions.bundled().describe(agent).byDefault().is(AgentTrait.ADDRESS));
         requestFocus();
     }
 

@@ -15,6 +15,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.model.Info;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Pinged;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
@@ -37,12 +38,15 @@ public final class SweepReport {
     private final WhatIf whatIf;
     private final EventWords words;
     private final Caveats caveats;
+    private final List<NodeReturn> returns;
     private final QuorumReport quorum;
     private final FencingReport fencing;
     private final boolean inUnits;
     private final List<Pinged> pinged;
 
-    public SweepReport(Facts facts, Info info, WhatIf whatIf, Caveats caveats) {
+    /// @param returns empty if they were not tried
+    public SweepReport(Facts facts, Info info, WhatIf whatIf, Caveats caveats, List<NodeReturn> returns) {
+        this.returns = returns;
         pinged = Pinged.of(facts, info);
         this.whatIf = whatIf;
         this.caveats = caveats;
@@ -80,6 +84,15 @@ public final class SweepReport {
         cuts("quorum is lost", " with", result.quorum(), out);
         grouped(result.fencing(), " cannot be fenced", " after", out);
         grouped(result.services(), " with nowhere to run", " after", out);
+        returns(out);
+    }
+
+    private void returns(PrintStream out) {
+        List<NodeReturn> harmful = returns.stream().filter(each -> !each.interrupted().isEmpty()).toList();
+        if (!returns.isEmpty()) {
+            out.printf("%nNode returns that interrupt resources: %d of %d%n", harmful.size(), returns.size());
+        }
+        harmful.forEach(each -> line(out, each.node(), some(each.interrupted())));
     }
 
     /// the single failures that the cluster gets over later than the design asks for
@@ -193,6 +206,16 @@ public final class SweepReport {
             caveats.json(json);
             json.writeNumberField("tried", result.tried());
             json.writeNumberField("distinct", result.distinct());
+            if (!returns.isEmpty()) {
+                json.writeArrayFieldStart("returns");
+                for (NodeReturn each : returns) {
+                    json.writeStartObject();
+                    json.writeStringField("node", each.node());
+                    OutcomeJson.texts(json, "interrupted", each.interrupted());
+                    json.writeEndObject();
+                }
+                json.writeEndArray();
+            }
             json.writeArrayFieldStart("failures");
             for (SweepResult.Failure failure : result.failures()) {
                 json.writeStartObject();

@@ -3,8 +3,8 @@ package org.quorate.importing.survey;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
-import org.quorate.agents.Trait;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
@@ -31,7 +31,7 @@ public final class Contradictions {
 
     /// Interfaces that resources name, and that the text of a node does not list.
     public static Stream<String> ofInterfaces(Topology topology, String node, String text) {
-        if (topology.all(Primitive.class).anyMatch(primitive -> AgentDescriptions.bundled().of(primitive).is(Trait.INTERFACE))) {
+        if (topology.all(Primitive.class).anyMatch(primitive -> AgentDescriptions.bundled().of(primitive).is(AgentTrait.INTERFACE))) {
             // the cluster makes interfaces itself
             return Stream.empty();
         }

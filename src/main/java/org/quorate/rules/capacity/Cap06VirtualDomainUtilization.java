@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
@@ -27,7 +28,7 @@ final class Cap06VirtualDomainUtilization implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        List<Primitive> writing = facts.capacity().isHeeded() ? facts.capacity().vms().filter(vm -> vm.agent().type().equals("VirtualDomain"))
+        List<Primitive> writing = facts.capacity().isHeeded() ? facts.capacity().vms().filter(vm -> facts.agent(vm).is(AgentTrait.LIBVIRT))
                 .filter(vm -> !written(vm).isEmpty()).toList() : List.of();
         return writing.isEmpty() ? Stream.empty() : facts.nodes().clusterNodes().stream().flatMap(node -> lacking(facts, node, writing));
     }

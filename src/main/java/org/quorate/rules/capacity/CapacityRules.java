@@ -20,6 +20,7 @@ public final class CapacityRules {
                 new Cap07WholeNumbers(),
                 new Cap08PlacedFirst(),
                 new Cap09MigrationStorm(),
-                new Cap10BeyondTheReference());
+                new Cap10BeyondTheReference(),
+                new Cap11HostIsOvercommitted());
     }
 }

@@ -8,8 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
+import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.analysis.Verdict;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
@@ -25,7 +27,21 @@ final class Dom02SurvivorsCanFence implements Rule {
     @Override
     public Optional<String> missing(Facts facts) {
         return facts.failureDomains().all().stream().allMatch(domain -> domain.kind() == FailureDomain.Kind.HOST)
-                ? Optional.of("The design does not say in which sites and racks, at which feeds and switches the hosts are.") : Optional.empty();
+                ? Optional.of("The design does not say in which sites and racks, at which feeds and switches the hosts are.")
+                : unconfirmed(facts).filter(_ -> check(facts).findAny().isEmpty());
+    }
+
+    /// Names a failure after which only devices with unknown targets are left to fence a node.
+    private static Optional<String> unconfirmed(Facts facts) {
+        List<Node> open = facts.fencingMatrix().byDevice()
+                .filter(row -> row.enabled() && row.possible().stream().anyMatch(way -> way.verdict().has(Verdict.Cause.TARGETS_UNKNOWN)))
+                .map(FencingMatrix.ByDevice::node).toList();
+        return open.stream().flatMap(node -> facts.failureDomains().all().stream().filter(domain -> {
+            Outage outage = facts.failureDomains().outage(domain);
+            return !outage.works(node) && facts.nodes().clusterNodes().stream().anyMatch(outage::works)
+                    && !facts.fenceAvailability().canCertainlyFence(node, outage);
+        }).map(domain -> "Whether %s can be fenced when %s fails is not known: the remaining fence devices list no targets."
+                .formatted(node.name(), domain))).findFirst();
     }
 
     @Override

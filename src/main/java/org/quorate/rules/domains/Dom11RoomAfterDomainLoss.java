@@ -24,7 +24,7 @@ final class Dom11RoomAfterDomainLoss implements Rule {
 
     @Override
     public Optional<String> missing(Facts facts) {
-        return facts.capacity().isKnown() ? Optional.empty()
+        return facts.capacity().isKnown() ? facts.capacity().unsizedText().filter(_ -> check(facts).findAny().isEmpty())
                 : Optional.of("The design does not say what every cluster node offers and what virtual machines need.");
     }
 

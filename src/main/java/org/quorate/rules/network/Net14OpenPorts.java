@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Preparation;
@@ -53,7 +54,8 @@ final class Net14OpenPorts implements Rule {
                 .forEach(link -> {
                     needed.put(facts.links().port(link) + "/udp", "corosync's link " + link);
                     if (link == 0
-                            && facts.resources().clusterStorage().anyMatch(primitive -> primitive.agent().type().equals("controld"))) {
+                            && facts.resources().clusterStorage()
+                                    .anyMatch(primitive -> facts.agent(primitive).is(AgentTrait.LOCK_MANAGER))) {
                         needed.put(Preparation.LOCK_MANAGER, "the lock manager");
                     }
                 });

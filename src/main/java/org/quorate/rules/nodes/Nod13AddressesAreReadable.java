@@ -3,9 +3,10 @@ package org.quorate.rules.nodes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
+import org.quorate.agents.Asset;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ClusterNode;
@@ -21,8 +22,6 @@ import org.quorate.rules.Rule;
 
 final class Nod13AddressesAreReadable implements Rule {
 
-    private static final Set<String> BRINGING = Set.of("IPaddr2", "IPaddr");
-
     @Override
     public String id() {
         return "NOD-13";
@@ -34,10 +33,10 @@ final class Nod13AddressesAreReadable implements Rule {
                 facts.topology().all(ClusterNode.class)
                         .flatMap(node -> node.addresses().stream().map(address -> new Use(node, address, true)));
         Stream<Use> machines = facts.topology().all(PhysicalElement.class).flatMap(Nod13AddressesAreReadable::uses);
-        Stream<Use> services = facts.topology().all(Primitive.class).filter(each -> BRINGING.contains(each.agent().type()))
-                .flatMap(each -> each.parameter("ip").stream()
+        Stream<Use> services = facts.topology().all(Primitive.class)
+                .flatMap(each -> facts.agent(each).provided(Asset.ADDRESS)
                         // RES-46 speaks of a length behind it
-                        .map(address -> new Use(each, address, !each.agent().type().equals("IPaddr2"))));
+                        .map(address -> new Use(each, address, !facts.agent(each).is(AgentTrait.STRICT_ADDRESS))));
         // the same slip shows on a machine and on the node that it runs
         return Stream.of(cluster, machines, services).flatMap(uses -> uses)
                 .filter(use -> !use.address().isEmpty())

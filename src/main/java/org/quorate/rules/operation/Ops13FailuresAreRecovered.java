@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.quorate.agents.AgentPurpose;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
@@ -32,7 +32,7 @@ final class Ops13FailuresAreRecovered implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         List<Primitive> services = facts.topology().all(Primitive.class)
-                .filter(each -> !each.isFenceDevice() && !each.isRemoteConnection() && !AgentPurpose.isWatcher(each)).toList();
+                .filter(each -> !each.isFenceDevice() && !each.isRemoteConnection() && !facts.agent(each).is(AgentTrait.WATCHER)).toList();
         Stream<Problem> left = Stream.of("block", "stop", "ignore").flatMap(answer -> answered(facts, services, Actions::monitors, answer,
                 names -> "Nothing restarts or moves %s after a failure: the monitor has on-fail=%s.".formatted(names, answer),
                 Severity.WARNING)

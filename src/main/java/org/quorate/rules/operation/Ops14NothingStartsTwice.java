@@ -1,7 +1,7 @@
 package org.quorate.rules.operation;
 
 import java.util.stream.Stream;
-import org.quorate.agents.AgentPurpose;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Cluster;
@@ -29,7 +29,7 @@ final class Ops14NothingStartsTwice implements Rule {
                         .fix(Remedy.removeProperty(PROBES)));
         Stream<Problem> hasty = facts.topology().all(Primitive.class)
                 .filter(each -> facts.fencing().isEnabled() && facts.resources().cloneOf(each.name()).isEmpty()
-                        && (AgentPurpose.isStorage(each.agent()) || each.agent().type().equals("VirtualDomain")))
+                        && (facts.agent(each).is(AgentTrait.STORAGE) || facts.agent(each).is(AgentTrait.MACHINE)))
                 .flatMap(each -> facts.resources().inherited(each, "requires", cluster.resourceDefaults())
                         .filter(value -> value.equals("nothing") || value.equals("quorum"))
                         .map(value -> Problem.of("%s starts again before its lost node is fenced: it has requires=%s."

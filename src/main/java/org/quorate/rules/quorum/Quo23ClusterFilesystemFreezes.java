@@ -2,6 +2,7 @@ package org.quorate.rules.quorum;
 
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
@@ -37,6 +38,6 @@ final class Quo23ClusterFilesystemFreezes implements Rule {
     }
 
     private static boolean hasFileSystem(Facts facts) {
-        return facts.resources().clusterStorage().anyMatch(primitive -> primitive.agent().type().equals("Filesystem"));
+        return facts.resources().clusterStorage().anyMatch(primitive -> facts.agent(primitive).is(AgentTrait.MOUNT));
     }
 }

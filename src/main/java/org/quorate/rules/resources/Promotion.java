@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
 import org.quorate.model.CibBoolean;
@@ -26,7 +27,7 @@ record Promotion(Facts facts, Resource promoted) {
 
     /// Whether it is a DRBD device, which can be written on the node alone where it is promoted.
     boolean isOfDrbd() {
-        return facts.resources().primitives(promoted).anyMatch(primitive -> primitive.agent().type().equals("drbd"))
+        return facts.resources().primitives(promoted).anyMatch(primitive -> facts.agent(primitive).is(AgentTrait.REPLICATED_DISK))
                 && promoted instanceof Clone clone && clone.isPromotable();
     }
 
@@ -101,6 +102,8 @@ record Promotion(Facts facts, Resource promoted) {
     private boolean isAgainst(Resource whole) {
         return whole instanceof Clone || earlier(promoted.name()).contains(whole.name())
                 || facts.locations().allowed(whole).stream().noneMatch(facts.locations().allowed(promoted)::contains)
+                // an address that is confined to one node could not follow the promotion
+                || facts.locations().allowed(whole).size() == 1 && facts.locations().allowed(promoted).size() > 1
                 || facts.colocations().all().stream().anyMatch(each -> each.weight() < 0
                         && each.resources().stream().anyMatch(name -> isOf(name, promoted) || isOf(name, whole)));
     }

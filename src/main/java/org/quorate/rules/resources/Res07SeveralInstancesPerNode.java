@@ -1,6 +1,7 @@
 package org.quorate.rules.resources;
 
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Release;
 import org.quorate.model.CibBoolean;
@@ -38,7 +39,7 @@ final class Res07SeveralInstancesPerNode implements Rule {
         Problem problem = Problem.of("%s asks for several instances on a node without globally-unique.".formatted(clone.name()), clone.id())
                 .at("clone-node-max")
                 .fix(Remedy.removeMeta(clone, "clone-node-max"));
-        return facts.resources().primitives(clone).anyMatch(each -> Res57ClonesFitTheirUse.ALIKE.contains(each.agent().type())) ? problem
+        return facts.resources().primitives(clone).anyMatch(each -> facts.agent(each).is(AgentTrait.ANONYMOUS)) ? problem
                 : problem.fix(Remedy.setMeta(clone, "globally-unique", "true"));
     }
 }

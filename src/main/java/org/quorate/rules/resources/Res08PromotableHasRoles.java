@@ -2,7 +2,7 @@ package org.quorate.rules.resources;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.agents.AgentPurpose;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Clone;
@@ -25,18 +25,18 @@ final class Res08PromotableHasRoles implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.topology().all(Clone.class).filter(Clone::isPromotable)
                 .flatMap(clone -> facts.resources().primitives(clone).filter(primitive -> !Actions.mayPromote(primitive.agent())).limit(1)
-                        .map(primitive -> problem(clone, primitive)));
+                        .map(primitive -> problem(facts, clone, primitive)));
     }
 
-    private static Problem problem(Clone clone, Primitive primitive) {
+    private static Problem problem(Facts facts, Clone clone, Primitive primitive) {
         boolean dropped = !primitive.agent().standard().equals("ocf");
         Problem problem = Problem.of(dropped ? "%s is promotable, and %s uses %s.".formatted(clone.name(), primitive.name(), primitive.agent())
                 : "%s is promotable, and %s of %s has no roles.".formatted(clone.name(), primitive.agent(), primitive.name()), clone.id(),
                 primitive.id()).withCase("no-roles").at("promotable")
                 .because(dropped ? "Only OCF agents know roles." : "The agent has no action `promote`: none of its instances is ever promoted.");
         // whether anything else is meant to run on each node or on one, only its owner knows
-        return AgentPurpose.isForEachNode(primitive) ? problem.fix(plain(clone))
-                : AgentPurpose.isForOneNode(primitive) ? problem.withCase("single-node")
+        return facts.agent(primitive).is(AgentTrait.PER_NODE) ? problem.fix(plain(clone))
+                : facts.agent(primitive).is(AgentTrait.EXCLUSIVE) ? problem.withCase("single-node")
                         .because("Its instances all run, and it is mostly meant for one node at a time.")
                 : problem.choice(plain(clone));
     }

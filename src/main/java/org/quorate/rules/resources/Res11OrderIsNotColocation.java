@@ -1,7 +1,7 @@
 package org.quorate.rules.resources;
 
-import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Clone;
 import org.quorate.model.OrderConstraint;
@@ -13,8 +13,6 @@ import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 
 final class Res11OrderIsNotColocation implements Rule {
-
-    private static final Set<String> LOCAL = Set.of("Filesystem", "IPaddr2", "LVM-activate", "LVM");
 
     @Override
     public String id() {
@@ -50,6 +48,6 @@ final class Res11OrderIsNotColocation implements Rule {
 
     /// what it gives is there on its own node only
     private static boolean isLocal(Facts facts, Resource resource) {
-        return facts.resources().primitives(resource).anyMatch(primitive -> LOCAL.contains(primitive.agent().type()));
+        return facts.resources().primitives(resource).map(facts::agent).anyMatch(agent -> agent.is(AgentTrait.EXCLUSIVE) && !agent.is(AgentTrait.MACHINE));
     }
 }

@@ -1,8 +1,8 @@
 package org.quorate.rules.resources;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Primitive;
@@ -12,9 +12,6 @@ import org.quorate.rules.Rule;
 
 final class Res14FailureTimeout implements Rule {
 
-    /// have to be free to return to a node soon: the guides for SAP's enqueue server and for SQL Server's replicas set a minute or less
-    private static final Set<String> RETURNING = Set.of("SAPInstance", "ag");
-
     @Override
     public String id() {
         return "RES-14";
@@ -23,7 +20,7 @@ final class Res14FailureTimeout implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.resources().all().filter(Primitive.class::isInstance).map(Primitive.class::cast)
-                .filter(primitive -> !RETURNING.contains(primitive.agent().type())).flatMap(primitive -> {
+                .filter(primitive -> !facts.agent(primitive).is(AgentTrait.RETURNING)).flatMap(primitive -> {
             long timeout = primitive.meta("failure-timeout").flatMap(Durations::millis).orElse(0L);
             long longest = primitive.operations().stream().flatMap(operation -> Optional.ofNullable(operation.options().get("timeout")).stream())
                     .flatMap(text -> Durations.millis(text).stream()).mapToLong(Long::longValue).max().orElse(0);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
@@ -22,8 +23,7 @@ final class Res17OneDomainTwice implements Rule {
     public Stream<Problem> check(Facts facts) {
         Map<String, List<Primitive>> byConfig = new LinkedHashMap<>();
         facts.resources().all().filter(Primitive.class::isInstance).map(Primitive.class::cast)
-                .filter(primitive -> primitive.agent().type().equals("VirtualDomain"))
-                .forEach(primitive -> primitive.parameter("config").ifPresent(config -> byConfig.computeIfAbsent(config, _ ->
+                .forEach(primitive -> facts.agent(primitive).owned(Asset.MACHINE).forEach(config -> byConfig.computeIfAbsent(config, _ ->
                         new ArrayList<>()).add(primitive)));
         return byConfig.entrySet().stream().filter(entry -> entry.getValue().size() > 1)
                 .map(entry -> Problem.of("%s start the same virtual machine, %s.".formatted(

@@ -3,7 +3,7 @@ package org.quorate.rules.resources;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.agents.AgentPurpose;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Preferences;
@@ -31,14 +31,20 @@ final class Res19LookedForInVain implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         List<Resource> demanding = facts.resources().topLevel()
-                .filter(resource -> facts.resources().primitives(resource).anyMatch(Res19LookedForInVain::needsSoftware)).toList();
+                .filter(resource -> facts.resources().primitives(resource).anyMatch(each -> needsSoftware(facts, each))).toList();
         List<Node> remotes =
                 facts.nodes().all().stream().filter(node -> !node.isClusterNode() || onlyVotes(facts, node, demanding)).toList();
         List<Resource> services = demanding.stream()
                 .filter(resource -> facts.resources().primitives(resource).noneMatch(Preferences::runsOnClusterNodesOnly))
-                .filter(resource -> remotes.stream().anyMatch(node -> !facts.locations().allows(resource, node)))
+                .filter(resource -> remotes.stream().anyMatch(node -> isKeptOff(facts, resource, node)))
                 .filter(facts.locations()::isLookedForEverywhere).toList();
         return services.isEmpty() ? Stream.empty() : Stream.of(Problem.alike(services, some -> problem(facts, remotes, some)));
+    }
+
+    /// By its own constraints, or by those of a resource that it must run with.
+    private static boolean isKeptOff(Facts facts, Resource resource, Node node) {
+        return !facts.locations().allows(resource, node)
+                || facts.colocations().followed(resource).stream().anyMatch(with -> !facts.locations().allows(with, node));
     }
 
     /// Whether all services whose software it would need are kept off one of three or more cluster nodes.
@@ -50,7 +56,7 @@ final class Res19LookedForInVain implements Rule {
 
     private static Problem problem(Facts facts, List<Node> remotes, List<Resource> services) {
         List<Node> closed =
-                remotes.stream().filter(node -> services.stream().anyMatch(resource -> !facts.locations().allows(resource, node))).toList();
+                remotes.stream().filter(node -> services.stream().anyMatch(resource -> isKeptOff(facts, resource, node))).toList();
         Problem problem = Problem.of("Pacemaker looks for %s on %s too, where %s."
                 .formatted(Names.listed(services.stream().map(Element::name).toList(), NAMED),
                         Names.listed(closed.stream().map(Node::name).toList(), NAMED),
@@ -84,9 +90,8 @@ final class Res19LookedForInVain implements Rule {
     }
 
     /// More than the agents themselves, and what every system has.
-    private static boolean needsSoftware(Primitive primitive) {
+    private static boolean needsSoftware(Facts facts, Primitive primitive) {
         return !primitive.isFenceDevice() && primitive.agent().provider().filter("pacemaker"::equals).isEmpty()
-                && !primitive.agent().type().equals("Filesystem")
-                && !AgentPurpose.isAddress(primitive.agent());
+                && !facts.agent(primitive).is(AgentTrait.ADDRESS);
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.agents.Asset;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ClusterNode;
@@ -25,11 +26,10 @@ final class Res25OneAddressOnce implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Map<String, List<User>> users = new LinkedHashMap<>();
-        facts.topology().all(Primitive.class).filter(primitive -> !isOnLoopback(primitive))
-                .forEach(primitive -> FloatingAddress.of(primitive)
-                        .ifPresent(
-                                address -> users.computeIfAbsent(address, _ -> new ArrayList<>())
-                                        .add(new User(primitive.name(), primitive.id()))));
+        facts.topology().all(Primitive.class)
+                .forEach(primitive -> facts.agent(primitive).owned(Asset.ADDRESS).map(Addresses::plain).forEach(
+                        address -> users.computeIfAbsent(address, _ -> new ArrayList<>())
+                                .add(new User(primitive.name(), primitive.id()))));
         // two nodes with one address are a matter of other rules
         nodes(facts).distinct().forEach(node -> Optional.ofNullable(users.get(node.getKey())).ifPresent(same -> same.add(node.getValue())));
         return users.entrySet().stream().filter(entry -> entry.getValue().size() > 1)
@@ -39,11 +39,6 @@ final class Res25OneAddressOnce implements Rule {
     }
 
     private record User(String name, ElementId element) {
-    }
-
-    /// the servers behind a load balancer have its address on their loopback interface
-    private static boolean isOnLoopback(Primitive primitive) {
-        return primitive.parameter("nic").filter(nic -> nic.startsWith("lo")).isPresent();
     }
 
     private static Stream<Map.Entry<String, User>> nodes(Facts facts) {

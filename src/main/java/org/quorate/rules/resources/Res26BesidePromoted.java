@@ -2,7 +2,7 @@ package org.quorate.rules.resources;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.agents.AgentPurpose;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
@@ -47,7 +47,7 @@ final class Res26BesidePromoted implements Rule {
     private static Optional<Problem> besideAny(Facts facts, ColocationConstraint colocation, Resource promoted, Resource beside) {
         Promotion promotion = new Promotion(facts, promoted);
         return promotion.isOfDrbd() && promotion.isOne() && !promotion.isBeside(beside) && !promotion.isBefore(beside)
-                && facts.resources().primitives(beside).allMatch(primitive -> AgentPurpose.isAddress(primitive.agent()))
+                && facts.resources().primitives(beside).allMatch(primitive -> facts.agent(primitive).is(AgentTrait.ADDRESS))
                         ? Optional.of(promotion.placed(Problem.of("%s runs beside any instance of %s, not only where it is promoted."
                                 .formatted(beside.name(), promoted.name()), beside.id(), colocation.id()).withCase("any-instance"), beside))
                         : Optional.empty();
@@ -75,7 +75,7 @@ final class Res26BesidePromoted implements Rule {
     /// An address that follows the promoted instance lets others use it from anywhere.
     private static boolean isReachedByAddress(Facts facts, Resource then, Resource promoted) {
         return facts.resources().topLevel().filter(other -> !other.equals(then))
-                .filter(other -> facts.resources().primitives(other).anyMatch(primitive -> AgentPurpose.isAddress(primitive.agent())))
+                .filter(other -> facts.resources().primitives(other).anyMatch(primitive -> facts.agent(primitive).is(AgentTrait.ADDRESS)))
                 .anyMatch(new Promotion(facts, promoted)::isBeside);
     }
 }

@@ -4,10 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
@@ -27,21 +27,12 @@ final class Res27LockManagerFirst implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         List<Primitive> storage = facts.topology().all(Primitive.class).toList();
-        return storage.stream().flatMap(user -> needed(user).stream().flatMap(type -> {
-            List<Primitive> managers = storage.stream().filter(each -> each.agent().type().equals(type)).toList();
+        return storage.stream().flatMap(user -> facts.agent(user).used(Asset.SERVICE).flatMap(type -> {
+            List<Primitive> managers =
+                    storage.stream().filter(each -> facts.agent(each).provided(Asset.SERVICE).anyMatch(type::equals)).toList();
             return managers.isEmpty() || managers.stream().anyMatch(manager -> lacking(facts, user, manager).isEmpty()) ? Stream.empty()
                     : Stream.of(problem(user, managers.getFirst(), lacking(facts, user, managers.getFirst())));
         }));
-    }
-
-    /// the agent of what has to run on the same node before
-    private static Optional<String> needed(Primitive user) {
-        return switch (user.agent().type()) {
-            case "lvmlockd", "clvm" -> Optional.of("controld");
-            case "LVM-activate" -> user.parameter("vg_access_mode").filter("lvmlockd"::equals);
-            case "Filesystem" -> user.parameter("fstype").filter(Set.of("gfs2", "ocfs2")::contains).map(_ -> "controld");
-            default -> Optional.empty();
-        };
     }
 
     private static Problem problem(Primitive user, Primitive manager, List<String> lacking) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.AgentNeeds;
 import org.quorate.analysis.Facts;
@@ -56,7 +57,7 @@ final class Res29PromotedRoleExists implements Rule {
                 add(facts, speaking, each.then(), each.name());
             }
         });
-        Stream<Problem> useless = facts.topology().all(Primitive.class).filter(Res29PromotedRoleExists::needsPromotion)
+        Stream<Problem> useless = facts.topology().all(Primitive.class).filter(each -> facts.agent(each).is(AgentTrait.NEEDS_PROMOTION))
                 .filter(primitive -> !isPromotable(facts.resources().outermost(primitive))
                         && !speaking.containsKey(facts.resources().outermost(primitive)))
                 // RES-30 asks for the same clone
@@ -66,14 +67,6 @@ final class Res29PromotedRoleExists implements Rule {
         return Stream.concat(
                 Stream.concat(speaking.entrySet().stream().map(each -> problem(facts, each.getKey(), each.getValue())), useless),
                 facts.startOrder().orders().stream().flatMap(order -> withoutAction(facts, order).stream()));
-    }
-
-    /// Agents that are of use only where an instance is promoted.
-    private static boolean needsPromotion(Primitive primitive) {
-        return primitive.agent().standard().equals("ocf") && switch (primitive.agent().type()) {
-            case "drbd", "pgsqlms", "galera", "SAPHana", "SAPHanaController", "ag" -> true;
-            default -> false;
-        };
     }
 
     private static Problem unpromoted(Primitive primitive, Resource outermost) {

@@ -2,8 +2,8 @@ package org.quorate.rules.resources;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.OrderConstraint;
@@ -15,8 +15,6 @@ import org.quorate.rules.Rule;
 
 final class Res31HypervisorOutlivesGuest implements Rule {
 
-    private static final Set<String> DAEMONS = Set.of("libvirtd", "libvirtd.service", "libvirt-bin", "virtqemud", "virtqemud.service");
-
     @Override
     public String id() {
         return "RES-31";
@@ -24,9 +22,9 @@ final class Res31HypervisorOutlivesGuest implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        List<Resource> daemons = facts.topology().all(Primitive.class).filter(each -> DAEMONS.contains(each.agent().type()))
+        List<Resource> daemons = facts.primitives(AgentTrait.HYPERVISOR)
                 .map(facts.resources()::outermost).distinct().toList();
-        return facts.topology().all(Primitive.class).filter(each -> each.agent().type().equals("VirtualDomain"))
+        return facts.primitives(AgentTrait.LIBVIRT)
                 .filter(each -> each.meta("allow-migrate").filter(CibBoolean::isTrue).isPresent())
                 .flatMap(machine -> daemons.stream().flatMap(daemon -> problem(facts, machine, daemon).stream()));
     }

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.agents.AgentPurpose;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.model.Clone;
@@ -49,7 +49,7 @@ final class Res32PromotedBeforeUse implements Rule {
                 mounts.stream().map(mount -> mount.parameter("device")).distinct().count() > drbd.getOrDefault(true, List.of()).size()
                         && mounts.stream().allMatch(mount -> resource(mount).isEmpty() && problem(facts, mount).isEmpty());
         boolean hasVolumes = drbd.getOrDefault(true, List.of()).isEmpty() && mounts.isEmpty()
-                && facts.topology().all(Primitive.class).map(each -> each.agent().type()).anyMatch(Set.of("LVM", "LVM-activate")::contains);
+                && facts.primitives(AgentTrait.VOLUME_GROUP).findAny().isPresent();
         return drbd.getOrDefault(false, List.of()).stream().filter(_ -> isShort || hasVolumes)
                 .map(loose -> Problem.of("Nothing ties %s to what uses its device: it may be promoted too late, or on another node."
                         .formatted(loose.name()), loose.id()).as(Severity.WARNING));
@@ -59,7 +59,7 @@ final class Res32PromotedBeforeUse implements Rule {
     private static Optional<Problem> early(Promotion promotion, Resource service) {
         Facts facts = promotion.facts();
         return facts.resources().primitives(service)
-                .filter(part -> !AgentPurpose.isAddress(part.agent()) && !AgentPurpose.isWatcher(part)).findFirst()
+                .filter(part -> !facts.agent(part).is(AgentTrait.ADDRESS) && !facts.agent(part).is(AgentTrait.WATCHER)).findFirst()
                 .filter(part -> !promotion.isBefore(part) && mounts(facts).noneMatch(mount -> promotion.isAfter(part, mount)))
                 .map(part -> promotion.remedied(Problem.of("%s may start before %s is promoted."
                         .formatted(service.name(), promotion.promoted().name()), service.id(), promotion.promoted().id())
@@ -67,7 +67,7 @@ final class Res32PromotedBeforeUse implements Rule {
     }
 
     private static Stream<Primitive> mounts(Facts facts) {
-        return facts.topology().all(Primitive.class).filter(each -> each.agent().type().equals("Filesystem"))
+        return facts.primitives(AgentTrait.MOUNT)
                 .filter(each -> each.parameter("device").filter(device -> device.startsWith(DEVICE)).isPresent());
     }
 
@@ -95,7 +95,7 @@ final class Res32PromotedBeforeUse implements Rule {
     /// The promotions of what may bring the device: only a path by resource says which one does.
     private static List<Promotion> managed(Facts facts, Primitive mount) {
         Optional<String> resource = resource(mount);
-        return facts.topology().all(Primitive.class).filter(each -> each.agent().type().equals("drbd"))
+        return facts.primitives(AgentTrait.REPLICATED_DISK)
                 .filter(each -> resource.isEmpty() || each.parameter("drbd_resource").equals(resource))
                 .map(facts.resources()::outermost).filter(each -> each instanceof Clone clone && clone.isPromotable()).distinct()
                 .map(each -> new Promotion(facts, each)).toList();

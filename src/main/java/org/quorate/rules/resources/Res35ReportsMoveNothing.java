@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.agents.AgentPurpose;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Release;
@@ -58,21 +58,21 @@ final class Res35ReportsMoveNothing implements Rule {
     /// Whether all that runs in a resource only reports.
     private static boolean isWatcher(Facts facts, Resource resource) {
         List<Primitive> parts = facts.resources().primitives(resource).toList();
-        return !parts.isEmpty() && parts.stream().allMatch(AgentPurpose::isWatcher);
+        return !parts.isEmpty() && parts.stream().allMatch(one -> facts.agent(one).is(AgentTrait.WATCHER));
     }
 
     private static Stream<Found> inGroup(Facts facts, Group group) {
         List<Primitive> members = facts.resources().primitives(group).toList();
-        return members.stream().filter(AgentPurpose::isWatcher).flatMap(watcher -> {
-            List<String> later = names(members.subList(members.indexOf(watcher), members.size()));
-            List<String> services = names(members);
+        return members.stream().filter(one -> facts.agent(one).is(AgentTrait.WATCHER)).flatMap(watcher -> {
+            List<String> later = names(facts, members.subList(members.indexOf(watcher), members.size()));
+            List<String> services = names(facts, members);
             return !later.isEmpty() ? Stream.of(needed(watcher, later, group, Optional.of(moveToEnd(group, watcher))))
                     : services.isEmpty() || !isCritical(facts, watcher) ? Stream.empty() : Stream.of(followed(watcher, services, group));
         });
     }
 
-    private static List<String> names(List<Primitive> members) {
-        return members.stream().filter(each -> !AgentPurpose.isWatcher(each)).map(Primitive::name).toList();
+    private static List<String> names(Facts facts, List<Primitive> members) {
+        return members.stream().filter(each -> !facts.agent(each).is(AgentTrait.WATCHER)).map(Primitive::name).toList();
     }
 
     private static Optional<Found> colocated(Facts facts, ColocationConstraint colocation) {

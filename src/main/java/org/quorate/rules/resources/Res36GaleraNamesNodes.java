@@ -34,7 +34,7 @@ final class Res36GaleraNamesNodes implements Rule {
             return Optional.empty();
         }
         List<String> left = facts.locations().allowed(database).stream().map(Node::name)
-                .filter(node -> AgentNeeds.replicas(database).stream().noneMatch(node::equalsIgnoreCase)).toList();
+                .filter(node -> AgentNeeds.replicas(facts.agent(database)).stream().noneMatch(node::equalsIgnoreCase)).toList();
         String harm = AgentNeeds.listsNoNode(facts, database) ? "is never promoted" : "cannot fail over to " + Names.listed(left, 3);
         return left.isEmpty() ? Optional.empty()
                 : Optional.of(Problem.of("%s %s: its node_list has %s, which %s.".formatted(database.name(), harm,

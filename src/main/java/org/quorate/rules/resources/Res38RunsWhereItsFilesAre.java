@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
+import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Prerequisite;
@@ -14,10 +16,9 @@ import org.quorate.model.Score;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
+import org.quorate.text.Names;
 
 final class Res38RunsWhereItsFilesAre implements Rule {
-
-    private static final Set<String> VOLUMES = Set.of("LVM-activate", "LVM");
 
     @Override
     public String id() {
@@ -31,24 +32,43 @@ final class Res38RunsWhereItsFilesAre implements Rule {
         Set<List<Object>> met = needs.stream().filter(need -> isTied(facts, need.user(), need.bringer()))
                 .map(Res38RunsWhereItsFilesAre::wanted).collect(Collectors.toSet());
         return needs.stream().filter(need -> !met.contains(wanted(need)))
-                .flatMap(need -> isMount(need.user()) ? volume(facts, need).stream()
-                        : isMount(need.bringer()) && facts.resources().cloneOf(need.user().name()).isEmpty() ? files(facts, need).stream()
+                .flatMap(need -> isMount(facts, need.user()) ? volume(facts, need).stream()
+                        : isMount(facts, need.bringer()) && facts.resources().cloneOf(need.user().name()).isEmpty()
+                                ? files(facts, need).stream()
                         : Stream.empty());
+    }
+
+    /// A definition outside of `/etc` is usually on shared storage.
+    @Override
+    public Optional<String> missing(Facts facts) {
+        List<Primitive> machines = facts.primitives(AgentTrait.MACHINE)
+                .filter(vm -> facts.agent(vm).owned(Asset.MACHINE).anyMatch(path -> path.startsWith("/") && !path.startsWith("/etc/")))
+                .toList();
+        if (machines.isEmpty()) {
+            return Optional.empty();
+        }
+        Set<String> mounted = Prerequisite.all(facts.topology()).map(Prerequisite::what).collect(Collectors.toSet());
+        List<String> open =
+                machines.stream().flatMap(vm -> facts.agent(vm).owned(Asset.MACHINE)).filter(path -> !mounted.contains(path)).toList();
+        return open.isEmpty() || check(facts).findAny().isPresent() ? Optional.empty()
+                : Optional.of("Whether %s is available on each node is not known: no resource mounts or monitors its directory."
+                        .formatted(Names.listed(open, 3)));
     }
 
     private static List<Object> wanted(Prerequisite need) {
         return List.of(need.user().id(), need.brought());
     }
 
-    private static boolean isMount(Primitive primitive) {
-        return primitive.agent().type().equals("Filesystem");
+    private static boolean isMount(Facts facts, Primitive primitive) {
+        return facts.agent(primitive).is(AgentTrait.MOUNT);
     }
 
     /// A mount needs its logical volume, which is active on one node.
     private static Optional<Problem> volume(Facts facts, Prerequisite need) {
         Primitive mount = need.user();
         return Optional.of(need.bringer())
-                .filter(volume -> VOLUMES.contains(volume.agent().type()) && facts.resources().cloneOf(volume.name()).isEmpty())
+                .filter(volume -> facts.agent(volume).is(AgentTrait.STORAGE) && !isMount(facts, volume)
+                        && facts.resources().cloneOf(volume.name()).isEmpty())
                 .filter(volume -> !isTied(facts, mount, volume) && mayPart(facts, mount, volume))
                 .map(volume -> colocated(facts, mount, volume, Problem.of("%s mounts %s, which %s activates, and may run on another node."
                         .formatted(mount.name(), need.what(), volume.name()), mount.id()).atValue(need.what())

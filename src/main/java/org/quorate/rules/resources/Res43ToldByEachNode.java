@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.analysis.AgentAttributes;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.ToldAttributes;
 import org.quorate.model.Bundle;
@@ -30,9 +30,9 @@ final class Res43ToldByEachNode implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.topology().all(Primitive.class).filter(AgentAttributes::isOfNetwork)
+        return facts.primitives(AgentTrait.CONNECTIVITY)
                 .filter(primitive -> !isEverywhere(facts.resources().outermost(primitive)))
-                .flatMap(primitive -> AgentAttributes.of(primitive).keySet().stream()
+                .flatMap(primitive -> facts.agent(primitive).attributes().keySet().stream()
                         .flatMap(attribute -> facts.topology().all(LocationConstraint.class)
                                 .filter(location -> ToldAttributes.asked(location).anyMatch(attribute::equals)
                                         && !isBeside(facts, location, primitive))

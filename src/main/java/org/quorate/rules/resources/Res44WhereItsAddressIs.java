@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Bundle;
@@ -26,9 +27,6 @@ final class Res44WhereItsAddressIs implements Rule {
                     "vip", "ip",
                     "address", "secondary_private_ip", "private_ip_address", "alias_ip");
 
-    /// they write an address into the DNS, from wherever they are
-    private static final Set<String> ANYWHERE = Set.of("dnsupdate", "aws-vpc-route53");
-
     @Override
     public String id() {
         return "RES-44";
@@ -40,11 +38,12 @@ final class Res44WhereItsAddressIs implements Rule {
             return Stream.empty();
         }
         List<Brought> addresses = facts.topology().all(Primitive.class)
-                .flatMap(each -> FloatingAddress.of(each).filter(Addresses::isNumeric).map(address -> new Brought(each, address)).stream())
+                .flatMap(each -> FloatingAddress.of(facts, each).filter(Addresses::isNumeric).map(address -> new Brought(each, address))
+                        .stream())
                 .toList();
         return facts.topology().all(Primitive.class)
-                .filter(each -> !each.isFenceDevice() && !each.isRemoteConnection() && !ANYWHERE.contains(each.agent().type()))
-                .filter(each -> FloatingAddress.of(each).isEmpty())
+                .filter(each -> !each.isFenceDevice() && !each.isRemoteConnection() && !facts.agent(each).is(AgentTrait.DNS))
+                .filter(each -> FloatingAddress.of(facts, each).isEmpty())
                 .flatMap(user -> user.instanceAttributes().stream().flatMap(set -> set.pairs().stream())
                         .filter(pair -> OWN.contains(pair.name())).distinct()
                         .flatMap(pair -> {

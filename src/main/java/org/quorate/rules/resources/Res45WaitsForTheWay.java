@@ -1,8 +1,8 @@
 package org.quorate.rules.resources;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Element;
 import org.quorate.model.OrderConstraint;
@@ -48,12 +48,12 @@ final class Res45WaitsForTheWay implements Rule {
     }
 
     private static boolean isProxy(Facts facts, Resource whole) {
-        return facts.resources().primitives(whole).anyMatch(part -> part.agent().type().toLowerCase(Locale.ROOT).contains("haproxy"));
+        return facts.resources().primitives(whole).anyMatch(part -> facts.agent(part).is(AgentTrait.PROXY));
     }
 
     /// Whether it is a floating address, kept where an instance of the proxy runs.
     private static boolean leadsTo(Facts facts, Resource address, Resource proxy) {
-        return facts.resources().primitives(address).allMatch(part -> FloatingAddress.of(part).isPresent())
+        return facts.resources().primitives(address).allMatch(part -> FloatingAddress.of(facts, part).isPresent())
                 && facts.colocations().all().stream().filter(each -> each.weight() > 0)
                         .anyMatch(each -> facts.resources().isIn(each.resource(), address) && facts.resources().isIn(each.with(), proxy));
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Prerequisite;
 import org.quorate.finding.Severity;
@@ -40,7 +41,8 @@ final class Res47StartsAfterWhatItUses implements Rule {
         List<OrderConstraint> orders = facts.startOrder().orders();
         return orders.stream().filter(order -> order.symmetrical().filter(CibBoolean::isFalse).isPresent()
                 && order.firstAction().orElse("start").equals("start") && order.waitingAction().equals("start"))
-                .filter(order -> facts.topology().named(Primitive.class, order.first()).filter(Mounts::isLocal).isPresent()
+                .filter(order -> facts.topology().named(Primitive.class, order.first())
+                        .filter(one -> facts.agent(one).is(AgentTrait.LOCAL_MOUNT)).isPresent()
                         && facts.colocations().areTied(order.first(), order.then())
                         && facts.resources().groupOf(order.first()).isEmpty()
                         && orders.stream().noneMatch(other -> other.then().equals(order.first())
@@ -52,9 +54,11 @@ final class Res47StartsAfterWhatItUses implements Rule {
     /// An instance of SAP goes by a virtual host name, which stands for the address of its group.
     private static Optional<Problem> sapBeforeAddress(Facts facts, Group group) {
         List<Primitive> members = facts.resources().primitives(group).toList();
-        return members.stream().filter(each -> FloatingAddress.of(each).isPresent() || each.agent().type().equals("aws-vpc-move-ip"))
+        return members.stream()
+                .filter(each -> FloatingAddress.of(facts, each).isPresent() || facts.agent(each).is(AgentTrait.ROUTED_ADDRESS))
                 .findFirst().flatMap(address -> members
-                        .subList(0, members.indexOf(address)).stream().filter(each -> each.agent().type().equals("SAPInstance")).findFirst()
+                        .subList(0, members.indexOf(address)).stream().filter(each -> facts.agent(each).is(AgentTrait.VIRTUAL_HOST))
+                        .findFirst()
                         .map(sap -> Problem.of("%s uses its virtual host name, and starts before %s has brought the address."
                                 .formatted(sap.name(), address.name()), sap.id(), address.id()).withCase("sap-address")
                                 .because("The members of %s start in their order.".formatted(group.name()))));
@@ -73,7 +77,7 @@ final class Res47StartsAfterWhatItUses implements Rule {
     private static boolean isMeant(Facts facts, Prerequisite need) {
         Resource user = facts.resources().outermost(need.user());
         // a link may point to what is not there yet
-        return !need.user().agent().type().equals("symlink") && !(user instanceof Bundle)
+        return !facts.agent(need.user()).is(AgentTrait.LINK) && !(user instanceof Bundle)
                 && (!(user instanceof Clone) || facts.resources().outermost(need.bringer()) instanceof Clone)
                 && !Collections.disjoint(facts.locations().allowed(need.user()), facts.locations().allowed(need.bringer()));
     }
@@ -97,7 +101,8 @@ final class Res47StartsAfterWhatItUses implements Rule {
     private static boolean isFreeToMove(Facts facts, Group group, Prerequisite need) {
         List<Primitive> between = facts.resources().primitives(group).dropWhile(each -> !each.equals(need.user())).skip(1)
                 .takeWhile(each -> !each.equals(need.bringer())).toList();
-        return (between.isEmpty() || !Prerequisite.isBringer(need.user()) && between.stream().allMatch(Prerequisite::isBringer))
+        return (between.isEmpty() || !Prerequisite.isBringer(facts.agent(need.user()))
+                && between.stream().map(facts::agent).allMatch(Prerequisite::isBringer))
                 && facts.startOrder().orders().stream()
                         .noneMatch(order -> order.first().equals(need.user().name()) || order.then().equals(need.user().name()));
     }

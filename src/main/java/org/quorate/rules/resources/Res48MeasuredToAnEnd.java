@@ -3,7 +3,7 @@ package org.quorate.rules.resources;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.AgentAttributes;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.ConnectionLoss;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.ToldAttributes;
@@ -26,14 +26,15 @@ final class Res48MeasuredToAnEnd implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.topology().all(Primitive.class).flatMap(watcher -> AgentAttributes.of(watcher).keySet().stream().flatMap(attribute -> {
-            if (attribute.startsWith("#health-")) {
-                return health(facts, watcher, attribute).stream();
-            }
-            // with failure_score the watcher itself fails, and takes along what runs with it
-            return AgentAttributes.isOfNetwork(watcher) && watcher.parameter("failure_score").isEmpty()
-                    ? network(facts, watcher, attribute).stream() : Stream.empty();
-        }));
+        return facts.topology().all(Primitive.class)
+                .flatMap(watcher -> facts.agent(watcher).attributes().keySet().stream().flatMap(attribute -> {
+                    if (attribute.startsWith("#health-")) {
+                        return health(facts, watcher, attribute).stream();
+                    }
+                    // with failure_score the watcher itself fails, and takes along what runs with it
+                    return facts.agent(watcher).is(AgentTrait.CONNECTIVITY) && watcher.parameter("failure_score").isEmpty()
+                            ? network(facts, watcher, attribute).stream() : Stream.empty();
+                }));
     }
 
     private static List<LocationConstraint> asking(Facts facts, String attribute) {

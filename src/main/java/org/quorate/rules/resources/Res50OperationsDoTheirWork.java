@@ -3,6 +3,7 @@ package org.quorate.rules.resources;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
@@ -15,7 +16,6 @@ import org.quorate.rules.Rule;
 final class Res50OperationsDoTheirWork implements Rule {
 
     private static final Set<String> ONCE = Set.of("start", "stop", "promote", "demote", "migrate_to", "migrate_from");
-    private static final Set<String> STORAGE = Set.of("Filesystem", "LVM", "LVM-activate", "ZFS", "Raid1", "mdraid", "VirtualDomain");
     /// a moment of load outlasts less, in milliseconds
     private static final long SHORTEST = 10_000;
 
@@ -39,7 +39,8 @@ final class Res50OperationsDoTheirWork implements Rule {
                     .withCase("recurring").at("interval", operation.interval()));
         }
         boolean isRisky = operation.name().equals("stop") && "ignore".equals(operation.options().get("on-fail"))
-                && STORAGE.contains(primitive.agent().type()) && facts.resources().cloneOf(primitive.name()).isEmpty();
+                && facts.agent(primitive).is(AgentTrait.EXCLUSIVE) && !facts.agent(primitive).is(AgentTrait.ADDRESS)
+                && facts.resources().cloneOf(primitive.name()).isEmpty();
         return !isRisky ? Optional.empty() : Optional.of(Problem
                 .of("%s may run on two nodes: a stop that fails counts as done (on-fail=ignore).".formatted(primitive.name()),
                         primitive.id()).withCase("ignored-stop").at("on-fail", "ignore"));

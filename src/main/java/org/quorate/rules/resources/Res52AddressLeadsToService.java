@@ -2,13 +2,15 @@ package org.quorate.rules.resources;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.agents.AgentPurpose;
+import org.quorate.agents.AgentTrait;
+import org.quorate.agents.Asset;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Resources;
 import org.quorate.analysis.ToldAttributes;
+import org.quorate.finding.Severity;
+import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Group;
@@ -26,15 +28,16 @@ final class Res52AddressLeadsToService implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return Stream.of(probesAlone(facts), facts.topology().all(Group.class).flatMap(group -> beforeExport(facts, group).stream()),
-                facts.colocations().all().stream().flatMap(each -> withAnyInstance(facts, each).stream())).flatMap(each -> each);
+                facts.colocations().all().stream().flatMap(each -> withAnyInstance(facts, each).stream()),
+                facts.colocations().all().stream().flatMap(each -> beforePromotion(facts, each).stream())).flatMap(each -> each);
     }
 
     /// A cloud's load balancer sends the clients to the node that answers its health probe.
     private static Stream<Problem> probesAlone(Facts facts) {
-        return facts.topology().all(Primitive.class).filter(each -> Set.of("azure-lb", "gcp-ilb").contains(each.agent().type()))
+        return facts.primitives(AgentTrait.HEALTH_PROBE)
                 .filter(probe -> facts.resources().parent(probe.name()).isEmpty() && facts.locations().allowed(probe).size() > 1
                         && facts.locations().of(probe).isEmpty()
-                        && facts.topology().all(Primitive.class).anyMatch(each -> FloatingAddress.of(each).isPresent())
+                        && facts.topology().all(Primitive.class).anyMatch(each -> FloatingAddress.of(facts, each).isPresent())
                         && facts.colocations().all().stream().noneMatch(each -> each.resources().contains(probe.name())))
                 .map(probe -> Problem.of("%s draws the load balancer's clients to its node, and no address runs with it."
                         .formatted(probe.name()), probe.id()).withCase("load-balancer"));
@@ -42,15 +45,32 @@ final class Res52AddressLeadsToService implements Rule {
 
     private static Optional<Problem> beforeExport(Facts facts, Group group) {
         List<Primitive> members = facts.resources().primitives(group).toList();
-        List<Primitive> later = members.stream().dropWhile(each -> FloatingAddress.of(each).isEmpty()).toList();
-        return later.stream().filter(each -> Set.of("exportfs", "iSCSILogicalUnit").contains(each.agent().type())).findFirst()
-                .filter(_ -> facts.topology().all(Primitive.class).noneMatch(each -> each.agent().type().equals("portblock")))
+        List<Primitive> later = members.stream().dropWhile(each -> FloatingAddress.of(facts, each).isEmpty()).toList();
+        return later.stream().filter(each -> facts.agent(each).is(AgentTrait.EXPORT)).findFirst()
+                .filter(_ -> facts.topology().all(Primitive.class).noneMatch(each -> facts.agent(each).is(AgentTrait.PORT_FILTER)))
                 .map(export -> Problem.of("%s answers clients while %s is not exported.".formatted(later.getFirst().name(), export.name()),
                         group.id())
                         .withCase("before-export").atValue(later.getFirst().name())
                         .because("It starts earlier in %s, and stops later: at each move clients can get %s."
                                 .formatted(group.name(),
-                                        export.agent().type().equals("exportfs") ? "\"Stale file handle\"" : "I/O errors")));
+                                        facts.agent(export).claims(Asset.FSID) ? "\"Stale file handle\"" : "I/O errors")));
+    }
+
+    /// A promotion that waits for the address is meant so. A DRBD device serves no clients.
+    private static Optional<Problem> beforePromotion(Facts facts, ColocationConstraint colocation) {
+        Resources resources = facts.resources();
+        return resources.find(colocation.with()).map(resources::outermost)
+                .filter(primary -> colocation.weight() > 0 && colocation.withRole().filter(Actions::isPromoted).isPresent())
+                .filter(primary -> (primary instanceof Clone clone && clone.isPromotable())
+                        || (primary instanceof Bundle bundle && bundle.isPromotable()))
+                .map(primary -> new Promotion(facts, primary)).filter(promotion -> !promotion.isOfDrbd())
+                .flatMap(promotion -> resources.find(colocation.resource()).stream().flatMap(resources::primitives)
+                        .filter(each -> facts.agent(each).claims(Asset.ADDRESS)).findFirst()
+                        .filter(address -> !promotion.isBefore(address) && !facts.startOrder().isBefore(address, promotion.promoted()))
+                        .map(address -> Problem
+                                .of("%s can start before %s is promoted. Clients can then reach a replica that takes no writes."
+                                        .formatted(address.name(), promotion.promoted().name()), address.id(), colocation.id())
+                                .withCase("before-promotion").as(Severity.INFO)));
     }
 
     /// RES-26 speaks of what waits for the promotion.
@@ -66,7 +86,7 @@ final class Res52AddressLeadsToService implements Rule {
                 && Stream.concat(each.withRole().stream(), each.role().stream()).anyMatch(Actions::isPromoted));
         return resources.find(colocation.resource()).filter(address -> !hasRoles && !(address instanceof Clone)
                 && facts.locations().of(address).stream().flatMap(ToldAttributes::asked).findAny().isEmpty()
-                && resources.primitives(address).allMatch(each -> AgentPurpose.isAddress(each.agent())
+                && resources.primitives(address).allMatch(each -> facts.agent(each).is(AgentTrait.ADDRESS)
                         && !new Promotion(facts, clone).isBefore(each)))
                 .map(address -> Problem.of("%s may lead to a replica of %s: %s names no role.".formatted(address.name(), clone.name(),
                         colocation.name()), colocation.id(), address.id()).withCase("no-role"));

@@ -1,6 +1,7 @@
 package org.quorate.rules.resources;
 
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Release;
 import org.quorate.model.CibBoolean;
@@ -22,7 +23,7 @@ final class Res54BindMountsStopAlone implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return !Release.isBefore(facts.topology(), "2.0.2") ? Stream.empty() : facts.topology().all(Primitive.class)
-                .filter(each -> each.agent().type().equals("Filesystem") && CibBoolean.isTrue(each.parameter(FORCE).orElse("true")))
+                .filter(each -> facts.agent(each).is(AgentTrait.MOUNT) && CibBoolean.isTrue(each.parameter(FORCE).orElse("true")))
                 .filter(each -> each.parameter("options").filter(options -> options.matches("(.*,)?bind(,.*)?")).isPresent())
                 .map(each -> Problem.of("A stop of the bind mount %s can kill all that uses the file system beneath it."
                         .formatted(each.name()), each.id())

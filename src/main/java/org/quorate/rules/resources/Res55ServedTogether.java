@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.agents.AgentPurpose;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Prerequisite;
@@ -34,13 +34,13 @@ final class Res55ServedTogether implements Rule {
     public Stream<Problem> check(Facts facts) {
         Lazy<List<Stack>> stacks = new Lazy<>(() -> Stack.all(facts));
         Set<Primitive> named = Prerequisite.all(facts.topology()).map(Prerequisite::bringer).collect(Collectors.toSet());
-        Set<String> spoken = facts.topology().all(Primitive.class).filter(each -> FloatingAddress.of(each).isEmpty())
+        Set<String> spoken = facts.topology().all(Primitive.class).filter(each -> FloatingAddress.of(facts, each).isEmpty())
                 .flatMap(Res44WhereItsAddressIs::ownAddresses).collect(Collectors.toSet());
         return Stream.of(
-                unused(facts, stacks, each -> AgentPurpose.isAddress(each.agent()),
-                        each -> FloatingAddress.of(each).filter(address -> !spoken.contains(address)).isPresent(), _ -> true),
-                unused(facts, stacks, each -> AgentPurpose.isStorage(each.agent()),
-                        each -> Mounts.isLocal(each) && !named.contains(each), each -> isSingle(facts, each)),
+                unused(facts, stacks, each -> facts.agent(each).is(AgentTrait.ADDRESS),
+                        each -> FloatingAddress.of(facts, each).filter(address -> !spoken.contains(address)).isPresent(), _ -> true),
+                unused(facts, stacks, each -> facts.agent(each).is(AgentTrait.STORAGE),
+                        each -> facts.agent(each).is(AgentTrait.LOCAL_MOUNT) && !named.contains(each), each -> isSingle(facts, each)),
                 facts.colocations().constraints().stream().flatMap(each -> weak(facts, each).stream())).flatMap(each -> each);
     }
 
@@ -52,7 +52,7 @@ final class Res55ServedTogether implements Rule {
         }
         List<Primitive> services = stacks.get().stream().filter(stack -> !stack.has(kind)).flatMap(stack -> stack.parts().stream())
                 .filter(each -> isService(facts, each) && mayUse.test(each)).toList();
-        return stacks.get().stream().filter(Stack::isBare)
+        return stacks.get().stream().filter(stack -> stack.isBare(facts))
                 .flatMap(stack -> stack.parts().stream().filter(each -> offered.test(each) && isFree(facts, each)).limit(1))
                 .flatMap(offer -> services.stream()
                         .filter(each -> !Collections.disjoint(facts.locations().allowed(each), facts.locations().allowed(offer))).limit(1)
@@ -61,8 +61,9 @@ final class Res55ServedTogether implements Rule {
 
     /// A program of one's own that runs once is taken for a server.
     private static boolean isService(Facts facts, Primitive primitive) {
-        return !(facts.resources().outermost(primitive) instanceof Bundle) && (AgentPurpose.isServer(primitive.agent())
-                || Set.of("systemd", "service", "lsb").contains(primitive.agent().standard()) && !AgentPurpose.isWatcher(primitive)
+        return !(facts.resources().outermost(primitive) instanceof Bundle) && (facts.agent(primitive).is(AgentTrait.SERVER)
+                || Set.of("systemd", "service", "lsb").contains(primitive.agent().standard())
+                        && !facts.agent(primitive).is(AgentTrait.WATCHER)
                         && isSingle(facts, primitive));
     }
 
@@ -86,7 +87,7 @@ final class Res55ServedTogether implements Rule {
         return Problem.of(text.formatted(offer.name(), whole.name()), offer.id(), whole.id())
                 .withCase(!(whole instanceof Clone cloned) ? "primitive" : cloned.isPromotable() ? "promotable" : "clone")
                 .because("%s runs with no service, and %s with no %s.".formatted(offer.name(), whole.name(),
-                        Mounts.isLocal(offer) ? "file system" : "address"));
+                        facts.agent(offer).is(AgentTrait.LOCAL_MOUNT) ? "file system" : "address"));
     }
 
     /// A wish that is weaker than the one to stay.
@@ -98,7 +99,8 @@ final class Res55ServedTogether implements Rule {
         return resources.find(colocation.resource()).map(resources::outermost)
                 .filter(follower -> Stickiness.of(facts, follower) > colocation.weight())
                 .filter(_ -> colocation.resources().stream().flatMap(name -> resources.find(name).stream()).map(resources::primitives)
-                        .anyMatch(parts -> parts.allMatch(each -> AgentPurpose.isAddress(each.agent()) || Mounts.isLocal(each))))
+                        .anyMatch(parts -> parts.allMatch(
+                                each -> facts.agent(each).is(AgentTrait.ADDRESS) || facts.agent(each).is(AgentTrait.LOCAL_MOUNT))))
                 .map(follower -> Problem.of("%s stays behind when %s moves: %s weighs %d, and the stickiness is %d.".formatted(
                         follower.name(), colocation.with(), colocation.name(), colocation.weight(), Stickiness.of(facts, follower)),
                         colocation.id(), follower.id()).withCase("low-score").at("score"));

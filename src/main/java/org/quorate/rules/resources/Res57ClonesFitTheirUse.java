@@ -1,9 +1,10 @@
 package org.quorate.rules.resources;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.agents.AgentPurpose;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentTrait;
+import org.quorate.agents.Asset;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Resources;
@@ -18,10 +19,6 @@ import org.quorate.rules.Rule;
 
 /// RES-46 speaks of the clones in which an agent refuses to start.
 final class Res57ClonesFitTheirUse implements Rule {
-
-    /// they look for the same thing whatever the number of the instance is
-    static final Set<String> ALIKE = Set.of("drbd", "pgsql", "pgsqlms", "mysql", "mariadb", "galera", "redis", "SAPHana",
-            "apache", "nginx", "Filesystem");
 
     @Override
     public String id() {
@@ -41,38 +38,40 @@ final class Res57ClonesFitTheirUse implements Rule {
     }
 
     private static Optional<Problem> single(Facts facts, Primitive primitive) {
-        return !AgentPurpose.isNeededOnEachNode(primitive) || facts.locations().allowed(primitive).size() < 2 ? Optional.empty()
+        return !facts.agent(primitive).is(AgentTrait.NEEDED_EVERYWHERE) || facts.locations().allowed(primitive).size() < 2
+                ? Optional.empty()
                 : Optional.of(Problem.of("%s runs on one node, and %s is needed on each: it is in no clone."
                         .formatted(primitive.name(), primitive.agent().type()), primitive.id()).withCase("not-cloned"));
     }
 
     private static Optional<Problem> cloned(Facts facts, Primitive primitive, Clone clone) {
-        String agent = primitive.agent().type();
+        AgentBehaviour agent = facts.agent(primitive);
         int nodes = facts.locations().allowed(clone).size();
         boolean isOnce = clone.meta("clone-max").flatMap(Numbers::integer).equals(Optional.of(1));
         boolean isUnique = clone.meta("globally-unique").filter(CibBoolean::isTrue).isPresent();
         String text = "";
         String caseId = "";
         String option = "clone-max";
-        if (isUnique && ALIKE.contains(agent)) {
+        if (isUnique && agent.is(AgentTrait.ANONYMOUS)) {
             caseId = "unique";
             option = "globally-unique";
-            text = "is globally-unique, and %s cannot tell its instances apart: each is found running on every node".formatted(agent);
+            text = "is globally-unique, and %s cannot tell its instances apart: each is found running on every node"
+                    .formatted(primitive.agent().type());
         } else if (isOnce) {
             caseId = "one-instance";
-            text = clone.isPromotable() && ALIKE.contains(agent) ? "has clone-max=1: there is no replica that could take over" : "";
-        } else if (agent.equals("galera") && clone.isPromotable() && clone.promotedMax() == 1) {
-            caseId = "galera";
+            text = clone.isPromotable() && agent.is(AgentTrait.ANONYMOUS) ? "has clone-max=1: there is no replica that could take over"
+                    : "";
+        } else if (agent.is(AgentTrait.MULTI_PRIMARY) && clone.isPromotable() && clone.promotedMax() == 1) {
+            caseId = "multi-primary";
             option = "promoted-max";
             text = "promotes one instance, and Galera runs only where it is promoted";
-        } else if (agent.equals("LVM-activate") && !primitive.parameter("activation_mode").equals(Optional.of("shared"))
-                && primitive.parameter("vg_access_mode").filter(mode -> mode.equals("lvmlockd") || mode.equals("system_id")).isPresent()) {
+        } else if (agent.is(AgentTrait.VOLUME_GROUP) && agent.claims(Asset.POOL)) {
             caseId = "volume-group";
             text = "activates a volume group on each node, and %s takes it for one node alone".formatted(primitive.name());
-        } else if (agent.equals("ZFS")) {
+        } else if (agent.claims(Asset.POOL)) {
             caseId = "pool";
             text = "imports the pool of %s on each node, which destroys it on shared disks".formatted(primitive.name());
-        } else if (agent.equals("IPaddr2") && !isUnique && !primitive.parameter("nic").orElse("").startsWith("lo")) {
+        } else if (agent.claims(Asset.ADDRESS) && !isUnique) {
             caseId = "address";
             text = "brings up the address of %s on each node".formatted(primitive.name());
         }
@@ -97,9 +96,10 @@ final class Res57ClonesFitTheirUse implements Rule {
 
     private static Optional<String> misfit(Facts facts, Primitive user, int promoted) {
         if (promoted != 1) {
-            return Optional.of("mounts a file system for one writer").filter(_ -> promoted > 1 && Mounts.isLocal(user));
+            return Optional.of("mounts a file system for one writer")
+                    .filter(_ -> promoted > 1 && facts.agent(user).is(AgentTrait.LOCAL_MOUNT));
         }
-        if (Mounts.isShared(user) && facts.resources().cloneOf(user.name()).isPresent()) {
+        if (facts.agent(user).is(AgentTrait.CLUSTER_MOUNT) && facts.resources().cloneOf(user.name()).isPresent()) {
             return Optional.of("is to be mounted on several nodes");
         }
         return Optional.of("needs its disk on two nodes to migrate live")

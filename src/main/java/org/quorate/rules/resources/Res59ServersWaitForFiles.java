@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.agents.AgentPurpose;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Prerequisite;
 import org.quorate.model.Primitive;
@@ -23,12 +23,12 @@ final class Res59ServersWaitForFiles implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        Set<Primitive> told = Prerequisite.all(facts.topology()).filter(need -> need.bringer().agent().type().equals("Filesystem"))
+        Set<Primitive> told = Prerequisite.all(facts.topology()).filter(need -> facts.agent(need.bringer()).is(AgentTrait.MOUNT))
                 .map(Prerequisite::user).collect(Collectors.toSet());
-        Map<String, List<Primitive>> mounts = facts.topology().all(Primitive.class).filter(Mounts::isLocal)
+        Map<String, List<Primitive>> mounts = facts.primitives(AgentTrait.LOCAL_MOUNT)
                 .collect(Collectors.groupingBy(mount -> facts.colocations().leader(mount.name())));
         return facts.topology().all(Primitive.class)
-                .filter(each -> !mounts.isEmpty() && AgentPurpose.isServer(each.agent()) && !told.contains(each))
+                .filter(each -> !mounts.isEmpty() && facts.agent(each).is(AgentTrait.SERVER) && !told.contains(each))
                 .flatMap(server -> problem(facts, server, mounts.getOrDefault(facts.colocations().leader(server.name()), List.of()))
                         .stream());
     }

@@ -3,11 +3,11 @@ package org.quorate.rules.resources;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.OwnAddresses;
-import org.quorate.model.AgentName;
 import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
@@ -24,7 +24,7 @@ final class Res60PingAsksOutside implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         List<Primitive> pings =
-                facts.topology().all(Primitive.class).filter(each -> each.agent().equals(AgentName.ocf("pacemaker", "ping")))
+                facts.primitives(AgentTrait.PING)
                         .toList();
         return pings.stream().flatMap(ping -> {
             List<String> hosts = ping.parameter("host_list").filter(list -> !list.isBlank())

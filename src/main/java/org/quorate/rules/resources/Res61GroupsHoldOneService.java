@@ -1,15 +1,16 @@
 package org.quorate.rules.resources;
 
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Group;
+import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
 final class Res61GroupsHoldOneService implements Rule {
-
-    private static final List<String> INDEPENDENT = List.of("VirtualDomain", "Xen", "iSCSITarget", "SAPDatabase", "oracle");
 
     @Override
     public String id() {
@@ -18,8 +19,9 @@ final class Res61GroupsHoldOneService implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.topology().all(Group.class).flatMap(group -> INDEPENDENT.stream()
-                .map(agent -> facts.resources().primitives(group).filter(each -> each.agent().type().equals(agent)).toList())
+        return facts.topology().all(Group.class).flatMap(group -> facts.resources().primitives(group)
+                .filter(each -> facts.agent(each).is(AgentTrait.INDEPENDENT))
+                .collect(Collectors.groupingBy(Primitive::agent, LinkedHashMap::new, Collectors.toList())).values().stream()
                 .filter(alike -> alike.size() > 1 && facts.startOrder().isBefore(alike.getFirst(), alike.getLast()))
                 .map(alike -> Problem.of("%s is stopped whenever %s stops, fails or is deleted: it stands after it in %s."
                         .formatted(alike.getLast().name(), alike.getFirst().name(), group.name()), group.id())));

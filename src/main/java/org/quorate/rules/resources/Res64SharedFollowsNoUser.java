@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Severity;
 import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.OrderConstraint;
@@ -40,12 +41,22 @@ final class Res64SharedFollowsNoUser implements Rule {
                     .filter(other -> !other.equals(leader) && !facts.startOrder().isBefore(leader, other)
                             && !facts.startOrder().isBefore(other, leader))
                     .map(Resource::name).toList();
-            return others.isEmpty() ? Optional.empty()
+            return others.isEmpty() ? alone(facts, reversed, leader)
                     : Optional.of(Problem.of("When %s can run nowhere, %s stops too, and with it %s.".formatted(leader.name(),
                             reversed.resource(), Names.listed(others, 3)), reversed.id())
                             .because("%s ties %s to %s, which needs it: the colocation may be the wrong way round."
                                     .formatted(reversed.name(), reversed.resource(), leader.name())));
         });
+    }
+
+    /// Without other users, only the resource that the leader needs is stopped.
+    private static Optional<Problem> alone(Facts facts, ColocationConstraint reversed, Resource leader) {
+        return single(facts, reversed.resource())
+                .filter(needed -> !facts.colocations().followed(facts.resources().outermost(leader))
+                        .contains(facts.resources().outermost(needed)))
+                .map(needed -> Problem.of("%s stops when %s is disabled or cannot run, although %s starts first."
+                        .formatted(needed.name(), leader.name(), needed.name()), reversed.id()).as(Severity.INFO)
+                        .because("%s points in the opposite direction to the ordering constraint.".formatted(reversed.name())));
     }
 
     /// an address follows a clone on purpose

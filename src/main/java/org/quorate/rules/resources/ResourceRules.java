@@ -74,6 +74,8 @@ public final class ResourceRules {
                 new Res61GroupsHoldOneService(),
                 new Res62SapRecovers(),
                 new Res63AnotherCanBePromoted(),
-                new Res64SharedFollowsNoUser());
+                new Res64SharedFollowsNoUser(),
+                new Res65DependentsCanFollow(),
+                new Res66StateStaysWithTheHost());
     }
 }

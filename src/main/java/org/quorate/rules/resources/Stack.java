@@ -14,8 +14,7 @@ import org.jgrapht.Graph;
 import org.jgrapht.alg.connectivity.ConnectivityInspector;
 import org.jgrapht.graph.DefaultEdge;
 import org.jgrapht.graph.Pseudograph;
-import org.quorate.agents.AgentPurpose;
-import org.quorate.analysis.AgentAttributes;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Resources;
 import org.quorate.model.Clone;
@@ -54,8 +53,8 @@ record Stack(List<Primitive> parts) {
     }
 
     /// Whether it has only what others are to use, and what watches that.
-    boolean isBare() {
-        return parts.stream().allMatch(each -> AgentPurpose.isAddress(each.agent()) || AgentPurpose.isStorage(each.agent())
-                || AgentPurpose.isWatcher(each) || AgentAttributes.isOfNetwork(each));
+    boolean isBare(Facts facts) {
+        return parts.stream().allMatch(each -> facts.agent(each).is(AgentTrait.ADDRESS) || facts.agent(each).is(AgentTrait.STORAGE)
+                || facts.agent(each).is(AgentTrait.WATCHER) || facts.agent(each).is(AgentTrait.CONNECTIVITY));
     }
 }

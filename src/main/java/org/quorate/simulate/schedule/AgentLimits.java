@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.AgentDemand;
 import org.quorate.analysis.AgentNeeds;
 import org.quorate.analysis.Facts;
@@ -49,7 +49,7 @@ final class AgentLimits {
     }
 
     private static Optional<Reason> refusal(Facts facts, Primitive primitive) {
-        if (!facts.fencing().isEnabled() && facts.agent(primitive).is(Trait.NEEDS_FENCING)) {
+        if (!facts.fencing().isEnabled() && facts.agent(primitive).is(AgentTrait.NEEDS_FENCING)) {
             return Optional.of(Reason.REFUSED);
         }
         if (AgentNeeds.isTakenAsUnnotified(facts, primitive)) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Info;
 import org.quorate.model.NvSet;
@@ -30,7 +30,7 @@ public record Pinged(String address, List<String> by, List<String> lost) {
     }
 
     public static List<Pinged> of(Facts facts, Info info) {
-        List<Primitive> pings = facts.primitives(Trait.PING).toList();
+        List<Primitive> pings = facts.primitives(AgentTrait.PING).toList();
         return pings.stream().flatMap(Pinged::hosts).distinct().map(address -> {
             List<Primitive> asking = pings.stream().filter(ping -> hosts(ping).anyMatch(address::equals)).toList();
             Topology silent = facts.topology()

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.quorate.agents.Trait;
+import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
@@ -55,7 +55,7 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
     }
 
     private static Optional<String> ofStorage(Facts facts) {
-        List<String> devices = facts.primitives(Trait.MOUNT)
+        List<String> devices = facts.primitives(AgentTrait.MOUNT)
                 .flatMap(service -> service.parameter("device").stream()).filter(device -> !device.startsWith("/dev/drbd")).distinct()
                 .toList();
         if (facts.topology().all(SharedStorage.class).findAny().isPresent()) {

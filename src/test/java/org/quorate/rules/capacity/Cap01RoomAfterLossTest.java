@@ -1,5 +1,7 @@
 package org.quorate.rules.capacity;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -58,5 +60,13 @@ class Cap01RoomAfterLossTest {
         Designs designs = Designs.cluster().nodes(2).capacity("node1", "memory", "10").capacity("node2", "memory", "10");
         RuleVerdict.of(rule, designs.resource("A").demand("A", "memory", "6").resource("B").demand("B", "memory", "6"))
                 .finds("Without node1 there is no room for B.");
+    }
+
+    @Test
+    void aMachineWithoutASizeMayNotFit() {
+        Designs sized = Designs.cluster().nodes(2).capacity("node1", "memory", "8").capacity("node2", "memory", "8").guest("a", "guest-a")
+                .demand("a", "memory", "3");
+        assertThat(rule.missing(sized.facts())).isEmpty();
+        assertThat(rule.missing(sized.guest("b", "guest-b").facts())).isPresent();
     }
 }

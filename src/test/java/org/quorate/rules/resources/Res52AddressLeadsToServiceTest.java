@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
@@ -37,7 +38,9 @@ class Res52AddressLeadsToServiceTest {
         Design promotable = design.meta("c", "promotable", "true").design();
         assertThat(rule.check(Facts.of(promotable.topology())).map(Problem::message)).singleElement().asString()
                 .startsWith("ip may lead to a replica of c");
-        RuleVerdict.of(rule, ResourceRemedy.runBesidePromoted("ip", "c").apply(promotable)).findsNothing();
+        Design beside = ResourceRemedy.runBesidePromoted("ip", "c").apply(promotable);
+        RuleVerdict.of(rule, beside).as(Severity.INFO);
+        RuleVerdict.of(rule, ResourceRemedy.startAfterPromotion("ip", "c").apply(beside)).findsNothing();
     }
 
     private static Designs serving(String agent) {

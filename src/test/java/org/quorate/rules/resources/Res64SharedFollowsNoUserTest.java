@@ -2,6 +2,7 @@ package org.quorate.rules.resources;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.finding.Severity;
 import org.quorate.rules.RuleVerdict;
 
 class Res64SharedFollowsNoUserTest {
@@ -25,8 +26,8 @@ class Res64SharedFollowsNoUserTest {
     }
 
     @Test
-    void nobodyElseLosesAnything() {
-        RuleVerdict.of(rule, shared().colocation("fs", "web", "INFINITY")).findsNothing();
-        RuleVerdict.of(rule, shared().order("fs", "mail").order("web", "mail").colocation("fs", "web", "INFINITY")).findsNothing();
+    void withoutOtherUsersItIsAnInfo() {
+        RuleVerdict.of(rule, shared().colocation("fs", "web", "INFINITY")).about("col-fs-web").as(Severity.INFO);
+        RuleVerdict.of(rule, shared().order("fs", "mail").order("web", "mail").colocation("fs", "web", "INFINITY")).as(Severity.INFO);
     }
 }

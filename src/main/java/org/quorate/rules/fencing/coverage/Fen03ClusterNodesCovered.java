@@ -1,5 +1,6 @@
 package org.quorate.rules.fencing.coverage;
 
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
@@ -19,6 +20,11 @@ final class Fen03ClusterNodesCovered implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.nodes().clusterNodes().stream().filter(facts.fencing()::leavesOut)
                 .map(node -> problem(facts, node));
+    }
+
+    @Override
+    public Optional<String> missing(Facts facts) {
+        return facts.fencingMatrix().unconfirmed(node -> node.kind() == Node.Kind.CLUSTER).filter(_ -> check(facts).findAny().isEmpty());
     }
 
     private static Problem problem(Facts facts, Node node) {

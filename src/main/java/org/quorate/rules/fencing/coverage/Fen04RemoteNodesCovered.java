@@ -1,5 +1,6 @@
 package org.quorate.rules.fencing.coverage;
 
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
@@ -20,6 +21,11 @@ final class Fen04RemoteNodesCovered implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.nodes().of(Node.Kind.REMOTE).filter(facts.fencing()::leavesOut)
                 .map(node -> problem(facts, node));
+    }
+
+    @Override
+    public Optional<String> missing(Facts facts) {
+        return facts.fencingMatrix().unconfirmed(node -> node.kind() == Node.Kind.REMOTE).filter(_ -> check(facts).findAny().isEmpty());
     }
 
     private static Problem problem(Facts facts, Node node) {

@@ -38,7 +38,7 @@ final class Fen15AddressAndLogin implements Rule {
     }
 
     private static List<String> lacking(FenceDevice device) {
-        return FenceLogin.lacking(device.primitive()).stream().map(FenceLogin::word).toList();
+        return FenceLogin.lacking(device).stream().map(FenceLogin::word).toList();
     }
 
     private static Optional<String> drawnAddress(Facts facts, FenceDevice device) {

@@ -1,8 +1,8 @@
 package org.quorate.rules.fencing.devices;
 
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.rules.Problem;
@@ -19,7 +19,7 @@ final class Fen36FabricNotForRemotes implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.nodes().of(Node.Kind.REMOTE).flatMap(remote -> facts.fencing().devices().stream()
-                .filter(device -> FenceAgent.isUnfencedOnTarget(device.primitive().agent().type())
+                .filter(device -> device.behaviour().is(AgentTrait.RESERVATION)
                         && device.reach(remote.name()) == FenceDevice.Reach.YES)
                 .map(device -> FenceRemedy.offerRemoval(Problem.of(device.name() + " names the remote node " + remote.name() + ", which cannot unfence itself.",
                         device.primitive().id(), remote.element()).atValue(remote.name()), facts, device, remote.name())));

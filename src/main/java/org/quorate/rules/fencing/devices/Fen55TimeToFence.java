@@ -32,7 +32,7 @@ final class Fen55TimeToFence implements Rule {
 
     private static Optional<Problem> problem(Facts facts, FenceDevice device) {
         FenceTimeouts.Limit limit = facts.fenceTimeouts().ofPacemaker(device);
-        return Platform.of(device.primitive()).filter(cloud -> limit.millis() < cloud.fencing())
+        return Platform.of(device.behaviour()).filter(cloud -> limit.millis() < cloud.fencing())
                 .map(cloud -> Problem.of("Fencing by %s is given up after %s, and %s asks for %s.".formatted(device.name(),
                         Durations.seconds(limit.millis()), cloud.title(), Durations.seconds(cloud.fencing())), device.primitive().id())
                         .withCase("cloud").at(limit.option())

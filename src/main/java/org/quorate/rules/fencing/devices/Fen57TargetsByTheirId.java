@@ -8,6 +8,7 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FencePlug;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Platform;
+import org.quorate.finding.Severity;
 import org.quorate.model.VirtualMachine;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
@@ -22,21 +23,36 @@ final class Fen57TargetsByTheirId implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.fencing().devices().stream().filter(FenceDevice::enabled).flatMap(device -> problem(facts, device).stream());
+        return facts.fencing().devices().stream().filter(FenceDevice::enabled)
+                .flatMap(device -> problem(facts, device).or(() -> withDomain(facts, device)).stream());
     }
 
     @Override
     public Optional<String> missing(Facts facts) {
-        return facts.fencing().devices().stream().filter(device -> (Platform.of(device.primitive()).isPresent()
+        return facts.fencing().devices().stream().filter(device -> (Platform.of(device.behaviour()).isPresent()
                 || facts.topology().all(VirtualMachine.class).findAny().isEmpty())
-                && facts.nodes().clusterNodes().stream().allMatch(node -> device.asksForNameOf(node.name())))
+                && targets(facts, device).anyMatch(device::asksForNameOf))
                 .findFirst().filter(_ -> check(facts).findAny().isEmpty())
                 .map(device -> "Whether the virtual machines are called as the nodes is not known. If not, %s needs pcmk_host_map."
                         .formatted(device.name()));
     }
 
+    private static Stream<String> targets(Facts facts, FenceDevice device) {
+        return device.listed() ? device.targets().stream() : facts.nodes().clusterNodes().stream().map(Node::name);
+    }
+
+    /// A cloud's name for a virtual machine rarely includes a DNS domain.
+    private static Optional<Problem> withDomain(Facts facts, FenceDevice device) {
+        List<String> nodes = targets(facts, device).filter(node -> node.contains(".") && device.asksForNameOf(node))
+                .filter(node -> Platform.of(device.behaviour()).isPresent()).toList();
+        return nodes.isEmpty() ? Optional.empty()
+                : Optional.of(Problem.of("%s probably cannot fence %s: it looks for a virtual machine with the node's full name."
+                        .formatted(device.name(), Names.listed(nodes, 3)), device.primitive().id()).as(Severity.WARNING).at("pcmk_host_map")
+                        .because("The name includes a domain, and pcmk_host_map gives no other name."));
+    }
+
     private static Optional<Problem> problem(Facts facts, FenceDevice device) {
-        List<String> missed = (device.listed() ? device.targets().stream() : facts.nodes().clusterNodes().stream().map(Node::name))
+        List<String> missed = targets(facts, device)
                 .filter(node -> FencePlug.missed(device, node).isPresent()).toList();
         return missed.stream().findFirst().flatMap(node -> FencePlug.missed(device, node))
                 .map(plug -> Problem.of("%s cannot fence %s: %s needs %s.".formatted(device.name(), Names.listed(missed, 3),

@@ -30,6 +30,7 @@ public final class FenceDeviceRules {
                 new Fen55TimeToFence(),
                 new Fen57TargetsByTheirId(),
                 new Fen58AgentsAcceptTheirValues(),
-                new Fen59DevicesAnswer());
+                new Fen59DevicesAnswer(),
+                new Fen63NotByAFloatingAddress());
     }
 }

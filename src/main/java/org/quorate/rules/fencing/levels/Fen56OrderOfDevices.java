@@ -41,7 +41,7 @@ final class Fen56OrderOfDevices implements Rule {
     /// Whether it fences the node: those of SBD and of clouds do without a list, and of others nobody knows.
     private static boolean isSure(FenceDevice device, Node node) {
         return device.reach(node.name()) == FenceDevice.Reach.YES || device.agent() == FenceAgent.SBD
-                || Platform.of(device.primitive()).isPresent();
+                || Platform.of(device.behaviour()).isPresent();
     }
 
     private static boolean switchesOff(FenceDevice device) {

@@ -18,6 +18,7 @@ public final class LevelRules {
                 new Fen24AllOutletsInOneLevel(),
                 new Fen25ControllerSharesPower(),
                 new Fen26PathApartFromLinks(),
-                new Fen56OrderOfDevices());
+                new Fen56OrderOfDevices(),
+                new Fen62AllDisksInOneLevel());
     }
 }

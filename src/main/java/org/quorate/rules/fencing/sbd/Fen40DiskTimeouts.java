@@ -3,6 +3,7 @@ package org.quorate.rules.fencing.sbd;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
@@ -58,7 +59,7 @@ final class Fen40DiskTimeouts implements Rule {
     /// Nothing says how old the agent is where the CIB does not name its Pacemaker.
     private static Problem reminded(Facts facts, List<FenceDevice> devices, Problem problem) {
         boolean unknown = facts.topology().cluster().property("dc-version").isEmpty() && devices.stream().map(FenceDevice::primitive)
-                .anyMatch(device -> device.agent().type().equals("fence_sbd") && device.parameter("disable_timeout").isEmpty());
+                .anyMatch(device -> facts.agent(device).is(AgentTrait.OWN_TIMEOUT) && device.parameter("disable_timeout").isEmpty());
         return unknown ? problem.because("The fence_sbd of fence-agents before 4.7 also gives up after its own power_timeout.") : problem;
     }
 

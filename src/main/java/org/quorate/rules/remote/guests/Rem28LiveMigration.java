@@ -3,6 +3,7 @@ package org.quorate.rules.remote.guests;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.model.CibBoolean;
@@ -36,9 +37,9 @@ final class Rem28LiveMigration implements Rule {
 
     /// Nobody says whether machines are to be moved live. One that several nodes can start has its disks on all of them.
     private static Stream<Problem> restarted(Facts facts) {
-        List<Primitive> machines = facts.topology().all(Primitive.class).filter(each -> each.agent().type().equals("VirtualDomain"))
+        List<Primitive> machines = facts.primitives(AgentTrait.LIBVIRT)
                 // containers cannot be moved live
-                .filter(each -> each.parameter("hypervisor").filter(hypervisor -> hypervisor.startsWith("lxc")).isEmpty())
+                .filter(each -> !facts.agent(each).is(AgentTrait.CONTAINER))
                 .filter(each -> NvSet.text(each.metaAttributes(), MIGRATE)
                         .or(() -> NvSet.text(facts.topology().cluster().resourceDefaults(), MIGRATE)).isEmpty())
                 .filter(each -> facts.resources().outermost(each).equals(each) && facts.locations().allowedClusterNodes(each).size() > 1)

@@ -1,6 +1,7 @@
 package org.quorate.rules.remote.guests;
 
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Remote;
 import org.quorate.rules.Problem;
@@ -16,8 +17,7 @@ final class Rem32NoContainerGuests implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.remotes().stream().map(Remote::resource).filter(vm -> vm.guestNode().isPresent())
-                .filter(vm -> vm.parameter("hypervisor").filter(uri -> uri.startsWith("lxc")).isPresent()
-                        || vm.agent().type().equals("lxc"))
+                .filter(vm -> facts.agent(vm).is(AgentTrait.CONTAINER))
                 .map(vm -> Problem.of("Guest node " + vm.guestNode().orElseThrow() + " is a container.", vm.id()).at("hypervisor"));
     }
 }

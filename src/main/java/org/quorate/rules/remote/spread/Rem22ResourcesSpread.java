@@ -8,8 +8,8 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Preferences;
 import org.quorate.finding.Severity;
 import org.quorate.model.Clone;
-import org.quorate.model.ColocationConstraint;
 import org.quorate.model.LocationConstraint;
+import org.quorate.model.Numbers;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.rules.Problem;
@@ -26,9 +26,15 @@ final class Rem22ResourcesSpread implements Rule {
     public Stream<Problem> check(Facts facts) {
         boolean remotes = facts.nodes().all().stream().anyMatch(node -> !node.isClusterNode());
         return !remotes || !facts.locations().isSymmetric() ? Stream.empty() : facts.resources().topLevel()
-                .filter(resource -> !(resource instanceof Clone) && facts.resources().primitives(resource)
+                .filter(resource -> !isOnEveryNode(facts, resource) && facts.resources().primitives(resource)
                         .noneMatch(Preferences::runsOnClusterNodesOnly))
                 .flatMap(resource -> problem(facts, resource).stream());
+    }
+
+    /// A clone without roles and without a lower limit is meant for all nodes. Other clones leave the choice of nodes to Pacemaker.
+    private static boolean isOnEveryNode(Facts facts, Resource resource) {
+        return resource instanceof Clone clone && !clone.isPromotable()
+                && clone.meta("clone-max").flatMap(Numbers::integer).filter(most -> most < facts.nodes().all().size()).isEmpty();
     }
 
     private static Optional<Problem> problem(Facts facts, Resource resource) {

@@ -61,4 +61,12 @@ class Rem22ResourcesSpreadTest {
         RuleVerdict.of(rule, prefers.location("A", "r1", "50")).findsNothing();
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").resource("A").confine("A", "node1")).findsNothing();
     }
+
+    @Test
+    void aCloneThatLeavesTheChoiceOfNodesToPacemaker() {
+        Designs cloned = Designs.cluster().nodes(2).remote("remote1").resource("db", "ocf:pacemaker:Stateful").clone("dbs", "db");
+        RuleVerdict.of(rule, cloned).findsNothing();
+        RuleVerdict.of(rule, cloned.meta("dbs", "clone-max", "2")).about("dbs");
+        RuleVerdict.of(rule, cloned.meta("dbs", "clone-max", "3").meta("dbs", "promotable", "true")).about("dbs");
+    }
 }

@@ -1,7 +1,7 @@
 package org.quorate.agents;
 
 /// A property that the catalogue gives an agent with the statement `is`.
-public enum Trait {
+public enum AgentTrait {
     /// brings an address to a node, or routes clients to it
     ADDRESS,
     /// refuses an address with a prefix length

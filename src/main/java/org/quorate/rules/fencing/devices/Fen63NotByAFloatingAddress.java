@@ -1,0 +1,70 @@
+package org.quorate.rules.fencing.devices;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
+import org.quorate.agents.Asset;
+import org.quorate.analysis.Addresses;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.Node;
+import org.quorate.model.Primitive;
+import org.quorate.rules.Problem;
+import org.quorate.rules.Rule;
+import org.quorate.simulate.sweep.NodeReturn;
+import org.quorate.simulate.whatif.WhatIf;
+
+/// Finds fence devices that need an address which the cluster itself moves. FEN-59 reports a BMC with such an address.
+final class Fen63NotByAFloatingAddress implements Rule {
+
+    @Override
+    public String id() {
+        return "FEN-63";
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        return facts.fencing().devices().stream().filter(device -> facts.fencing().isEnabled() && device.enabled())
+                .filter(device -> device.agent() != FenceAgent.CONTROLLER)
+                .flatMap(device -> addresses(facts, device).flatMap(address -> problem(facts, device, address).stream()));
+    }
+
+    /// The resources whose address a parameter of the device names, on its own or in a URL.
+    private static Stream<Primitive> addresses(Facts facts, FenceDevice device) {
+        Set<String> named = device.primitive().instanceAttributes().stream().flatMap(set -> set.pairs().stream())
+                .filter(pair -> !pair.name().startsWith("pcmk_")).flatMap(pair -> pair.text().stream())
+                .map(text -> text.replaceFirst("^\\w+://(?:\\[([^]]*)]|([^:/]*)).*", "$1$2")).map(Addresses::plain)
+                .collect(Collectors.toSet());
+        return facts.keep(Owners.class, "", () -> new Owners(facts.primitives(AgentTrait.ADDRESS).toList())).all().stream()
+                .filter(each -> facts.agent(each).owned(Asset.ADDRESS).map(Addresses::plain).anyMatch(named::contains));
+    }
+
+    private record Owners(List<Primitive> all) {
+    }
+
+    private static Optional<Problem> problem(Facts facts, FenceDevice device, Primitive address) {
+        List<Node> targets = facts.fencingMatrix().byDevice()
+                .filter(row -> !row.possible().isEmpty() && row.possible().stream().allMatch(way -> way.uses(device.name())))
+                .map(FencingMatrix.ByDevice::node).toList();
+        String lead = "%s connects to the floating IP address %s".formatted(device.name(), address.name());
+        Optional<Node> holder = targets.stream().filter(node -> facts.locations().allows(address, node)).findFirst();
+        if (holder.isPresent()) {
+            return Optional.of(Problem.of("%s, which can be down with its target %s.".formatted(lead, holder.get().name()),
+                    device.primitive().id(), address.id()).withCase("on-target"));
+        }
+        if (!device.primitive().meta("provides").equals(Optional.of("unfencing"))) {
+            return Optional.empty();
+        }
+        WhatIf whatIf = WhatIf.of(facts);
+        return targets.stream()
+                .filter(node -> whatIf.refusal().isEmpty() && NodeReturn.of(facts, whatIf, node).interrupted().contains(address.name()))
+                .findFirst()
+                .map(node -> Problem.of("%s, which moves just when %s returns and must be unfenced.".formatted(lead, node.name()),
+                        device.primitive().id(), address.id()).withCase("moves"));
+    }
+}

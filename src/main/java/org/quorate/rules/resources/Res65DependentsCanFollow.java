@@ -1,0 +1,78 @@
+package org.quorate.rules.resources;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Actions;
+import org.quorate.analysis.Colocations;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.finding.Severity;
+import org.quorate.model.Bundle;
+import org.quorate.model.Clone;
+import org.quorate.model.Design;
+import org.quorate.model.Group;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+import org.quorate.rules.Problem;
+import org.quorate.rules.ResourceRemedy;
+import org.quorate.rules.Rule;
+import org.quorate.simulate.Placement;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.text.Names;
+
+/// Compares the nodes of a dependent with those of its primary, and asks the scheduler whether the primary goes on without it.
+final class Res65DependentsCanFollow implements Rule {
+
+    @Override
+    public String id() {
+        return "RES-65";
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        return facts.resources().topLevel().filter(each -> each instanceof Primitive || each instanceof Group)
+                .flatMap(dependent -> facts.colocations().bonds(dependent).stream().filter(Colocations.Bond::together)
+                        .flatMap(bond -> problem(facts, dependent, bond).stream()).limit(1));
+    }
+
+    private static Optional<Problem> problem(Facts facts, Resource dependent, Colocations.Bond bond) {
+        Resource primary = bond.with();
+        boolean isPromoted = bond.constraint().withRole().filter(Actions::isPromoted).isPresent();
+        List<Node> usable = facts.locations().allowed(dependent);
+        List<Node> beyond = facts.colocations().places(primary, facts.locations()).stream().filter(node -> !usable.contains(node)).toList();
+        // No node is left when all cluster nodes fail. RES-28 reports a resource that has only one node.
+        boolean isMoot = usable.containsAll(facts.nodes().clusterNodes())
+                || (!isPromoted && usable.size() == 1 && usable.getFirst().kind() != Node.Kind.GUEST);
+        if (beyond.isEmpty() || isMoot || (!isPromoted && (primary instanceof Clone || primary instanceof Bundle))
+                || !runs(facts, Placement.estimate(facts), dependent, false)) {
+            return Optional.empty();
+        }
+        Placement after = Placement.estimate(withBans(facts, primary, usable));
+        if (!runs(facts, after, primary, isPromoted) || runs(facts, after, dependent, false)) {
+            return Optional.empty();
+        }
+        Problem problem = Problem.of("%s stops when %s %s %s, where %s cannot run.".formatted(dependent.name(), primary.name(),
+                isPromoted ? "is promoted on" : "moves to", Names.listed(beyond.stream().map(Node::name).toList(), 3), dependent.name()),
+                dependent.id(), bond.constraint().id())
+                .because("%s colocates the two resources, but their location constraints differ.".formatted(bond.constraint().name()));
+        return Optional.of(isPromoted ? problem : problem.as(Severity.INFO));
+    }
+
+    /// The cluster after the primary has failed on each of some nodes.
+    private static Facts withBans(Facts facts, Resource primary, List<Node> nodes) {
+        Design design = Design.EMPTY.withTopology(facts.topology());
+        for (Node node : nodes) {
+            if (facts.locations().allows(primary, node)) {
+                design = ResourceRemedy.ban(primary.name(), node.name()).apply(design);
+            }
+        }
+        return Facts.of(design.topology());
+    }
+
+    private static boolean runs(Facts facts, Placement placement, Resource resource, boolean promoted) {
+        return facts.resources().primitives(resource)
+                .allMatch(part -> placement.nodes().keySet().stream().filter(instance -> Assignment.resource(instance).equals(part.name()))
+                        .anyMatch(instance -> promoted ? placement.promoted().contains(instance) : placement.node(instance).isPresent()));
+    }
+}

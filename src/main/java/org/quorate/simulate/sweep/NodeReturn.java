@@ -1,0 +1,39 @@
+package org.quorate.simulate.sweep;
+
+import java.util.List;
+import java.util.Set;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Part;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.WhatIf;
+
+/// The resources that are interrupted when a node returns after a failure.
+///
+/// @param interrupted instances that ran during the failure and now move, restart, stop or are demoted. Fence devices are left out.
+public record NodeReturn(String node, List<String> interrupted) {
+
+    private static final Set<Outcome.Turn> INTERRUPTING =
+            Set.of(Outcome.Turn.MOVED, Outcome.Turn.RESTARTED, Outcome.Turn.LOST, Outcome.Turn.DEMOTED);
+
+    public NodeReturn {
+        interrupted = List.copyOf(interrupted);
+    }
+
+    /// Tries each cluster node and remote node.
+    public static List<NodeReturn> ofAll(Facts facts, WhatIf whatIf) {
+        return facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST).map(node -> of(facts, whatIf, node)).toList();
+    }
+
+    /// Fails a node, lets the cluster recover, and brings the node back.
+    public static NodeReturn of(Facts facts, WhatIf whatIf, Node node) {
+        Part part = Part.of(node.machine().orElse(node.element()));
+        Outcome back = whatIf.play(List.of(List.of(new Event.Fail(part)), List.of(new Event.Return(part)))).getLast();
+        return new NodeReturn(node.name(),
+                back.fates().stream().filter(fate -> fate.from().isPresent() && INTERRUPTING.contains(fate.turn()))
+                        .filter(fate -> facts.topology().named(Primitive.class, fate.resource()).filter(Primitive::isFenceDevice).isEmpty())
+                        .map(Outcome.Fate::instance).toList());
+    }
+}

@@ -1,0 +1,58 @@
+package org.quorate.profile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.cli.Answer;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.rules.Rules;
+
+class OwnAgentsTest {
+
+    private static final String DESIGN = """
+            quorate: 2
+            settings: {profile: team.yaml}
+            topology:
+              hosts: [{name: node1..node3}]
+            cluster:
+              nodes: [{node: node1..node3}]
+              resources:
+                - {primitive: power, agent: "stonith:fence_shop", parameters: {machines: node1}}
+            """;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void checkAndSimulateReadTheTargetsThatTheProfileNames() throws IOException {
+        String design = Files.writeString(folder.resolve("shop.yaml"), DESIGN).toString();
+        Files.writeString(folder.resolve("team.yaml"), "severities: {NET-05: off}");
+        assertThat(Answer.to("check", design).places("FEN-03")).isEmpty();
+        assertThat(Answer.to("simulate", design, "--fail", "node2").lines("unfenced")).isEmpty();
+
+        Files.writeString(folder.resolve("team.yaml"), "quorate: 3\nagents:\n  fence_shop: cuts power chassis; targets machines\n");
+        assertThat(Answer.to("check", design).places("FEN-03")).hasSize(2);
+        assertThat(Answer.to("simulate", design, "--fail", "node2").lines("unfenced")).hasSize(1);
+    }
+
+    @Test
+    void aFullAgentNameAndPlaceholdersNeedNoQuotes() throws UnusableFileException {
+        assertThat(ProfileText.parse("p", "quorate: 3\nagents:\n  ocf:shop:vip: owns address {ip}\n", Rules.standard()).agents())
+                .isEqualTo(Map.of("ocf:shop:vip", "owns address {ip}"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"agents: {a: is server}", "quorate: 4", "quorate: 3\nagents: {a: is nothing}",
+            "quorate: 3\nagents: {a: [is server]}"})
+    void aMistakeIsRefused(String profile) {
+        assertThatThrownBy(() -> ProfileText.parse("p", profile, Rules.standard())).isInstanceOf(UnusableFileException.class);
+    }
+}
