@@ -21,10 +21,13 @@ import org.quorate.layout.Containment;
 import org.quorate.layout.Packing;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
+import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Names;
 import org.quorate.model.Primitive;
+import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Edit;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ScenarioRun;
@@ -305,6 +308,14 @@ class StandingsTest {
         assertThat(Stream.of("fence-node2", "fence-pdu-b1").map(name -> says(rack, name))).containsOnly("as it was");
         assertThat(says(at(play("host:node1"), 0), "fence-node1")).as("its controller lives").isEqualTo("as it was");
         assertThat(says(at(play("rack-a", "return:rack-a"), 0), "fence-node1")).isEqualTo("as it was");
+    }
+
+    @Test
+    void aMachineWithoutASizeIsNotCountedAsEmpty() {
+        Design unsized = Edit.put("", design.topology().all(VirtualMachine.class)
+                .map(vm -> Components.with(vm, "memory", Optional.empty())).toList()).apply(design);
+        Scene scene = new Scene(unsized, Facts.of(unsized.topology()), arrangement, List.of());
+        assertThat(texts(Stream.of(new Drawing(scene, FONTS).group(box("host:node1"), View.at(1))))).contains("? / 64 GiB");
     }
 
     @Test

@@ -32,8 +32,9 @@ class FormsTest {
     /// Records that one field shows as a whole.
     private static final Set<Class<?>> WHOLE = Set.of(ElementId.class, Foreign.class, Foreign.Fragment.class, AgentName.class, Score.class,
             Value.Absent.class);
-    /// Edited elsewhere: elements by their own forms, the picture on the canvas.
-    private static final Map<Class<?>, Set<String>> ELSEWHERE = Map.of(Topology.class, Set.of("elements"), Design.class, Set.of("diagram"));
+    /// Edited elsewhere: elements by their own forms, the picture on the canvas, own agents in the profile.
+    private static final Map<Class<?>, Set<String>> ELSEWHERE =
+            Map.of(Topology.class, Set.of("elements", "ownAgents"), Design.class, Set.of("diagram"));
 
     private final Set<Class<?>> records = new LinkedHashSet<>();
     private final List<Form<?>> forms = new Forms().all();
