@@ -10,6 +10,7 @@ import org.quorate.designfile.yaml.Place;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.NamedText;
 import org.quorate.rules.Checker;
@@ -19,9 +20,6 @@ import org.quorate.rules.Rules;
 /// settles both. Other rules wait until the design is whole.
 final class Misspelt {
 
-    private static final Set<String> RULES =
-            Set.of("FEN-09", "FEN-21", "NET-15", "OPS-02", "OPS-09", "OPS-11", "RES-04", "RES-05", "RES-20", "RES-40");
-
     private Misspelt() {
     }
 
@@ -29,7 +27,7 @@ final class Misspelt {
         Draft draft = DesignText.draft(text.text());
         List<FileProblem> words =
                 draft.rest().stream().flatMap(rest -> new Checker(Rules.standard()).check(rest.design()).findings().stream()
-                        .filter(finding -> RULES.contains(finding.rule()) && !speaksOf(draft.lost(), finding))
+                        .filter(finding -> finding.has(Trait.MISSPELLING) && !speaksOf(draft.lost(), finding))
                         .map(finding -> problem(finding, rest.places().of(finding)))).toList();
         return new UnusableFileException(wrong.file(), Stream.concat(wrong.problems().stream(), words.stream())
                 .sorted(Comparator.comparingInt(FileProblem::line).thenComparingInt(FileProblem::column)).toList());

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.quorate.rules.RuleSuppression;
 
 /// The rules and failures with which a design is examined.
 ///
@@ -23,7 +22,7 @@ record Scope(Predicate<String> rules, Predicate<String> singles, List<Failures.P
         Set<String> topics = consequences.stream().map(Consequence::topic).collect(Collectors.toSet());
         Set<String> keys = consequences.stream().map(Consequence::key).collect(Collectors.toSet());
         boolean hasPairs = consequences.stream().anyMatch(Consequence::isOfPairs);
-        return new Scope(rule -> topics.contains(rule) || RuleSuppression.canHide(rule),
+        return new Scope(topics::contains,
                 part -> keys.contains(Consequence.OF_SINGLE + part),
                 hasPairs ? pairs : List.of(), hasPairs || keys.stream().anyMatch(key -> key.startsWith(Consequence.OF_SINGLE)));
     }

@@ -19,7 +19,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
-import org.quorate.rules.RuleSuppression;
+import org.quorate.rules.Rules;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.text.Ranges;
 
@@ -36,6 +36,7 @@ final class Verdicts {
     private final Map<String, Finding> findings = new LinkedHashMap<>();
     private final List<String> errors;
     private final Design design;
+    private final Rules rules;
 
     /// @param weight how much it counts against the design, for those that have a degree; else 1
     /// @param fault  equal for verdicts that differ only in their numbers
@@ -53,10 +54,12 @@ final class Verdicts {
     private Verdicts(Design design, Facts facts, Checker checker, Scope scope) {
         this.design = design;
         this.facts = facts;
+        rules = checker.rules();
         QuorumTable quorum = QuorumTable.of(facts);
         facts.fencingMatrix().rows().stream().filter(row -> !row.verdict().isPossible()).forEach(this::unfenced);
         all.put("quorum", new Verdict("Quorum", Severity.WARNING, quorum.allowance(), -quorum.tolerated().orElse(-1), List.of()));
-        CheckResult found = checker.check(design, facts, scope.rules());
+        CheckResult found = checker.check(design, facts,
+                id -> scope.rules().test(id) || checker.rules().check(id).filter(rule -> !rule.suppresses().isEmpty()).isPresent());
         errors = found.errors();
         found.findings().forEach(finding -> {
             points(finding.rule(), finding.subjects()).forEach(points::add);
@@ -108,7 +111,7 @@ final class Verdicts {
         keys.addAll(before.all.keySet());
         List<Finding> fresh = after.findings.values().stream().filter(finding -> !before.findings.containsKey(key(finding))).toList();
         before.findings.forEach((key, finding) -> {
-            if (!after.findings.containsKey(key) && RuleSuppression.hides(fresh, finding)) {
+            if (!after.findings.containsKey(key) && after.rules.isSuppressed(finding, fresh)) {
                 keys.remove(key);
             }
         });

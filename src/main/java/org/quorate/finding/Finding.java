@@ -2,6 +2,7 @@ package org.quorate.finding;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
 
@@ -17,11 +18,12 @@ import org.quorate.model.edit.Edit;
 /// @param caseId   which of the rule's cases it is; selects items of the rule's page
 /// @param target   the object and option that it concerns
 public record Finding(String rule, Severity severity, String message, List<ElementId> subjects, List<String> because,
-                      List<Fix> fixes, Optional<Edit> meant, boolean each, Optional<String> caseId, FindingTarget target) {
+                      List<Fix> fixes, Optional<Edit> meant, boolean each, Optional<String> caseId, FindingTarget target,
+                      Set<Trait> traits) {
 
     public Finding(String rule, Severity severity, String message, List<ElementId> subjects, List<String> because, List<Fix> fixes,
             Optional<Edit> meant, boolean each) {
-        this(rule, severity, message, subjects, because, fixes, meant, each, Optional.empty(), FindingTarget.of(subjects));
+        this(rule, severity, message, subjects, because, fixes, meant, each, Optional.empty(), FindingTarget.of(subjects), Set.of());
     }
 
     public Finding(String rule, Severity severity, String message, List<ElementId> subjects, List<String> because, List<Fix> fixes) {
@@ -32,18 +34,23 @@ public record Finding(String rule, Severity severity, String message, List<Eleme
         subjects = List.copyOf(subjects);
         because = List.copyOf(because);
         fixes = List.copyOf(fixes);
+        traits = Set.copyOf(traits);
+    }
+
+    public boolean has(Trait trait) {
+        return traits.contains(trait);
     }
 
     public Finding withBecause(List<String> newBecause) {
-        return new Finding(rule, severity, message, subjects, newBecause, fixes, meant, each, caseId, target);
+        return new Finding(rule, severity, message, subjects, newBecause, fixes, meant, each, caseId, target, traits);
     }
 
     public Finding withMessage(String newMessage) {
-        return new Finding(rule, severity, newMessage, subjects, because, fixes, meant, each, caseId, target);
+        return new Finding(rule, severity, newMessage, subjects, because, fixes, meant, each, caseId, target, traits);
     }
 
     public Finding withoutFixes() {
-        return new Finding(rule, severity, message, subjects, because, List.of(), Optional.empty(), each, caseId, target);
+        return new Finding(rule, severity, message, subjects, because, List.of(), Optional.empty(), each, caseId, target, traits);
     }
 
     /// Identifies the same finding in two checks. The records themselves differ, because edits are never equal.

@@ -15,6 +15,7 @@ import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.finding.Finding;
+import org.quorate.finding.Trait;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;
 import org.quorate.model.Settings;
@@ -327,7 +328,7 @@ final class EvidenceSections {
         }
         if (review.facts().origins().corosync() && review.facts().nodes().clusterNodes().size() > 1 && review.facts().links().count() == 1
                 && Stream.concat(review.result().findings().stream(), review.result().muted().stream().map(CheckResult.Muted::finding))
-                        .noneMatch(finding -> finding.rule().equals("NET-05"))) {
+                        .noneMatch(finding -> finding.has(Trait.SINGLE_LINK))) {
             lines.add("corosync has a single link. That a bond, the hypervisor or the cloud makes it redundant is taken for granted.");
         }
         List<String> unseen = review.design().topology().all(Host.class)

@@ -31,8 +31,12 @@ public record CheckResult(List<Finding> findings, List<Muted> muted, List<Unjudg
     /// A rule that could not judge.
     ///
     /// @param reason a sentence that names the fact that is missing
-    /// @param ofFile whether a whole file is missing that the rule judges by
-    public record Unjudged(String rule, String reason, boolean ofFile) {
+    public record Unjudged(String rule, String reason, MissingData missing) {
+
+        /// Whether a file, or a part of one, is missing.
+        public boolean ofFile() {
+            return missing == MissingData.FILE || missing == MissingData.CLUSTER_PARTS;
+        }
     }
 
     /// Without what another result has found or accepted too.

@@ -95,10 +95,9 @@ public final class Checker {
     }
 
     private CheckResult check(Rule rule, Design design, Facts facts) {
-        Optional<String> file = RequiredInputs.lacking(rule, facts);
-        Optional<String> missing = file.or(() -> rule.missing(facts));
+        Optional<CheckResult.Unjudged> missing = skipped(rule, facts);
         if (missing.isPresent()) {
-            return new CheckResult(List.of(), List.of(), List.of(new CheckResult.Unjudged(rule.id(), missing.get(), file.isPresent())));
+            return new CheckResult(List.of(), List.of(), List.of(missing.get()));
         }
         List<Finding> findings = new ArrayList<>();
         List<CheckResult.Muted> muted = new ArrayList<>();
@@ -107,7 +106,7 @@ public final class Checker {
         certain.forEach(finding ->
                 accepted(finding, design.settings()).ifPresentOrElse(muted::add, () -> findings.add(reminded(finding, design.settings()))));
         return new CheckResult(findings, muted, certain.size() == found.size() ? List.of()
-                : List.of(new CheckResult.Unjudged(rule.id(), "The cluster's node attributes are not known.", true)));
+                : List.of(new CheckResult.Unjudged(rule.id(), "The cluster's node attributes are not known.", MissingData.CLUSTER_PARTS)));
     }
 
     /// Keeps the findings that hold whatever values the unknown node attributes have.
@@ -144,7 +143,7 @@ public final class Checker {
     List<Finding> findings(Design written, Facts plain, Set<String> only) {
         Design design = described(written);
         Facts facts = described(written, plain);
-        return rules.checks().stream().filter(rule -> only.contains(rule.id()) && isAbleToJudge(rule, facts))
+        return rules.checks().stream().filter(rule -> only.contains(rule.id()) && skipped(rule, facts).isEmpty())
                 .flatMap(rule -> certain(found(rule, design, facts).toList(), rule, design, facts).stream())
                 .filter(finding -> accepted(finding, design.settings()).isEmpty()).toList();
     }
@@ -154,8 +153,9 @@ public final class Checker {
                 .map(problem -> judged(rule, problem, design.settings()));
     }
 
-    private static boolean isAbleToJudge(Rule rule, Facts facts) {
-        return RequiredInputs.lacking(rule, facts).or(() -> rule.missing(facts)).isEmpty();
+    private static Optional<CheckResult.Unjudged> skipped(Rule rule, Facts facts) {
+        return rule.inputs().lacking(rule.id(), facts)
+                .or(() -> rule.missing(facts).map(reason -> new CheckResult.Unjudged(rule.id(), reason, rule.missingData(facts))));
     }
 
     Comparator<Finding> worstFirst() {
@@ -167,7 +167,7 @@ public final class Checker {
         Severity severity = severity(rule.id(), settings).flatMap(Severity::parse)
                 .or(problem::severity)
                 .orElseGet(() -> rules.page(rule.id()).orElseThrow().severity());
-        return problem.finding(rule.id(), severity);
+        return problem.finding(rule, severity);
     }
 
     private Optional<String> severity(String rule, Settings settings) {

@@ -2,8 +2,10 @@ package org.quorate.rules;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
+import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 
 /// A remedy that was applied to a design.
@@ -13,7 +15,7 @@ import org.quorate.model.Design;
 /// @param shown   findings that nobody could have before: switching fencing on shows which nodes have no device
 public record Correction(Finding finding, Fix fix, List<Finding> settled, List<Finding> shown) {
 
-    private static final String UNFENCED = "FEN-(02|03|04|10|11|34|50)";
+    private static final Set<Trait> UNFENCED = Set.of(Trait.NO_FENCE_DEVICE, Trait.UNCOVERED_NODE, Trait.INEFFECTIVE_DEVICE);
 
     public Correction {
         settled = List.copyOf(settled);
@@ -24,16 +26,16 @@ public record Correction(Finding finding, Fix fix, List<Finding> settled, List<F
     ///
     /// @param findings all that the checker finds in the design
     public static Correction tried(Checker checker, Design design, List<Finding> findings, Finding finding, Fix fix) {
-        return of(finding, fix, findings, checker.check(fix.edit().apply(design)).findings());
+        return of(checker.rules(), finding, fix, findings, checker.check(fix.edit().apply(design)).findings());
     }
 
-    static Correction of(Finding finding, Fix fix, List<Finding> before, List<Finding> after) {
+    static Correction of(Rules rules, Finding finding, Fix fix, List<Finding> before, List<Finding> after) {
         List<Finding> shown = without(after, before);
         // a finding that comes back with other numbers is not fixed
         List<String> staying = shown.stream().map(Finding::topic).toList();
         return new Correction(finding, fix, without(before, after).stream()
                 .filter(other -> !other.equals(finding) && !staying.contains(other.topic()))
-                .filter(other -> !RuleSuppression.hides(shown, other)).toList(), shown);
+                .filter(other -> !rules.isSuppressed(other, shown)).toList(), shown);
     }
 
     /// Whether a change to the fencing leaves a node without a device, or has one switch off another machine. Switching fencing on only
@@ -42,7 +44,7 @@ public record Correction(Finding finding, Fix fix, List<Finding> settled, List<F
     /// @param before the findings without it
     boolean harmsFencing(List<Finding> before) {
         return finding.rule().startsWith("FEN-") && !ActivatingFixes.is(finding)
-                && shown.stream().filter(fresh -> fresh.rule().matches(UNFENCED))
+                && shown.stream().filter(fresh -> !Collections.disjoint(fresh.traits(), UNFENCED))
                         .anyMatch(fresh -> before.stream().noneMatch(known -> known.rule().equals(fresh.rule())
                                 && !Collections.disjoint(known.subjects(), fresh.subjects())));
     }

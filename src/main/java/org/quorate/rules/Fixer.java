@@ -59,7 +59,7 @@ public final class Fixer {
                 Design changed = fix.isPresent() ? fix.get().edit().apply(current) : current;
                 if (!changed.equals(current)) {
                     List<Finding> after = checker.check(changed).findings();
-                    Correction correction = Correction.of(open.get(), fix.orElseThrow(), findings, after);
+                    Correction correction = Correction.of(checker.rules(), open.get(), fix.orElseThrow(), findings, after);
                     if (!asked && correction.harmsFencing(findings)) {
                         withheld.add(planned.key());
                         continue;

@@ -151,8 +151,9 @@ public record Problem(String message, List<ElementId> subjects, List<String> bec
         return new Problem(message, subjects, facts, answers, judged, intended, Optional.empty(), caseId, target);
     }
 
-    Finding finding(String rule, Severity judged) {
-        return new Finding(rule, judged, message, subjects, because, fixes, meant, part.isPresent(), caseId, target);
+    Finding finding(Rule rule, Severity judged) {
+        return new Finding(rule.id(), judged, message, subjects, because, fixes, meant, part.isPresent(), caseId, target,
+                rule.traits(this));
     }
 
     private static <T> List<T> appended(List<T> list, T last) {

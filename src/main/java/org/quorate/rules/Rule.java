@@ -1,8 +1,10 @@
 package org.quorate.rules;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 import org.quorate.model.Info;
 
@@ -36,5 +38,40 @@ public interface Rule {
     /// finds nothing.
     default Optional<String> missing(Facts facts) {
         return Optional.empty();
+    }
+
+    /// Classifies the data that [#missing] asks for.
+    default MissingData missingData(Facts facts) {
+        return MissingData.OTHER;
+    }
+
+    /// The files and parts of a cluster without which the rule is skipped. The default follows from the letters of the id.
+    default RequiredInputs inputs() {
+        return RequiredInputs.ofConcern(concern());
+    }
+
+    /// Whether predictions show the impact of its findings. The default follows from the letters of the id.
+    default Coverage coverage() {
+        return Coverage.ofConcern(concern());
+    }
+
+    /// The same for a rule whose coverage depends on the design.
+    default Coverage coverage(Facts facts) {
+        return coverage();
+    }
+
+    /// Classifies one of its problems.
+    default Set<Trait> traits(Problem problem) {
+        return Set.of();
+    }
+
+    /// The traits of findings that other rules no longer report while this rule reports the same objects, or the whole cluster. Such a
+    /// finding does not count as fixed.
+    default Set<Trait> suppresses() {
+        return Set.of();
+    }
+
+    private String concern() {
+        return id().split("-", 2)[0];
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.rules;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,6 +9,7 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.quorate.finding.Finding;
 import org.quorate.rules.capacity.CapacityRules;
 import org.quorate.rules.domains.DomainRules;
 import org.quorate.rules.fencing.FencingRules;
@@ -73,6 +75,18 @@ public final class Rules {
         return checks;
     }
 
+    /// Returns the rule with this id, if it checks designs.
+    public Optional<Rule> check(String id) {
+        return checks.stream().filter(rule -> rule.id().equals(id)).findFirst();
+    }
+
+    /// Whether a finding that a change removed is only suppressed by one that the change added. It then does not count as fixed.
+    public boolean isSuppressed(Finding gone, List<Finding> fresh) {
+        return !gone.traits().isEmpty() && fresh.stream()
+                .filter(worse -> worse.subjects().isEmpty() || !Collections.disjoint(worse.subjects(), gone.subjects()))
+                .flatMap(worse -> check(worse.rule()).stream()).anyMatch(rule -> !Collections.disjoint(rule.suppresses(), gone.traits()));
+    }
+
     /// The ids of all rules, those of the exporters last.
     public List<String> ids() {
         return ids;
@@ -89,7 +103,7 @@ public final class Rules {
     }
 
     private RulePage read(String id) {
-        return pages.computeIfAbsent(id, _ -> checks.stream().filter(rule -> rule.id().equals(id)).findFirst().map(Rule::page)
+        return pages.computeIfAbsent(id, _ -> check(id).map(Rule::page)
                 .orElseGet(() -> RulePage.load(Rules.class, id)));
     }
 }

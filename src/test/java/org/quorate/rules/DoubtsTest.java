@@ -28,11 +28,6 @@ class DoubtsTest {
         RemedyLawTest.read(cluster).ifPresent(design -> PredictionLaw.hold(design, CHECKER.check(design).findings()));
     }
 
-    @Test
-    void whatIsFollowedIsARule() {
-        assertThat(CHECKER.rules().ids()).containsAll(Doubts.FOLLOWED.keySet());
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"simulate -", "simulate - --fail n1", "simulate - --rolling", "sweep -"})
     void everyPredictionBeginsWithThem(String command) {

@@ -49,7 +49,7 @@ class PageSectionTest {
     private final RulePage page = RulePage.parse(PAGE);
 
     private static Finding finding(Problem problem) {
-        return problem.finding("ABC-01", Severity.WARNING);
+        return problem.finding(Rules.standard().checks().getFirst(), Severity.WARNING);
     }
 
     @Test

@@ -38,7 +38,7 @@ final class RemedyLaw {
 
     private static final Checker CHECKER = new Checker(Rules.standard());
 
-    private static final String HOW = RuleSuppression.HOW;
+    private static final String HOW = "DOM-02|DOM-10|FEN-2[3-8]|FEN-51";
 
     /// what a fault keeps from being seen: by its rule, the rules that judge once it is gone
     private static final Map<String, String> HIDDEN = Map.ofEntries(Map.entry("DOM-05", "DOM-06"),

@@ -29,7 +29,7 @@ public final class RuleVerdict {
         problems = problems(design);
         holdWithoutNodes();
         List<Finding> findings = problems.stream()
-                .map(problem -> problem.finding(rule.id(), problem.severity().orElseGet(() -> rule.page().severity()))).toList();
+                .map(problem -> problem.finding(rule, problem.severity().orElseGet(() -> rule.page().severity()))).toList();
         PredictionLaw.hold(design, findings);
         findings.forEach(finding -> assertThat(rule.page().why(finding)).as("the page has a reason for: %s %s", rule.id(), finding.message())
                 .doesNotStartWith("- "));
@@ -52,7 +52,7 @@ public final class RuleVerdict {
             return;
         }
         Design without = RequiredInputsTest.withoutNodes(design);
-        if (RequiredInputs.lacking(rule, Facts.of(without.topology())).isEmpty()) {
+        if (rule.inputs().lacking(rule.id(),  Facts.of(without.topology())).isEmpty()) {
             assertThat(problems(without)).as("%s without nodes", rule.id()).extracting(Problem::message)
                     .allMatch(less -> problems.stream().map(Problem::message)
                             .anyMatch(more -> more.equals(less) || more.startsWith(less.replaceFirst("\\.$", ", "))));

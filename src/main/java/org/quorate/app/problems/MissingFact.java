@@ -6,18 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.quorate.rules.CheckResult;
+import org.quorate.rules.MissingData;
 
 /// A fact without which some rules cannot judge.
 ///
 /// @param reason a sentence that names it
-/// @param place  where it can be told
-record MissingFact(String reason, List<String> rules, Place place) {
-
-    /// by words of the reason
-    private static final List<Map.Entry<String, String>> FIELDS =
-            List.of(Map.entry("may fail at once", "survive"), Map.entry("link", "links"),
-                    Map.entry("SBD_DEVICE", "sbd"), Map.entry("power supplies", "supplies"), Map.entry("watchdogs", "watchdog"),
-                    Map.entry("offers", "cores"));
+record MissingFact(String reason, List<String> rules, MissingData missing) {
 
     MissingFact {
         rules = List.copyOf(rules);
@@ -43,8 +37,27 @@ record MissingFact(String reason, List<String> rules, Place place) {
 
     /// The component whose field in the inspector tells it.
     String field() {
-        return FIELDS.stream().filter(field -> reason.contains(field.getKey())).map(Map.Entry::getValue).findFirst()
-                .orElse(place == Place.DESIGN ? "corosync" : "place");
+        return switch (missing) {
+            case SURVIVAL_GOAL -> "survive";
+            case LINK_NETWORKS, ADDRESSES -> "links";
+            case SBD_DEVICE, SBD_MSGWAIT, SBD_HEADER, SBD_WATCHDOG_TIMEOUT -> "sbd";
+            case POWER_SUPPLIES -> "supplies";
+            case WATCHDOGS -> "watchdog";
+            case CAPACITY -> "cores";
+            case TRANSPORT -> "corosync";
+            default -> "place";
+        };
+    }
+
+    /// Where it can be entered.
+    Place place() {
+        return switch (missing) {
+            case FILE, CLUSTER_PARTS -> Place.FILE;
+            case ADDRESSES -> Place.ADDRESSES;
+            case QNETD_LOCATION -> Place.QUORUM_DEVICE;
+            case SURVIVAL_GOAL, LINK_NETWORKS, TRANSPORT, SBD_DEVICE, SBD_MSGWAIT, SBD_HEADER, SBD_WATCHDOG_TIMEOUT -> Place.DESIGN;
+            default -> Place.HOSTS;
+        };
     }
 
     /// Each fact once, as the rules ask for it first.
@@ -53,21 +66,7 @@ record MissingFact(String reason, List<String> rules, Place place) {
                 .collect(Collectors.groupingBy(CheckResult.Unjudged::reason, LinkedHashMap::new, Collectors.toList()));
         List<MissingFact> facts = new ArrayList<>();
         byReason.forEach((reason, rules) -> facts
-                .add(new MissingFact(reason, rules.stream().map(CheckResult.Unjudged::rule).toList(), place(rules.getFirst()))));
+                .add(new MissingFact(reason, rules.stream().map(CheckResult.Unjudged::rule).toList(), rules.getFirst().missing())));
         return facts;
-    }
-
-    private static Place place(CheckResult.Unjudged rule) {
-        String reason = rule.reason();
-        if (rule.ofFile()) {
-            return Place.FILE;
-        } else if (reason.contains("neither addresses")) {
-            return Place.ADDRESSES;
-        } else if (reason.contains("qnetd host")) {
-            return Place.QUORUM_DEVICE;
-        }
-        boolean design =
-                rule.rule().startsWith("QUO") || rule.rule().startsWith("NET") || reason.contains("link") || reason.contains("SBD_DEVICE");
-        return design && !reason.contains("the hosts are") ? Place.DESIGN : Place.HOSTS;
     }
 }

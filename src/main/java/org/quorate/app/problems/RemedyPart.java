@@ -20,6 +20,7 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.FindingTarget;
 import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.text.Count;
 
 /// The remedies of a finding, each with what it changes and what goes and comes with it. One that brings something new is offered last.
@@ -56,12 +57,8 @@ final class RemedyPart extends VBox {
 
     /// The command that mends a finding after a few questions, which a rule cannot ask.
     static Optional<Command> command(Finding finding) {
-        return switch (finding.rule()) {
-            case "FEN-02", "FEN-03", "FEN-04" -> Optional.of(Command.FENCE_ALL);
-            case "REM-25" -> Optional.of(Command.NUMBER_ADDRESSES);
-            case "NET-13" -> Optional.of(Command.NUMBER_ADDRESSES).filter(_ -> finding.caseId().equals(Optional.of("no-address")));
-            default -> Optional.empty();
-        };
+        return finding.has(Trait.NO_FENCE_DEVICE) || finding.has(Trait.UNCOVERED_NODE) ? Optional.of(Command.FENCE_ALL)
+                : Optional.of(Command.NUMBER_ADDRESSES).filter(_ -> finding.has(Trait.NEEDS_ADDRESSES));
     }
 
     /// The setting or the component of its object at which the inspector is opened.

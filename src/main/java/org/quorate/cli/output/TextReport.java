@@ -7,12 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentCatalogue;
-import org.quorate.compose.Assumption;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
@@ -23,17 +20,12 @@ import org.quorate.model.Settings;
 import org.quorate.model.edit.AssumeNothingElse;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
+import org.quorate.rules.MissingData;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Findings for people.
 public final class TextReport implements CheckReport {
-
-    /// a reason that ends with the option that nobody has told
-    private static final Pattern OPTION = Pattern.compile("(.*) \\((\\w+)\\)\\.");
-
-    /// a reason that no file of a cluster can remove
-    private static final Pattern OF_DESIGN = Pattern.compile("The design (?:does not say|has neither)|No (?:host|cluster link) says");
 
     /// `fix --ask` has them all
     private static final int MOST_ANSWERS = 4;
@@ -148,15 +140,15 @@ public final class TextReport implements CheckReport {
         List<String> ofDesign = new ArrayList<>();
         byReason.forEach((reason, unjudged) -> {
             String rules = unjudged.stream().map(CheckResult.Unjudged::rule).collect(Collectors.joining(", "));
-            Matcher option = OPTION.matcher(reason);
+            MissingData missing = unjudged.getFirst().missing();
             if (unjudged.getFirst().ofFile()) {
                 out.printf("  not judged %s (%s; %s)%n", reason, Count.of(unjudged.size(), "rule"),
                         isIncomplete ? "correct the input that could not be read, or add the CIB and corosync.conf"
-                                : !reason.startsWith("The cluster's") ? "add the file"
+                                : missing == MissingData.FILE ? "add the file"
                                 : isCompletable(design) ? "add them, or --assume rest=none" : "add the CIB");
-            } else if (option.matches() && Assumption.named(option.group(2)).isPresent()) {
-                out.printf("  not judged %s: --assume %s=... (%s)%n", option.group(1), option.group(2), rules);
-            } else if (design.isImported() && OF_DESIGN.matcher(reason).lookingAt()) {
+            } else if (missing.assumption().isPresent()) {
+                out.printf("  not judged %s Use --assume %s=... (%s)%n", reason, missing.assumption().get(), rules);
+            } else if (design.isImported() && missing.isDesignData()) {
                 ofDesign.add(rules);
             } else {
                 reasons.add("%s (%s)".formatted(reason, rules));

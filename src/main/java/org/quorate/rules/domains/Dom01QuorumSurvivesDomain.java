@@ -11,7 +11,10 @@ import org.quorate.analysis.Votes;
 import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.Coverage;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.simulate.prevention.Precautions;
 import org.quorate.simulate.quorum.PartitionVotes;
@@ -24,6 +27,21 @@ final class Dom01QuorumSurvivesDomain implements Rule {
     @Override
     public String id() {
         return "DOM-01";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.ANY_FILE.andCorosync();
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.QUORUM;
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return MissingData.FAILURE_DOMAINS;
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -12,7 +13,10 @@ import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Verdict;
+import org.quorate.finding.Trait;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.Coverage;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.simulate.prevention.Precautions;
@@ -22,6 +26,21 @@ final class Dom02SurvivorsCanFence implements Rule {
     @Override
     public String id() {
         return "DOM-02";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.FENCING;
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.FENCING_METHOD);
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return MissingData.FAILURE_DOMAINS;
     }
 
     @Override

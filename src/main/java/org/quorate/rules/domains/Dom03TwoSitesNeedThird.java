@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.finding.Severity;
+import org.quorate.rules.Coverage;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Dom03TwoSitesNeedThird implements Rule {
@@ -17,6 +20,21 @@ final class Dom03TwoSitesNeedThird implements Rule {
     @Override
     public String id() {
         return "DOM-03";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.ANY_FILE.andCorosync();
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.QUORUM;
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return MissingData.FAILURE_DOMAINS;
     }
 
     @Override

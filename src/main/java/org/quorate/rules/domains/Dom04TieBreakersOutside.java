@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Dom04TieBreakersOutside implements Rule {
@@ -12,6 +13,11 @@ final class Dom04TieBreakersOutside implements Rule {
     @Override
     public String id() {
         return "DOM-04";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.ANY_FILE.andCorosync();
     }
 
     @Override

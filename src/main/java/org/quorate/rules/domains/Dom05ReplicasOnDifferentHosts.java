@@ -9,6 +9,7 @@ import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
 import org.quorate.model.Score;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
@@ -21,6 +22,11 @@ final class Dom05ReplicasOnDifferentHosts implements Rule {
     @Override
     public String id() {
         return "DOM-05";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.NOT_NEEDED;
     }
 
     @Override

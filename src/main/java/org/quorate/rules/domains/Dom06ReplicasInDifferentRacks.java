@@ -7,6 +7,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -16,6 +17,11 @@ final class Dom06ReplicasInDifferentRacks implements Rule {
     @Override
     public String id() {
         return "DOM-06";
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return MissingData.FAILURE_DOMAINS;
     }
 
     @Override

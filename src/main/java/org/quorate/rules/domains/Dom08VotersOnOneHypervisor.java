@@ -7,7 +7,9 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.quorum.QuorumOutlook;
@@ -18,6 +20,16 @@ final class Dom08VotersOnOneHypervisor implements Rule {
     @Override
     public String id() {
         return "DOM-08";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.ANY_FILE.andCorosync();
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.QUORUM;
     }
 
     @Override

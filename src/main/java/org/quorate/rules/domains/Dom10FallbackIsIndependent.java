@@ -1,9 +1,11 @@
 package org.quorate.rules.domains;
 
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.finding.Trait;
 import org.quorate.model.FencingLevel;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
@@ -13,6 +15,11 @@ final class Dom10FallbackIsIndependent implements Rule {
     @Override
     public String id() {
         return "DOM-10";
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.FENCING_METHOD);
     }
 
     @Override

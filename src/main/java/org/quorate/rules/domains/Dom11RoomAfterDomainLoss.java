@@ -11,6 +11,8 @@ import org.quorate.analysis.Outage;
 import org.quorate.finding.Severity;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;
+import org.quorate.rules.Coverage;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.text.Names;
@@ -20,6 +22,16 @@ final class Dom11RoomAfterDomainLoss implements Rule {
     @Override
     public String id() {
         return "DOM-11";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.NOT_NEEDED;
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return MissingData.CAPACITY;
     }
 
     @Override

@@ -1,11 +1,15 @@
 package org.quorate.rules.network;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.Network;
+import org.quorate.rules.Coverage;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -14,6 +18,21 @@ final class Net05TwoLinks implements Rule {
     @Override
     public String id() {
         return "NET-05";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.SINGLE_LINK);
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return MissingData.ADDRESSES;
     }
 
     @Override

@@ -10,6 +10,8 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.rules.Coverage;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -18,6 +20,16 @@ final class Net06LinksApart implements Rule {
     @Override
     public String id() {
         return "NET-06";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return MissingData.LINK_NETWORKS;
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Totem;
 import org.quorate.finding.Severity;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
@@ -17,6 +18,11 @@ final class Net07TokenFitsGoal implements Rule {
     @Override
     public String id() {
         return "NET-07";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.NOT_NEEDED;
     }
 
     @Override

@@ -6,6 +6,7 @@ import org.quorate.analysis.Encryption;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
@@ -19,6 +20,11 @@ final class Net11Encryption implements Rule {
     @Override
     public String id() {
         return "NET-11";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
     }
 
     @Override

@@ -14,6 +14,7 @@ import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -32,6 +33,11 @@ final class Net12LegacyTransport implements Rule {
     @Override
     public String id() {
         return "NET-12";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
     }
 
     @Override

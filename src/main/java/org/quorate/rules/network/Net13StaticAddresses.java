@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
@@ -23,6 +24,11 @@ final class Net13StaticAddresses implements Rule {
     @Override
     public String id() {
         return "NET-13";
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return problem.caseId().filter("no-address"::equals).isPresent() ? Set.of(Trait.NEEDS_ADDRESSES) : Set.of();
     }
 
     @Override

@@ -2,10 +2,12 @@ package org.quorate.rules.network;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Unread;
+import org.quorate.finding.Trait;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
@@ -17,6 +19,11 @@ final class Net15NumbersOfCorosync implements Rule {
     @Override
     public String id() {
         return "NET-15";
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.MISSPELLING);
     }
 
     @Override

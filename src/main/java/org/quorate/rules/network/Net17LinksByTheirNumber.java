@@ -8,6 +8,7 @@ import org.quorate.model.Cluster;
 import org.quorate.model.Corosync;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -26,6 +27,11 @@ final class Net17LinksByTheirNumber implements Rule {
     @Override
     public String id() {
         return "NET-17";
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return MissingData.TRANSPORT;
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Nod01UniqueNames implements Rule {
@@ -15,6 +16,11 @@ final class Nod01UniqueNames implements Rule {
     @Override
     public String id() {
         return "NOD-01";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.ANY_FILE.only();
     }
 
     @Override

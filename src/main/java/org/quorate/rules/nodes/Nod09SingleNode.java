@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -12,6 +13,11 @@ final class Nod09SingleNode implements Rule {
     @Override
     public String id() {
         return "NOD-09";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
     }
 
     @Override

@@ -17,6 +17,7 @@ import org.quorate.model.Tag;
 import org.quorate.model.Template;
 import org.quorate.model.Unmodelled;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Nod12UniqueIds implements Rule {
@@ -28,6 +29,11 @@ final class Nod12UniqueIds implements Rule {
     @Override
     public String id() {
         return "NOD-12";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.ANY_FILE.only();
     }
 
     @Override

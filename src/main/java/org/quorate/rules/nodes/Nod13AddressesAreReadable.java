@@ -18,6 +18,7 @@ import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Nod13AddressesAreReadable implements Rule {
@@ -25,6 +26,11 @@ final class Nod13AddressesAreReadable implements Rule {
     @Override
     public String id() {
         return "NOD-13";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.ANY_FILE.only();
     }
 
     @Override

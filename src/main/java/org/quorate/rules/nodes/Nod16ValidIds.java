@@ -12,6 +12,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.Tag;
 import org.quorate.model.Template;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Nod16ValidIds implements Rule {
@@ -22,6 +23,11 @@ final class Nod16ValidIds implements Rule {
     @Override
     public String id() {
         return "NOD-16";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.ANY_FILE.only();
     }
 
     @Override

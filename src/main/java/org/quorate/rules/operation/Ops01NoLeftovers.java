@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
@@ -16,6 +17,7 @@ import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
@@ -26,6 +28,16 @@ final class Ops01NoLeftovers implements Rule {
     @Override
     public String id() {
         return "OPS-01";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.ENDS_MAINTENANCE);
     }
 
     @Override

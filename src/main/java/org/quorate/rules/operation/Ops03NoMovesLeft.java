@@ -15,8 +15,10 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Ops03NoMovesLeft implements Rule {
@@ -24,6 +26,16 @@ final class Ops03NoMovesLeft implements Rule {
     @Override
     public String id() {
         return "OPS-03";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only();
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.PLACEMENT;
     }
 
     @Override

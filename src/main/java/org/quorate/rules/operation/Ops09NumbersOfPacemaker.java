@@ -3,12 +3,15 @@ package org.quorate.rules.operation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Unread;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
@@ -22,6 +25,16 @@ final class Ops09NumbersOfPacemaker implements Rule {
     @Override
     public String id() {
         return "OPS-09";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only();
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.MISSPELLING);
     }
 
     @Override

@@ -9,7 +9,9 @@ import org.quorate.model.ClusterElement;
 import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.model.Template;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Ops10SecretsAreNamed implements Rule {
@@ -17,6 +19,16 @@ final class Ops10SecretsAreNamed implements Rule {
     @Override
     public String id() {
         return "OPS-10";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only();
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
     }
 
     @Override

@@ -18,9 +18,11 @@ import org.quorate.analysis.Facts;
 import org.quorate.finding.Letters;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Similar;
+import org.quorate.finding.Trait;
 import org.quorate.model.AgentName;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Constraint;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
@@ -39,6 +41,7 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.rules.Rules;
 
@@ -68,6 +71,16 @@ final class Ops11KnownWords implements Rule {
     @Override
     public String id() {
         return "OPS-11";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.ANY_FILE.only(ClusterPart.PARAMETERS);
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.MISSPELLING);
     }
 
     @Override

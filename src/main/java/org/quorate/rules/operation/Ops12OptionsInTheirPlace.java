@@ -8,6 +8,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Misplaced;
 import org.quorate.model.Resource;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -18,6 +19,11 @@ final class Ops12OptionsInTheirPlace implements Rule {
     @Override
     public String id() {
         return "OPS-12";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.ANY_FILE;
     }
 
     @Override

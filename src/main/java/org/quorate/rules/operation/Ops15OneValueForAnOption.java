@@ -3,6 +3,7 @@ package org.quorate.rules.operation;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Ops15OneValueForAnOption implements Rule {
@@ -10,6 +11,11 @@ final class Ops15OneValueForAnOption implements Rule {
     @Override
     public String id() {
         return "OPS-15";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only();
     }
 
     @Override

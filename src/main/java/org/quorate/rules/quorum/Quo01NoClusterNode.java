@@ -2,6 +2,7 @@ package org.quorate.rules.quorum;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -10,6 +11,11 @@ final class Quo01NoClusterNode implements Rule {
     @Override
     public String id() {
         return "QUO-01";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.NOT_NEEDED;
     }
 
     @Override

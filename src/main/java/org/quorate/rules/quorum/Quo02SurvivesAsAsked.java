@@ -5,6 +5,8 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
+import org.quorate.rules.Coverage;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.simulate.quorum.QuorumTable;
@@ -15,6 +17,16 @@ final class Quo02SurvivesAsAsked implements Rule {
     @Override
     public String id() {
         return "QUO-02";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.NOT_NEEDED;
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return MissingData.SURVIVAL_GOAL;
     }
 
     @Override

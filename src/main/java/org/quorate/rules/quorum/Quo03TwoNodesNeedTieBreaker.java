@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Votes;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
@@ -14,6 +15,11 @@ final class Quo03TwoNodesNeedTieBreaker implements Rule {
     @Override
     public String id() {
         return "QUO-03";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.QUORUM;
     }
 
     private static boolean isIgnored(Facts facts) {

@@ -5,6 +5,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Quo22QuorumIsNotIgnored implements Rule {
@@ -12,6 +13,11 @@ final class Quo22QuorumIsNotIgnored implements Rule {
     @Override
     public String id() {
         return "QUO-22";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only().andNodeList();
     }
 
     @Override

@@ -6,6 +6,7 @@ import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Quo23ClusterFilesystemFreezes implements Rule {
@@ -13,6 +14,11 @@ final class Quo23ClusterFilesystemFreezes implements Rule {
     @Override
     public String id() {
         return "QUO-23";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.andNodeList();
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Quo24SuicideNeedsFencing implements Rule {
@@ -11,6 +12,11 @@ final class Quo24SuicideNeedsFencing implements Rule {
     @Override
     public String id() {
         return "QUO-24";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.andNodeList();
     }
 
     @Override

@@ -9,6 +9,7 @@ import org.quorate.model.Group;
 import org.quorate.model.OrderConstraint;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Res01OrderingCycle implements Rule {
@@ -16,6 +17,11 @@ final class Res01OrderingCycle implements Rule {
     @Override
     public String id() {
         return "RES-01";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only();
     }
 
     @Override

@@ -2,10 +2,13 @@ package org.quorate.rules.resources;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Trait;
 import org.quorate.model.Clone;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Constraint;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Resource;
@@ -13,6 +16,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Res04UnknownResource implements Rule {
@@ -20,6 +24,16 @@ final class Res04UnknownResource implements Rule {
     @Override
     public String id() {
         return "RES-04";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.FENCE_DEVICES, ClusterPart.PARAMETERS, ClusterPart.TAGS);
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.MISSPELLING);
     }
 
     @Override

@@ -8,13 +8,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.finding.Trait;
 import org.quorate.model.Bundle;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Res05UnknownNode implements Rule {
@@ -22,6 +25,16 @@ final class Res05UnknownNode implements Rule {
     @Override
     public String id() {
         return "RES-05";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.NODES, ClusterPart.RESOURCES, ClusterPart.PARAMETERS).andNodes();
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.MISSPELLING);
     }
 
     @Override

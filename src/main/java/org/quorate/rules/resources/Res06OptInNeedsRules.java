@@ -6,7 +6,9 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 
@@ -15,6 +17,16 @@ final class Res06OptInNeedsRules implements Rule {
     @Override
     public String id() {
         return "RES-06";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.andNodes();
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.PLACEMENT;
     }
 
     @Override

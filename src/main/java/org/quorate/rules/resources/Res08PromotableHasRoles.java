@@ -6,11 +6,13 @@ import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Clone;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 /// Pacemaker drops a clone whose agent is of no kind that knows roles, and never promotes one whose agent does not do it.
@@ -19,6 +21,11 @@ final class Res08PromotableHasRoles implements Rule {
     @Override
     public String id() {
         return "RES-08";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS);
     }
 
     @Override

@@ -8,6 +8,7 @@ import org.quorate.model.OrderConstraint;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
@@ -17,6 +18,11 @@ final class Res11OrderIsNotColocation implements Rule {
     @Override
     public String id() {
         return "RES-11";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
     }
 
     @Override

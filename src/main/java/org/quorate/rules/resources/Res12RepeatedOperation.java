@@ -14,6 +14,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Res12RepeatedOperation implements Rule {
@@ -23,6 +24,11 @@ final class Res12RepeatedOperation implements Rule {
     @Override
     public String id() {
         return "RES-12";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only();
     }
 
     @Override

@@ -6,6 +6,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.Element;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
@@ -17,6 +18,11 @@ final class Res13Stickiness implements Rule {
     @Override
     public String id() {
         return "RES-13";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
     }
 
     @Override

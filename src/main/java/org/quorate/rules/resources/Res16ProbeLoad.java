@@ -5,6 +5,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Probes;
 import org.quorate.model.Resource;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Res16ProbeLoad implements Rule {
@@ -15,6 +16,11 @@ final class Res16ProbeLoad implements Rule {
     @Override
     public String id() {
         return "RES-16";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.andNodes();
     }
 
     @Override

@@ -8,8 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Res17OneDomainTwice implements Rule {
@@ -17,6 +19,11 @@ final class Res17OneDomainTwice implements Rule {
     @Override
     public String id() {
         return "RES-17";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
     }
 
     @Override

@@ -2,9 +2,11 @@ package org.quorate.rules.resources;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Group;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Res18EmptyGroup implements Rule {
@@ -12,6 +14,11 @@ final class Res18EmptyGroup implements Rule {
     @Override
     public String id() {
         return "RES-18";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
     }
 
     @Override

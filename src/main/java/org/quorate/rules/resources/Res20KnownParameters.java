@@ -13,10 +13,13 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Misplaced;
 import org.quorate.analysis.Release;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Nv;
 import org.quorate.model.Primitive;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 
@@ -33,6 +36,16 @@ final class Res20KnownParameters implements Rule {
     @Override
     public String id() {
         return "RES-20";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.MISSPELLING);
     }
 
     @Override

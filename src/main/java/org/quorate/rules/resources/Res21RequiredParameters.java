@@ -6,10 +6,12 @@ import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.AgentMetadata;
 import org.quorate.agents.Parameter;
 import org.quorate.analysis.Facts;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
@@ -18,6 +20,11 @@ final class Res21RequiredParameters implements Rule {
     @Override
     public String id() {
         return "RES-21";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
     }
 
     @Override

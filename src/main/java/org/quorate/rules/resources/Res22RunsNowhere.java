@@ -18,8 +18,10 @@ import org.quorate.model.Element;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 import org.quorate.simulate.Idle;
@@ -42,6 +44,16 @@ final class Res22RunsNowhere implements Rule {
     @Override
     public String id() {
         return "RES-22";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.andNodes();
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.PLACEMENT;
     }
 
     @Override

@@ -11,10 +11,13 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.finding.Severity;
 import org.quorate.model.Clone;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.OperationRemedy;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -24,6 +27,16 @@ final class Res24Monitored implements Rule {
     @Override
     public String id() {
         return "RES-24";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS, ClusterPart.OPERATIONS);
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
     }
 
     /// Resources of one agent are one problem.

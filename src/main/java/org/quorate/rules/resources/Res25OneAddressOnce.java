@@ -10,9 +10,11 @@ import org.quorate.agents.Asset;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
@@ -21,6 +23,11 @@ final class Res25OneAddressOnce implements Rule {
     @Override
     public String id() {
         return "RES-25";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS);
     }
 
     @Override

@@ -11,6 +11,7 @@ import org.quorate.model.ColocationConstraint;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -19,6 +20,11 @@ final class Res26BesidePromoted implements Rule {
     @Override
     public String id() {
         return "RES-26";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
     }
 
     @Override

@@ -11,6 +11,7 @@ import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Constraint;
 import org.quorate.model.Resource;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -19,6 +20,11 @@ final class Res28SomewhereElseToGo implements Rule {
     @Override
     public String id() {
         return "RES-28";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
     }
 
     @Override

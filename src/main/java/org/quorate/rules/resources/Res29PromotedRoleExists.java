@@ -13,6 +13,7 @@ import org.quorate.analysis.AgentNeeds;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.OrderConstraint;
@@ -20,6 +21,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -32,6 +34,11 @@ final class Res29PromotedRoleExists implements Rule {
     @Override
     public String id() {
         return "RES-29";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS);
     }
 
     @Override

@@ -6,10 +6,12 @@ import java.util.stream.Stream;
 import org.quorate.analysis.AgentNeeds;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Clone;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Res30NotificationsAreOn implements Rule {
@@ -17,6 +19,11 @@ final class Res30NotificationsAreOn implements Rule {
     @Override
     public String id() {
         return "RES-30";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS);
     }
 
     @Override

@@ -11,6 +11,7 @@ import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
@@ -21,6 +22,11 @@ final class Res33CloneFollowsOne implements Rule {
     @Override
     public String id() {
         return "RES-33";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
     }
 
     @Override

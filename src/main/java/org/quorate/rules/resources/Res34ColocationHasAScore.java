@@ -8,6 +8,7 @@ import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Res34ColocationHasAScore implements Rule {
@@ -15,6 +16,11 @@ final class Res34ColocationHasAScore implements Rule {
     @Override
     public String id() {
         return "RES-34";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only();
     }
 
     @Override

@@ -14,6 +14,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 import org.quorate.text.Names;
@@ -23,6 +24,11 @@ final class Res38RunsWhereItsFilesAre implements Rule {
     @Override
     public String id() {
         return "RES-38";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.andNodes();
     }
 
     @Override

@@ -2,9 +2,11 @@ package org.quorate.rules.resources;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Trait;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Group;
@@ -22,6 +24,11 @@ final class Res40NamesInResources implements Rule {
     @Override
     public String id() {
         return "RES-40";
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.MISSPELLING);
     }
 
     @Override

@@ -8,8 +8,10 @@ import org.quorate.analysis.AgentDemand;
 import org.quorate.analysis.AgentValues;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Res46AgentsAcceptIt implements Rule {
@@ -19,6 +21,11 @@ final class Res46AgentsAcceptIt implements Rule {
     @Override
     public String id() {
         return "RES-46";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS);
     }
 
     @Override

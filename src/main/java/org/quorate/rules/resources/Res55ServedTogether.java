@@ -19,6 +19,7 @@ import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -28,6 +29,11 @@ final class Res55ServedTogether implements Rule {
     @Override
     public String id() {
         return "RES-55";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
     }
 
     @Override

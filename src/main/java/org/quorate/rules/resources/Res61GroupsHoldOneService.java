@@ -7,6 +7,7 @@ import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -15,6 +16,11 @@ final class Res61GroupsHoldOneService implements Rule {
     @Override
     public String id() {
         return "RES-61";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
     }
 
     @Override

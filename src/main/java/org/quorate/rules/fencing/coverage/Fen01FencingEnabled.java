@@ -1,10 +1,14 @@
 package org.quorate.rules.fencing.coverage;
 
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Trait;
 import org.quorate.model.ClusterPart;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Fen01FencingEnabled implements Rule {
@@ -12,6 +16,26 @@ final class Fen01FencingEnabled implements Rule {
     @Override
     public String id() {
         return "FEN-01";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only();
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.DANGER;
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.ENABLES_FENCING);
+    }
+
+    @Override
+    public Set<Trait> suppresses() {
+        return Set.of(Trait.NO_FENCE_DEVICE, Trait.UNCOVERED_NODE, Trait.FENCING_METHOD);
     }
 
     @Override

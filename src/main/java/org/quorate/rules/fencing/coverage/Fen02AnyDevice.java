@@ -1,7 +1,10 @@
 package org.quorate.rules.fencing.coverage;
 
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Trait;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -10,6 +13,21 @@ final class Fen02AnyDevice implements Rule {
     @Override
     public String id() {
         return "FEN-02";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.FENCING;
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.NO_FENCE_DEVICE);
+    }
+
+    @Override
+    public Set<Trait> suppresses() {
+        return Set.of(Trait.UNCOVERED_NODE, Trait.FENCING_METHOD);
     }
 
     @Override

@@ -1,10 +1,13 @@
 package org.quorate.rules.fencing.coverage;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.finding.Trait;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
@@ -14,6 +17,21 @@ final class Fen03ClusterNodesCovered implements Rule {
     @Override
     public String id() {
         return "FEN-03";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.FENCING;
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.UNCOVERED_NODE);
+    }
+
+    @Override
+    public Set<Trait> suppresses() {
+        return Set.of(Trait.FENCING_METHOD);
     }
 
     @Override

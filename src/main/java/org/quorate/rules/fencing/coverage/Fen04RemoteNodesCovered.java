@@ -1,11 +1,14 @@
 package org.quorate.rules.fencing.coverage;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.finding.Trait;
 import org.quorate.model.Host;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
@@ -15,6 +18,21 @@ final class Fen04RemoteNodesCovered implements Rule {
     @Override
     public String id() {
         return "FEN-04";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.FENCING;
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.UNCOVERED_NODE);
+    }
+
+    @Override
+    public Set<Trait> suppresses() {
+        return Set.of(Trait.FENCING_METHOD);
     }
 
     @Override

@@ -6,6 +6,7 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.model.FencingLevel;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
 
@@ -14,6 +15,11 @@ final class Fen05GuestsAreNoTargets implements Rule {
     @Override
     public String id() {
         return "FEN-05";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.andNodes();
     }
 
     @Override

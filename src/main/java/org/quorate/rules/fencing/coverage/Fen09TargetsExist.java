@@ -2,16 +2,19 @@ package org.quorate.rules.fencing.coverage;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
+import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Host;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
 
@@ -23,6 +26,16 @@ final class Fen09TargetsExist implements Rule {
     @Override
     public String id() {
         return "FEN-09";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.andNodes();
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.MISSPELLING);
     }
 
     @Override

@@ -1,11 +1,13 @@
 package org.quorate.rules.fencing.coverage;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
+import org.quorate.finding.Trait;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
@@ -16,6 +18,11 @@ final class Fen13SingleTargetNamed implements Rule {
     @Override
     public String id() {
         return "FEN-13";
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.WRONG_TARGET);
     }
 
     @Override

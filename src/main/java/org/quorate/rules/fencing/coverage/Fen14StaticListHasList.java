@@ -2,7 +2,9 @@ package org.quorate.rules.fencing.coverage;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.model.ClusterPart;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 
@@ -11,6 +13,11 @@ final class Fen14StaticListHasList implements Rule {
     @Override
     public String id() {
         return "FEN-14";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
     }
 
     @Override

@@ -5,6 +5,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.CibBoolean;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Fen47StartupFencing implements Rule {
@@ -12,6 +13,11 @@ final class Fen47StartupFencing implements Rule {
     @Override
     public String id() {
         return "FEN-47";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only();
     }
 
     @Override

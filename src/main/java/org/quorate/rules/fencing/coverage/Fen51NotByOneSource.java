@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
@@ -12,6 +13,8 @@ import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.finding.Trait;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.text.Names;
@@ -22,6 +25,16 @@ final class Fen51NotByOneSource implements Rule {
     @Override
     public String id() {
         return "FEN-51";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.FENCING_METHOD);
     }
 
     @Override

@@ -6,6 +6,7 @@ import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Nv;
 import org.quorate.model.Resource;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
@@ -15,6 +16,11 @@ final class Fen30PriorityDelayEffective implements Rule {
     @Override
     public String id() {
         return "FEN-30";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
     }
 
     @Override

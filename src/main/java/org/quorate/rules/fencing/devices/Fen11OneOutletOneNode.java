@@ -9,8 +9,11 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.finding.Trait;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.ElementId;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Fen11OneOutletOneNode implements Rule {
@@ -21,6 +24,16 @@ final class Fen11OneOutletOneNode implements Rule {
     @Override
     public String id() {
         return "FEN-11";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.INEFFECTIVE_DEVICE, Trait.WRONG_TARGET);
     }
 
     @Override

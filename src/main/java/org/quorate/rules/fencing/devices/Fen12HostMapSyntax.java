@@ -5,8 +5,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 
@@ -26,6 +28,11 @@ final class Fen12HostMapSyntax implements Rule {
     @Override
     public String id() {
         return "FEN-12";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
     }
 
     @Override

@@ -7,8 +7,10 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceLogin;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Pdu;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 
@@ -17,6 +19,11 @@ final class Fen15AddressAndLogin implements Rule {
     @Override
     public String id() {
         return "FEN-15";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
     }
 
     @Override

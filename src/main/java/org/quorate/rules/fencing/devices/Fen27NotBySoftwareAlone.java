@@ -1,10 +1,12 @@
 package org.quorate.rules.fencing.devices;
 
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Verdict.Cause;
+import org.quorate.finding.Trait;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -13,6 +15,11 @@ final class Fen27NotBySoftwareAlone implements Rule {
     @Override
     public String id() {
         return "FEN-27";
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.FENCING_METHOD);
     }
 
     @Override

@@ -3,7 +3,9 @@ package org.quorate.rules.fencing.devices;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.model.ClusterPart;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 
@@ -12,6 +14,11 @@ final class Fen32NoActionNoCycle implements Rule {
     @Override
     public String id() {
         return "FEN-32";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
     }
 
     /// Source: daemons/fenced/fenced_commands.c (`xml2device_params`)

@@ -1,10 +1,12 @@
 package org.quorate.rules.fencing.devices;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Verdict.Cause;
+import org.quorate.finding.Trait;
 import org.quorate.model.VirtualMachine;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
@@ -15,6 +17,11 @@ final class Fen34VirtualMembersFenced implements Rule {
     @Override
     public String id() {
         return "FEN-34";
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.INEFFECTIVE_DEVICE);
     }
 
     @Override

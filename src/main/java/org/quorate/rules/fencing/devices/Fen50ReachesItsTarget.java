@@ -2,6 +2,7 @@ package org.quorate.rules.fencing.devices;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
@@ -11,6 +12,7 @@ import org.quorate.analysis.FenceWiring;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.analysis.Verdict.Cause;
+import org.quorate.finding.Trait;
 import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
@@ -28,6 +30,11 @@ final class Fen50ReachesItsTarget implements Rule {
     @Override
     public String id() {
         return "FEN-50";
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.INEFFECTIVE_DEVICE, Trait.WRONG_TARGET);
     }
 
     @Override

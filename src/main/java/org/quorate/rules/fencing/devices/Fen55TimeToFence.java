@@ -9,7 +9,9 @@ import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceTimeouts;
 import org.quorate.analysis.Platform;
+import org.quorate.model.ClusterPart;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 
@@ -22,6 +24,11 @@ final class Fen55TimeToFence implements Rule {
     @Override
     public String id() {
         return "FEN-55";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.and(ClusterPart.OPERATIONS);
     }
 
     @Override

@@ -9,8 +9,10 @@ import org.quorate.analysis.FencePlug;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Platform;
 import org.quorate.finding.Severity;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.VirtualMachine;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
@@ -19,6 +21,11 @@ final class Fen57TargetsByTheirId implements Rule {
     @Override
     public String id() {
         return "FEN-57";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
     }
 
     @Override

@@ -4,7 +4,9 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceValues;
+import org.quorate.model.ClusterPart;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Fen58AgentsAcceptTheirValues implements Rule {
@@ -12,6 +14,11 @@ final class Fen58AgentsAcceptTheirValues implements Rule {
     @Override
     public String id() {
         return "FEN-58";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
     }
 
     @Override

@@ -8,9 +8,11 @@ import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.OwnAddresses;
 import org.quorate.finding.Severity;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -20,6 +22,11 @@ final class Fen59DevicesAnswer implements Rule {
     @Override
     public String id() {
         return "FEN-59";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
     }
 
     @Override

@@ -8,6 +8,7 @@ import org.quorate.model.FencingLevel;
 import org.quorate.model.Numbers;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Fen20LevelIndex implements Rule {
@@ -17,6 +18,11 @@ final class Fen20LevelIndex implements Rule {
     @Override
     public String id() {
         return "FEN-20";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only();
     }
 
     @Override

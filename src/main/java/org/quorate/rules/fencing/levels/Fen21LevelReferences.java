@@ -2,17 +2,20 @@ package org.quorate.rules.fencing.levels;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
+import org.quorate.finding.Trait;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
 
@@ -21,6 +24,16 @@ final class Fen21LevelReferences implements Rule {
     @Override
     public String id() {
         return "FEN-21";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.andNodes();
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.MISSPELLING);
     }
 
     @Override

@@ -2,6 +2,7 @@ package org.quorate.rules.fencing.levels;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -11,9 +12,11 @@ import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.analysis.Verdict.Cause;
+import org.quorate.finding.Trait;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
@@ -23,6 +26,16 @@ final class Fen24AllOutletsInOneLevel implements Rule {
     @Override
     public String id() {
         return "FEN-24";
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.FENCING_METHOD);
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return MissingData.POWER_SUPPLIES;
     }
 
     @Override

@@ -1,12 +1,16 @@
 package org.quorate.rules.fencing.levels;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Verdict;
 import org.quorate.analysis.Verdict.Cause;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
+import org.quorate.rules.Coverage;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -15,6 +19,21 @@ final class Fen26PathApartFromLinks implements Rule {
     @Override
     public String id() {
         return "FEN-26";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.FENCING_METHOD);
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return MissingData.LINK_NETWORKS;
     }
 
     @Override

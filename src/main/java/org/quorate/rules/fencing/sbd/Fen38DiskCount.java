@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.finding.Severity;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.text.Count;
@@ -15,6 +16,11 @@ final class Fen38DiskCount implements Rule {
     @Override
     public String id() {
         return "FEN-38";
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return MissingData.SBD_DEVICE;
     }
 
     @Override

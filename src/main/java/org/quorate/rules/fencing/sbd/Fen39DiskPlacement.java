@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -14,6 +15,11 @@ final class Fen39DiskPlacement implements Rule {
     @Override
     public String id() {
         return "FEN-39";
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return MissingData.SBD_DEVICE;
     }
 
     @Override

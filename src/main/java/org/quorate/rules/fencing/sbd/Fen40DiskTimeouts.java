@@ -9,6 +9,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceTimeouts.Limit;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
@@ -19,6 +20,11 @@ final class Fen40DiskTimeouts implements Rule {
     @Override
     public String id() {
         return "FEN-40";
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return SbdGap.messageWait(facts).isPresent() ? MissingData.SBD_MSGWAIT : MissingData.SBD_DEVICE;
     }
 
     @Override

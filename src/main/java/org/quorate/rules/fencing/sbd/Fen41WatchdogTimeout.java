@@ -6,6 +6,7 @@ import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.SbdFacts;
 import org.quorate.finding.Severity;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
@@ -15,6 +16,11 @@ final class Fen41WatchdogTimeout implements Rule {
     @Override
     public String id() {
         return "FEN-41";
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return SbdGap.lacksHeader(facts) ? MissingData.SBD_HEADER : MissingData.SBD_WATCHDOG_TIMEOUT;
     }
 
     @Override

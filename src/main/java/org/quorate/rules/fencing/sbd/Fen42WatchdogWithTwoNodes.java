@@ -6,6 +6,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.ElementId;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Fen42WatchdogWithTwoNodes implements Rule {
@@ -13,6 +14,11 @@ final class Fen42WatchdogWithTwoNodes implements Rule {
     @Override
     public String id() {
         return "FEN-42";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.andCorosync();
     }
 
     @Override

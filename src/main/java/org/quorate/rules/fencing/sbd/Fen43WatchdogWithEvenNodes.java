@@ -4,6 +4,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Fen43WatchdogWithEvenNodes implements Rule {
@@ -11,6 +12,11 @@ final class Fen43WatchdogWithEvenNodes implements Rule {
     @Override
     public String id() {
         return "FEN-43";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.andCorosync();
     }
 
     @Override

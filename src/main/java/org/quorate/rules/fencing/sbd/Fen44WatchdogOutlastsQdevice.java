@@ -8,8 +8,10 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Numbers;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Fen44WatchdogOutlastsQdevice implements Rule {
@@ -20,6 +22,16 @@ final class Fen44WatchdogOutlastsQdevice implements Rule {
     @Override
     public String id() {
         return "FEN-44";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.andCorosync();
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return SbdGap.lacksHeader(facts) ? MissingData.SBD_HEADER : MissingData.SBD_WATCHDOG_TIMEOUT;
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Host;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -13,6 +14,11 @@ final class Fen45HardwareWatchdog implements Rule {
     @Override
     public String id() {
         return "FEN-45";
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return MissingData.WATCHDOGS;
     }
 
     @Override

@@ -10,6 +10,7 @@ import org.quorate.model.CibBoolean;
 import org.quorate.model.Sbd;
 import org.quorate.model.VirtualMachine;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Fen60NodesReturnInTime implements Rule {
@@ -22,6 +23,11 @@ final class Fen60NodesReturnInTime implements Rule {
     @Override
     public String id() {
         return "FEN-60";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.andNodes();
     }
 
     @Override

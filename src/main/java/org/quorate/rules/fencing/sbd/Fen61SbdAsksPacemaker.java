@@ -3,6 +3,7 @@ package org.quorate.rules.fencing.sbd;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -11,6 +12,11 @@ final class Fen61SbdAsksPacemaker implements Rule {
     @Override
     public String id() {
         return "FEN-61";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
     }
 
     @Override

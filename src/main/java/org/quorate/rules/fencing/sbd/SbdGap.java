@@ -21,10 +21,14 @@ final class SbdGap {
 
     /// With disks, sbd takes the timeout from their header, whatever its settings say.
     static Optional<String> watchdogTimeout(Facts facts) {
-        if (facts.sbd().hasDisks() && facts.topology().cluster().sbd().filter(sbd -> !sbd.header().containsKey("watchdog")).isPresent()) {
+        if (lacksHeader(facts)) {
             return Optional.of("How long sbd's watchdog waits is not known: it stands in the header of the disks (sbd -d DISK dump).");
         }
         return facts.sbd().isTimeoutUnknown()
                 ? Optional.of("How long sbd's watchdog waits is not known (SBD_WATCHDOG_TIMEOUT).") : Optional.empty();
+    }
+
+    static boolean lacksHeader(Facts facts) {
+        return facts.sbd().hasDisks() && facts.topology().cluster().sbd().filter(sbd -> !sbd.header().containsKey("watchdog")).isPresent();
     }
 }

@@ -9,6 +9,8 @@ import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.QuorumDevice;
+import org.quorate.rules.Coverage;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -17,6 +19,18 @@ final class Quo20PlaceOfArbiter implements Rule {
     @Override
     public String id() {
         return "QUO-20";
+    }
+
+    @Override
+    public Coverage coverage(Facts facts) {
+        // a qnetd host that is drawn as the machine of a cluster node fails with that node
+        return facts.topology().quorumDevice().flatMap(QuorumDevice::place).flatMap(facts.nodes()::on).filter(Node::isClusterNode)
+                .isPresent() ? Coverage.QUORUM : coverage();
+    }
+
+    @Override
+    public MissingData missingData(Facts facts) {
+        return MissingData.QNETD_LOCATION;
     }
 
     @Override

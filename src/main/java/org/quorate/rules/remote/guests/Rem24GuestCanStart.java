@@ -10,6 +10,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -19,6 +20,11 @@ final class Rem24GuestCanStart implements Rule {
     @Override
     public String id() {
         return "REM-24";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.andNodes();
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Addresses;
@@ -11,6 +12,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.Machine;
 import org.quorate.model.Port;
 import org.quorate.model.edit.Edit;
@@ -25,6 +27,11 @@ final class Rem25PortAndAddress implements Rule {
     @Override
     public String id() {
         return "REM-25";
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.NEEDS_ADDRESSES);
     }
 
     @Override

@@ -12,6 +12,7 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.Numbers;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -20,6 +21,11 @@ final class Rem22ResourcesSpread implements Rule {
     @Override
     public String id() {
         return "REM-22";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
     }
 
     @Override

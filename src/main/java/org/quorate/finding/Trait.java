@@ -1,0 +1,27 @@
+package org.quorate.finding;
+
+/// Classifies a finding, so that commands and other rules need not know the id of its rule.
+public enum Trait {
+    /// The cluster has no fence device.
+    NO_FENCE_DEVICE,
+    /// No fence device targets a node.
+    UNCOVERED_NODE,
+    /// A node has a fence device, which cannot fence it. `fix` does not introduce such a finding unasked.
+    INEFFECTIVE_DEVICE,
+    /// A fence device can power off the wrong host. `fix` does not enable fencing while such an error remains.
+    WRONG_TARGET,
+    /// Concerns how a node is fenced, and is irrelevant while the node cannot be fenced at all.
+    FENCING_METHOD,
+    /// Two nodes can fence each other at the same time.
+    FENCE_RACE,
+    /// The fix enables fencing. It is applied after the other fixes.
+    ENABLES_FENCING,
+    /// The fix makes the cluster manage resources again. It is applied last.
+    ENDS_MAINTENANCE,
+    /// A name or value is misspelt. It is reported even for a design file that has other errors.
+    MISSPELLING,
+    /// Giving the nodes addresses fixes it.
+    NEEDS_ADDRESSES,
+    /// The nodes have one corosync link.
+    SINGLE_LINK
+}
