@@ -28,6 +28,7 @@ final class HardenedXml extends StreamReaderDelegate {
     private int depth;
     private int comments;
     private int firstText;
+    private int firstLine;
     private boolean statusSkipped;
     private boolean statusWanted;
 
@@ -79,10 +80,11 @@ final class HardenedXml extends StreamReaderDelegate {
 
     @Override
     public int next() throws XMLStreamException {
-        int event = super.next();
-        while (!passes(event)) {
+        int event;
+        do {
+            firstLine = getLocation().getLineNumber();
             event = super.next();
-        }
+        } while (!passes(event));
         if (event == START_ELEMENT) {
             depth++;
             checkElement();
@@ -149,6 +151,11 @@ final class HardenedXml extends StreamReaderDelegate {
                 throw new Refused("attribute %s of %s is longer than 1 MiB".formatted(getAttributeLocalName(i), getLocalName()), getLocation());
             }
         }
+    }
+
+    /// The line on which the current tag begins.
+    int firstLine() {
+        return firstLine;
     }
 
     int comments() {

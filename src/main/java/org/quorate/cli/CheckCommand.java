@@ -120,11 +120,11 @@ final class CheckCommand implements Callable<Integer> {
         for (DesignFiles.Named design : input.designs()) {
             Design said = assuming.in(design.design());
             Checker checker = profiling.checker(rules, said, design.name());
-            CheckResult result = design.lines().in(checker.check(said));
+            CheckResult result = design.places().withLines(checker.check(said));
             boolean grouped = format == Format.text || format == Format.json;
-            boolean isBuilt = design.lines().files().stream().anyMatch(file -> Form.builds(file.text()));
+            boolean isBuilt = design.files().stream().anyMatch(file -> Form.builds(file.text()));
             // skipped lines show that there is more, and 'pcs config' omits node attributes even if there are some
-            boolean mayBeAll = design.lines().files().stream().map(NamedText::name).noneMatch(input.log()::hasOmittedLines)
+            boolean mayBeAll = design.files().stream().map(NamedText::name).noneMatch(input.log()::hasOmittedLines)
                     && (isBuilt || !said.topology().cluster().unknown().equals(List.of(ClusterPart.NODE_ATTRIBUTES)));
             checked.add(new Checked(design.name(), said, checker.rules(), result, design.places(), grouped ? Cause.of(checker, said, result) : List.of(),
                     verdicts(said), mayBeAll && (grouped || isBuilt) ? ifNothingElse(design, said, checker, result) : Optional.empty(), isBuilt));
@@ -149,7 +149,7 @@ final class CheckCommand implements Callable<Integer> {
                 || whole.topology().all(Primitive.class).findAny().isEmpty() || certain.unjudged().stream().noneMatch(CheckResult.Unjudged::ofFile)) {
             return Optional.empty();
         }
-        CheckResult more = files.lines().in(checker.check(whole)).beyond(certain);
+        CheckResult more = files.places().withLines(checker.check(whole)).beyond(certain);
         return Optional.of(new Checked(files.name(), whole, checker.rules(), more, files.places(), Cause.of(checker, whole, more), List.of(),
                 Optional.empty(), false));
     }

@@ -42,22 +42,22 @@ final class DesignFiles {
     static final String STANDARD = "-";
 
     /// @param comments of the design file it came from
-    /// @param lines    of the files it was read from
+    /// @param files    that it was read from
     /// @param places   where in them findings stand
-    record Named(String name, Design design, Comments comments, WrittenLines lines, Location.Finder places) {
+    record Named(String name, Design design, Comments comments, List<NamedText> files, Location.Finder places) {
 
         /// A design that is in no file yet.
         static Named fresh(String name, Design design) {
-            return new Named(name, design, Comments.NONE, WrittenLines.NONE, _ -> Optional.empty());
+            return new Named(name, design, Comments.NONE, List.of(), _ -> Optional.empty());
         }
 
         /// How the cluster stands, if a CIB that it was read from says so.
         Optional<XmlElement> status() throws UnusableFileException {
-            return Importer.status(lines.files());
+            return Importer.status(files);
         }
 
         Named with(Design changed) {
-            return new Named(name, changed, comments, lines, places);
+            return new Named(name, changed, comments, files, places);
         }
     }
 
@@ -133,7 +133,7 @@ final class DesignFiles {
     private void tellApart(List<Named> designs) {
         Map<List<String>, List<String>> byNodes = new LinkedHashMap<>();
         designs.stream().filter(each -> !each.design().topology().cluster().corosync().layout().isEmpty())
-                .filter(each -> !DesignText.looksLikeDesign(each.lines().files().getFirst().text()))
+                .filter(each -> !DesignText.looksLikeDesign(each.files().getFirst().text()))
                 .forEach(each -> byNodes.computeIfAbsent(each.design().topology().all(ClusterNode.class).map(ClusterNode::name).toList(),
                         _ -> new ArrayList<>()).add(each.name()));
         byNodes.entrySet().stream().filter(same -> !same.getKey().isEmpty() && same.getValue().size() > 1)
@@ -146,8 +146,7 @@ final class DesignFiles {
         if (!waiting.isEmpty()) {
             Imported imported = PartlyOption.read(List.copyOf(waiting), false, partly);
             String name = waiting.stream().filter(Importer::isCib).findFirst().orElse(waiting.getFirst()).name();
-            designs.add(new Named(name, imported.design(), Comments.NONE, new WrittenLines(waiting),
-                    new ImportedLines(imported.design().topology(), waiting)));
+            designs.add(new Named(name, imported.design(), Comments.NONE, List.copyOf(waiting), new ImportedLines(imported.positions())));
             tell(waiting.getFirst().name(), imported);
             waiting.clear();
         }
@@ -227,7 +226,7 @@ final class DesignFiles {
     private Named design(NamedText text) throws UnusableFileException {
         DesignText.Parsed parsed = parsed(text);
         tell(text.name(), parsed.unmet());
-        return new Named(text.name(), parsed.design(), parsed.comments(), new WrittenLines(List.of(text)),
+        return new Named(text.name(), parsed.design(), parsed.comments(), List.of(text),
                 finding -> Optional.of(located(text.name(), parsed.places().of(finding))));
     }
 
@@ -326,7 +325,7 @@ final class DesignFiles {
 
     /// @throws Refusal if somebody else has changed the file since it was read
     private static void requireUnchanged(String name, Named design) throws Refusal, IOException {
-        Optional<NamedText> read = design.lines().files().stream().filter(file -> file.name().equals(name)).findFirst();
+        Optional<NamedText> read = design.files().stream().filter(file -> file.name().equals(name)).findFirst();
         if (read.isPresent() && !isStill(Path.of(name), read.get().text())) {
             throw new Refusal(name + " was changed by somebody else meanwhile, and nothing is written; run the command again");
         }

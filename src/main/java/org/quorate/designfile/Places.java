@@ -1,13 +1,9 @@
 package org.quorate.designfile;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Node.Entry;
@@ -16,7 +12,7 @@ import org.quorate.designfile.yaml.Node.Scalar;
 import org.quorate.designfile.yaml.Node.Sequence;
 import org.quorate.designfile.yaml.Place;
 import org.quorate.finding.Finding;
-import org.quorate.finding.Mention;
+import org.quorate.finding.FindingTarget;
 import org.quorate.model.ElementId;
 
 /// Where in a design's text the things stand that findings speak of.
@@ -25,9 +21,8 @@ public final class Places {
     /// the parts of `cluster` that say something of the cluster as a whole
     private static final Set<String> OF_THE_WHOLE =
             Set.of("name", "corosync", "sbd", "properties", "resourceDefaults", "operationDefaults", "quorumDevices");
-    private static final Pattern SEPARATORS = Pattern.compile("[;,:=\\s]+");
-    /// what says nothing without its key
-    private static final Pattern NUMBER_OR_FLAG = Pattern.compile("[0-9]*[.]?[0-9]*(ms|s|min|m|h|%)?|true|false");
+    /// the keys of options that a design spells differently
+    private static final Map<String, String> KEYS = Map.of("nodeId", "nodeid", "votes", "quorum_votes", "disks", "SBD_DEVICE");
 
     private final Mapping root;
     private final Map<ElementId, Mapping> elements;
@@ -37,20 +32,22 @@ public final class Places {
         this.elements = Map.copyOf(elements);
     }
 
-    /// What a sentence may mean, the better the higher.
-    private record Candidate(Place place, int weight) {
+    private record Written(String option, Place key, Scalar value) {
     }
 
-    /// The entry that the message names, else the element that it is about, else the cluster.
+    /// The finding's option, else its first subject that is written, else the cluster.
     public Place of(Finding finding) {
+        FindingTarget target = finding.target();
         List<Mapping> subjects = finding.subjects().stream().map(elements::get).flatMap(Stream::ofNullable).toList();
-        Set<String> own = subjects.stream().map(subject -> text(subject.entries().getFirst().value())).collect(Collectors.toSet());
-        Mention mention = new Mention(finding.message(), own);
-        return subjects.stream().map(subject -> best(within(subject.entries().subList(1, subject.entries().size()), mention, false)))
-                .flatMap(Optional::stream).findFirst()
+        Stream<List<Entry>> searched = target.object().isPresent()
+                ? subjects.stream().map(subject -> subject.entries().subList(1, subject.entries().size()))
+                : Stream.of(root.value("cluster").map(Places::entries).orElse(List.of()).stream()
+                        .filter(entry -> OF_THE_WHOLE.contains(entry.name())).toList(),
+                        root.value("settings").map(Places::entries).orElse(List.of()));
+        return searched.flatMap(entries -> best(target, entries).stream()).findFirst()
                 .or(() -> subjects.stream().findFirst().map(Mapping::place))
                 .or(() -> finding.subjects().isEmpty() ? Optional.empty() : ofWhatFollows())
-                .orElseGet(() -> ofTheWhole(finding));
+                .or(() -> root.entry("cluster").map(entry -> entry.key().place())).orElse(root.place());
     }
 
     /// An entry of an element, at any depth; else the element.
@@ -94,58 +91,23 @@ public final class Places {
                 .findFirst().map(entry -> entry.key().place());
     }
 
-    private Place ofTheWhole(Finding finding) {
-        List<Entry> options = root.value("cluster").map(Places::entries).orElse(List.of()).stream()
-                .filter(entry -> OF_THE_WHOLE.contains(entry.name())).toList();
-        return Stream.concat(Stream.of(finding.message()), finding.because().stream())
-                .map(sentence -> best(within(options, new Mention(sentence, Set.of()), true))).flatMap(Optional::stream).findFirst()
-                .or(() -> best(within(root.value("settings").map(Places::entries).orElse(List.of()), new Mention(finding.message(), Set.of()), true)))
-                .or(() -> root.entry("cluster").map(entry -> entry.key().place())).orElse(root.place());
-    }
-
-    private static Optional<Place> best(List<Candidate> candidates) {
-        return candidates.stream().max(Comparator.comparingInt(Candidate::weight)).map(Candidate::place);
-    }
-
     private static List<Entry> entries(Node node) {
         return node instanceof Mapping mapping ? mapping.entries() : List.of();
     }
 
-    private static String text(Node node) {
-        return node instanceof Scalar scalar ? scalar.text() : "";
+    private static Optional<Place> best(FindingTarget target, List<Entry> entries) {
+        return target.best(entries.stream().flatMap(entry -> written(entry.key(), entry.value())).toList(),
+                each -> target.option().filter(each.option()::equals).orElse(KEYS.getOrDefault(each.option(), each.option())),
+                each -> each.value().text()).map(each -> target.value().isPresent() ? each.value().place() : each.key());
     }
 
-    /// @param strict whether a value counts only with its key
-    private static List<Candidate> within(List<Entry> entries, Mention mention, boolean strict) {
-        List<Candidate> found = new ArrayList<>();
-        entries.forEach(entry -> look(entry.value(), entry.key(), mention, strict, found));
-        // of equal weight the first one in the file counts
-        return found.reversed();
-    }
-
-    private static void look(Node node, Scalar key, Mention mention, boolean strict, List<Candidate> found) {
-        boolean keyed = mention.has(key.text());
-        switch (node) {
-            case Scalar value -> {
-                if (keyed && mention.has(value.text())) {
-                    found.add(new Candidate(value.place(), 4));
-                } else if (!strict && isNamed(value.text(), mention)) {
-                    found.add(new Candidate(value.place(), 3));
-                } else if (!strict && SEPARATORS.splitAsStream(value.text()).anyMatch(part -> isNamed(part, mention))) {
-                    found.add(new Candidate(value.place(), 2));
-                } else if (mention.hasOption(key.text())) {
-                    found.add(new Candidate(key.place(), 1));
-                }
-            }
-            case Sequence sequence -> sequence.items().forEach(item -> look(item, key, mention, strict, found));
-            case Mapping pair when pair.value("name").isPresent() && pair.value("value").isPresent() ->
-                    pair.value("name").ifPresent(name -> look(pair.value("value").orElseThrow(), name instanceof Scalar option ? option : key,
-                            mention, strict, found));
-            case Mapping mapping -> mapping.entries().forEach(entry -> look(entry.value(), entry.key(), mention, strict, found));
-        }
-    }
-
-    private static boolean isNamed(String text, Mention mention) {
-        return !NUMBER_OR_FLAG.matcher(text).matches() && mention.has(text);
+    private static Stream<Written> written(Scalar key, Node node) {
+        return switch (node) {
+            case Scalar value -> Stream.of(new Written(key.text(), key.place(), value));
+            case Sequence sequence -> sequence.items().stream().flatMap(item -> written(key, item));
+            case Mapping pair when pair.value("name").orElse(pair) instanceof Scalar option && pair.value("value").isPresent() ->
+                    written(option, pair.value("value").orElseThrow());
+            case Mapping mapping -> mapping.entries().stream().flatMap(entry -> written(entry.key(), entry.value()));
+        };
     }
 }

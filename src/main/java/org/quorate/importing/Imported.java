@@ -15,7 +15,7 @@ import org.quorate.model.Design;
 /// @param problems    what is worth knowing: where the files differ, what is kept without a type, what was replaced
 /// @param omittedLines the number of lines that were not understood and were left out on request
 public record Imported(Design design, Optional<Form> form, boolean hasCorosync, Survey survey, Optional<XmlElement> status,
-                       List<FileProblem> problems, int omittedLines) {
+                       List<FileProblem> problems, int omittedLines, SourcePositions positions) {
 
     public Imported {
         problems = List.copyOf(problems);

@@ -3,16 +3,22 @@ package org.quorate.importing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.cib.CibImport;
 import org.quorate.cib.CibParts;
+import org.quorate.cib.CibPositions;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
+import org.quorate.corosync.CorosyncConf;
+import org.quorate.corosync.CorosyncConfReader;
 import org.quorate.corosync.CorosyncImport;
 import org.quorate.corosync.CorosyncParts;
+import org.quorate.corosync.CorosyncPositions;
 import org.quorate.corosync.LayoutText;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
+import org.quorate.finding.SourceEntry;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.draft.CibDraft;
 import org.quorate.importing.pcs.ClusterConfig;
@@ -50,12 +56,14 @@ public final class Importer {
         List<NamedText> surveys = new ArrayList<>();
         List<FileProblem> told = new ArrayList<>();
         int omittedLines = 0;
+        List<Supplier<List<SourceEntry>>> positions = new ArrayList<>();
         for (NamedText file : files) {
             switch (Form.of(file.text())) {
                 case EMPTY -> throw unusable(file, "it is empty; a CIB or a corosync.conf is expected.");
                 case CIB -> {
                     refuseSecond(file, cib.isPresent(), "CIB");
                     cib = Optional.of(cib(file, keepSecrets));
+                    positions.addFirst(() -> CibPositions.of(file.name(), file.text()));
                     cib.get().problems().forEach(problem -> told.add(problem.in(file.name())));
                 }
                 case SECTIONS, PCS, PCS_JSON, PCS_COMMANDS, PCS_STATUS, HA_CLUSTER, CRMSH -> listings.add(file);
@@ -67,6 +75,9 @@ public final class Importer {
                         told.addAll(listing.problems());
                         omittedLines += listing.omittedLines();
                         conf = listing.corosync();
+                    } else {
+                        CorosyncConf written = CorosyncConfReader.read(file.name(), conf);
+                        positions.add(() -> CorosyncPositions.of(file.name(), written));
                     }
                     corosync = Optional.of(CorosyncImport.parts(file.name(), conf, keepSecrets));
                     corosync.get().problems().forEach(problem -> told.add(problem.in(file.name())));
@@ -84,6 +95,7 @@ public final class Importer {
             Listing listing = listing(used, corosync.map(CorosyncParts::nodes).orElse(List.of()), partly);
             told.addAll(listing.problems());
             omittedLines += listing.omittedLines();
+            positions.addFirst(listing.positions());
             CibParts parts = CibImport.parts(name, listing.cib(), keepSecrets);
             parts.problems().forEach(problem -> told.add(problem.in(name)));
             cib = Optional.of(new CibParts(parts.cluster().withName(listing.clusterName()).withSbd(listing.sbd())
@@ -113,7 +125,8 @@ public final class Importer {
             told.add(new FileProblem(Severity.INFO, 0, 0, "enable-acl is on: unless root has read the configuration, parts of it may be hidden."));
         }
         told.addAll(survey.problems(design.topology()));
-        return new Imported(design, form, corosync.isPresent(), survey, Optional.empty(), told, omittedLines);
+        return new Imported(design, form, corosync.isPresent(), survey, Optional.empty(), told, omittedLines,
+                new SourcePositions(design.topology(), positions));
     }
 
     /// `<configuration>` names no schema, and a design without one counts as drawn: as if it knew corosync and sbd.

@@ -4,12 +4,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.cib.CibPositions;
 import org.quorate.cib.XmlText;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
+import org.quorate.finding.SourceEntry;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.ansible.HaClusterVariables;
 import org.quorate.importing.crmsh.CrmConfiguration;
@@ -32,7 +37,7 @@ import org.quorate.model.Sbd;
 /// @param problems    what the listing cannot say, and what was not understood
 /// @param omittedLines the number of lines that were not understood
 record Listing(String cib, String clusterName, String corosync, Optional<Sbd> sbd, List<ClusterPart> unknown,
-        List<FileProblem> problems, int omittedLines) {
+        List<FileProblem> problems, int omittedLines, Supplier<List<SourceEntry>> positions) {
 
     /// @param files   of one form: the outputs of several commands say together what one of all would
     /// @param members of corosync.conf, which has the ids of the nodes
@@ -64,7 +69,28 @@ record Listing(String cib, String clusterName, String corosync, Optional<Sbd> sb
         return new Listing(XmlText.of(draft.cib(ids)), draft.name(), draft.corosync(), draft.sbd(), unknown, Stream.of(
                 problems.stream().map(Listing::warning), skippedLines(draft, files).stream(),
                 Stream.of(new FileProblem(Severity.INFO, 0, 0, unsaid, files.getFirst().name()))).flatMap(each -> each).toList(),
-                draft.lines().rejectedCount());
+                draft.lines().rejectedCount(),
+                () -> placed(form == Form.SECTIONS ? CibPositions.of("", Sections.document(text)) : draft.positions(), files));
+    }
+
+    /// Maps lines of the joined text to lines of its files.
+    private static List<SourceEntry> placed(List<SourceEntry> entries, List<NamedText> files) {
+        NavigableMap<Integer, String> offsets = offsets(files);
+        return entries.stream().map(entry -> {
+            Map.Entry<Integer, String> file = offsets.lowerEntry(entry.line());
+            return entry.movedTo(file.getValue(), entry.line() - file.getKey());
+        }).toList();
+    }
+
+    /// Returns the names of the files, by the number of lines that precede each in the joined text.
+    private static NavigableMap<Integer, String> offsets(List<NamedText> files) {
+        NavigableMap<Integer, String> offsets = new TreeMap<>();
+        int offset = 0;
+        for (NamedText file : files) {
+            offsets.put(offset, file.name());
+            offset += (int) file.text().lines().count() + 1;
+        }
+        return offsets;
     }
 
     private static List<FileProblem> skippedLines(CibDraft draft, List<NamedText> files) {
@@ -80,12 +106,8 @@ record Listing(String cib, String clusterName, String corosync, Optional<Sbd> sb
 
     /// from a line of the joined text to one of its file
     private static FileProblem placed(FileProblem problem, List<NamedText> files) {
-        int line = problem.line();
-        int file = 0;
-        while (file + 1 < files.size() && line > files.get(file).text().lines().count() + 1) {
-            line -= (int) files.get(file++).text().lines().count() + 1;
-        }
-        return new FileProblem(problem.severity(), line, problem.column(), problem.message(), files.get(file).name());
+        Map.Entry<Integer, String> file = offsets(files).lowerEntry(Math.max(1, problem.line()));
+        return new FileProblem(problem.severity(), problem.line() - file.getKey(), problem.column(), problem.message(), file.getValue());
     }
 
     private static CibDraft draft(Form form, String text) {

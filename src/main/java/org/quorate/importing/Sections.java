@@ -37,10 +37,15 @@ final class Sections {
         return SECTION.matcher(text).results().map(found -> found.group(1)).collect(Collectors.toSet());
     }
 
+    /// Wraps the sections in one element, without changing their lines.
+    static String document(String text) {
+        return "<configuration>" + text.replaceAll(DECLARATION, "") + "</configuration>";
+    }
+
     static CibDraft read(String text) {
         CibDraft draft = CibDraft.ofParts();
         try {
-            for (XmlElement section : XmlText.parse("<configuration>" + text.replaceAll(DECLARATION, "") + "</configuration>").children()) {
+            for (XmlElement section : XmlText.parse(document(text)).children()) {
                 List<ClusterPart> parts = ClusterPart.in(section.name());
                 if (parts.isEmpty() || !draft.unknown().containsAll(parts)) {
                     draft.tell(Severity.ERROR, line(text, text.lastIndexOf("<" + section.name())),

@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Findings stand at the line and column of what they speak of.
 class PlacesTest {
@@ -60,7 +63,7 @@ class PlacesTest {
         Answer answer = Answer.to("check", file);
 
         assertThat(answer.places("NET-15")).containsExactly("my shop.yaml:5:29");
-        assertThat(answer.places("QUO-22")).containsExactly("my shop.yaml:11:23");
+        assertThat(answer.places("QUO-22")).containsExactly("my shop.yaml:11:5");
         Files.writeString(Path.of(file), DESIGN.replace("ignore", "stop"));
         assertThat(Answer.to("check", file).places("QUO-06")).containsExactly("my shop.yaml:3:1");
     }
@@ -193,6 +196,43 @@ class PlacesTest {
 
         assertThat(answer.places("FEN-41")).containsExactly("cib.xml:4");
         assertThat(answer.places("QUO-05")).containsExactly("corosync.conf:16");
+    }
+
+    @ParameterizedTest
+    @MethodSource
+    void readersRecordTheLineOfAnOption(String text, int line) {
+        assertThat(Answer.typing(text, "check", "-").places("FEN-32")).singleElement().asString().endsWith(":" + line);
+    }
+
+    static Stream<Arguments> readersRecordTheLineOfAnOption() {
+        return Stream.of(Arguments.of("""
+                pcs cluster setup shop n1 n2
+                pcs stonith create f fence_ipmilan ip=192.0.2.1 method=onoff pcmk_host_list=n1
+                pcs stonith update f method=cycle
+                """, 3), Arguments.of("""
+                node n1
+                primitive other Dummy
+                primitive f stonith:fence_ipmilan \\
+                    params method=cycle pcmk_host_list=n1
+                """, 3), Arguments.of("""
+                Cluster Name: shop
+                Pacemaker Nodes:
+                 n1 n2
+                Stonith Devices:
+                  Resource: f (class=stonith type=fence_ipmilan)
+                    Attributes: f-instance_attributes
+                      ip=192.0.2.1
+                      method=cycle
+                Cluster Properties: cib-bootstrap-options
+                  have-watchdog=false
+                """, 8), Arguments.of("""
+                <cib validate-with="pacemaker-3.9"><configuration><crm_config/><nodes><node id="1" uname="f"/></nodes><resources>
+                <!-- <primitive id="f"> method -->
+                <primitive id="f" class="stonith" type="fence_ipmilan"><instance_attributes id="a">
+                <nvpair id="m"
+                    name="method" value="cycle"/>
+                </instance_attributes></primitive></resources><constraints/></configuration></cib>
+                """, 4));
     }
 
     @Test

@@ -62,6 +62,6 @@ public final class FileReading {
         Stream<FileProblem> told = all.told().stream();
         Imported imported = Importer.read(texts, false);
         return new Imported(imported.design(), imported.form(), imported.hasCorosync(), imported.survey(), Importer.status(texts),
-                Stream.concat(told, imported.problems().stream()).toList(), imported.omittedLines());
+                Stream.concat(told, imported.problems().stream()).toList(), imported.omittedLines(), imported.positions());
     }
 }

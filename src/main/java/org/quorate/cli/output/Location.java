@@ -2,6 +2,7 @@ package org.quorate.cli.output;
 
 import java.util.Optional;
 import org.quorate.finding.Finding;
+import org.quorate.rules.CheckResult;
 
 /// A place in a file that was read.
 ///
@@ -13,6 +14,11 @@ public record Location(String file, int line, int column) {
 
         /// @return empty where it is not known, and where it is not in any file
         Optional<Location> of(Finding finding);
+
+        /// Adds the other lines to each finding whose faulty value occurs several times.
+        default CheckResult withLines(CheckResult result) {
+            return result;
+        }
     }
 
     /// `shop.yaml:41:7`: the form that editors, terminals and build servers make a link of

@@ -23,7 +23,7 @@ record AttributeSets(Part owner, String name) {
             if (same.isEmpty()) {
                 into.add(child);
             } else {
-                same.getFirst().set("value", child.get("value"));
+                same.getFirst().set("value", child.get("value")).changedAt(child.line());
             }
         }
     }

@@ -71,6 +71,6 @@ record CrmObject(String section, Part element) {
     }
 
     CrmObject copy() {
-        return new CrmObject(section, Part.of(element.element()));
+        return new CrmObject(section, element.copy());
     }
 }

@@ -22,6 +22,17 @@ final class CrmObjects {
     /// The ID of each member's container.
     private final Map<String, String> parents = new HashMap<>();
     private final Set<String> unpredictableMoves = new HashSet<>();
+    private int line;
+
+    /// Sets the line that objects get when they are added.
+    void startStatement(int number) {
+        line = number;
+    }
+
+    /// Records the current line in an object that has none.
+    void locate(CrmObject object) {
+        object.element().at(line);
+    }
 
     CrmObjects copy() {
         CrmObjects copy = new CrmObjects();
@@ -101,6 +112,7 @@ final class CrmObjects {
 
     /// Adds an object at the end of its section, or in the place of the one that has its ID.
     void put(CrmObject object) {
+        locate(object);
         CrmObject replaced = section(object.section()).put(object.id(), object);
         if (replaced != null) {
             replaced.members().stream().filter(member -> !object.members().contains(member)).forEach(this::release);
@@ -159,7 +171,7 @@ final class CrmObjects {
         if (!object.isContainer()) {
             return object.element();
         }
-        Part container = Part.of(object.element().element());
+        Part container = object.element().copy();
         List<Part> children = container.children();
         children.forEach(container::remove);
         children.forEach(

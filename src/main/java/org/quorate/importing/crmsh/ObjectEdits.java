@@ -26,6 +26,7 @@ record ObjectEdits(CrmObjects objects) {
 
     /// Adds an object. Nodes, properties and defaults that exist are extended.
     void create(CrmObject object) {
+        objects.locate(object);
         Optional<CrmObject> existing = objects.holderOfId(object);
         if (existing.isPresent()) {
             extend(existing.get(), object);

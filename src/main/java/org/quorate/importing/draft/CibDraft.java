@@ -11,9 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.cib.CibPositions;
 import org.quorate.cib.XmlElement;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
+import org.quorate.finding.SourceEntry;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Sbd;
 
@@ -175,6 +177,13 @@ public final class CibDraft {
         sections.values().stream().filter(section -> ALWAYS.contains(section.name()) || !section.children().isEmpty())
                 .forEach(configuration::add);
         return cib.set("validate-with", schema(cib.element())).element();
+    }
+
+    /// Lists the lines of its objects and options. Call [#cib] first, which completes the ids.
+    public List<SourceEntry> positions() {
+        CibPositions positions = new CibPositions("");
+        sections.values().forEach(section -> section.record(positions, 0));
+        return positions.entries();
     }
 
     /// The schema that is taken for a configuration that names none.

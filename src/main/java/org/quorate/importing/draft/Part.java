@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.cib.CibPositions;
 import org.quorate.cib.XmlElement;
 
 /// An XML element that still grows.
@@ -13,6 +14,8 @@ public final class Part {
     private final String name;
     private final Map<String, String> attributes = new LinkedHashMap<>();
     private final List<Part> children = new ArrayList<>();
+    /// in the text that was read; 0: the line of its parent
+    private int line;
 
     Part(String name) {
         this.name = name;
@@ -27,6 +30,40 @@ public final class Part {
         part.attributes.putAll(element.attributes());
         element.children().forEach(child -> part.children.add(of(child)));
         return part;
+    }
+
+    /// Returns a deep copy with the same lines.
+    public Part copy() {
+        Part copy = new Part(name);
+        copy.line = line;
+        copy.attributes.putAll(attributes);
+        children.forEach(child -> copy.children.add(child.copy()));
+        return copy;
+    }
+
+    /// Records the line of this element and of those in it, unless they have one.
+    public Part at(int number) {
+        if (line == 0) {
+            line = number;
+            children.forEach(child -> child.at(number));
+        }
+        return this;
+    }
+
+    /// Records the line of a later change.
+    public void changedAt(int number) {
+        line = number;
+    }
+
+    public int line() {
+        return line;
+    }
+
+    void record(CibPositions positions, int ofParent) {
+        int own = line == 0 ? ofParent : line;
+        positions.start(name, attributes, own);
+        children.forEach(child -> child.record(positions, own));
+        positions.end();
     }
 
     public String name() {

@@ -61,7 +61,7 @@ final class BlockLedger {
         Part scratch = Part.named(section);
         reader.accept(scratch);
         if (close(block, affected)) {
-            scratch.children().forEach(draft.section(section)::add);
+            scratch.children().forEach(child -> draft.section(section).add(child.at(block.line())));
         }
     }
 

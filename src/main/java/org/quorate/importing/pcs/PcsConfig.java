@@ -216,7 +216,8 @@ public final class PcsConfig {
             return;
         }
         ledger.take(block);
-        Part part = topology.add("fencing-level").set("index", level.group(1)).set("devices", level.group(2).replaceAll("[, ]+", ","));
+        Part part = topology.add("fencing-level").set("index", level.group(1)).set("devices", level.group(2).replaceAll("[, ]+", ","))
+                .at(block.line());
         String name = target.group(2);
         switch (target.group(1) == null ? kind(name) : target.group(1)) {
             case "regexp" -> part.set("target-pattern", name);
@@ -239,7 +240,7 @@ public final class PcsConfig {
         }
         Matcher option = PROPERTY.matcher(block.text());
         if (isOption(block, option, section)) {
-            draft.section(section).the("meta_attributes").pair(option.group(1), Pairs.unquoted(option.group(2)));
+            draft.section(section).the("meta_attributes").pair(option.group(1), Pairs.unquoted(option.group(2))).at(block.line());
         }
     }
 
@@ -262,7 +263,7 @@ public final class PcsConfig {
             if (isOption(child, property, "crm_config")) {
                 Part set = draft.section("crm_config").the("cluster_property_set");
                 set.set("id", block.rest().isEmpty() ? "cib-bootstrap-options" : block.rest());
-                set.pair(property.group(1), Pairs.unquoted(property.group(2)));
+                set.pair(property.group(1), Pairs.unquoted(property.group(2))).at(child.line());
             }
         }
     }

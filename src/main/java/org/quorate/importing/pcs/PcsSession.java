@@ -27,7 +27,7 @@ public final class PcsSession {
         for (int index = commands.nextClearBit(0); index < lines.size();) {
             int from = index;
             int to = commands.nextSetBit(from) < 0 ? lines.size() : commands.nextSetBit(from);
-            listings.put(from + 1, PcsConfig.read(String.join("\n", lines.subList(from, to))));
+            listings.put(from + 1, PcsConfig.read("\n".repeat(from) + String.join("\n", lines.subList(from, to))));
             index = commands.nextClearBit(to);
         }
         // All listings together account for their lines, and determine which parts are known.

@@ -41,7 +41,7 @@ final class ResourceText {
         if (!isResource(block) || !head.matches()) {
             return;
         }
-        Part resource = parent.add(KINDS.getOrDefault(block.head(), "primitive")).set("id", head.group(1));
+        Part resource = parent.add(KINDS.getOrDefault(block.head(), "primitive")).set("id", head.group(1)).at(block.line());
         ledger.takePairs(block, head.group(2) == null ? "" : head.group(2)).forEach(resource::set);
         if (resource.get("template").isPresent()) {
             draft.tell(Severity.WARNING, block.line(),
@@ -100,7 +100,7 @@ final class ResourceText {
         Matcher line = OPERATION.matcher(text);
         int end = 0;
         while (line.region(end, text.length()).lookingAt() && Pairs.isList(line.group(2) == null ? "" : line.group(2))) {
-            Part operation = operations.add("op").set("id", line.group(3)).set("name", line.group(1));
+            Part operation = operations.add("op").set("id", line.group(3)).set("name", line.group(1)).at(block.line());
             Pairs.all(line.group(2) == null ? "" : line.group(2)).forEach((name, value) -> option(operation, name, value));
             end = line.end();
         }
@@ -111,7 +111,7 @@ final class ResourceText {
             Matcher head = OPERATION_HEAD.matcher(child.text());
             if (head.matches()) {
                 ledger.take(child);
-                Part operation = operations.add("op").set("id", head.group(2)).set("name", head.group(1));
+                Part operation = operations.add("op").set("id", head.group(2)).set("name", head.group(1)).at(child.line());
                 child.children().forEach(options -> ledger.takePairs(options, options.text())
                         .forEach((name, value) -> option(operation, name, name.equals("role") ? today(value) : value)));
             }

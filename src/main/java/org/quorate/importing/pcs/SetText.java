@@ -19,7 +19,7 @@ final class SetText {
         String rest = block.withoutId().rest();
         int blank = rest.indexOf(' ');
         String first = blank < 0 ? rest : rest.substring(0, blank);
-        Part set = parent.add(element);
+        Part set = parent.add(element).at(block.line());
         if (!first.isEmpty() && first.indexOf('=') < 0) {
             set.set("id", first);
             ledger.takePairs(block, blank < 0 ? "" : rest.substring(blank + 1)).forEach(set::set);
@@ -35,7 +35,7 @@ final class SetText {
                         "pcs does not print an option that refers to another, so the parameters are unknown. Import the CIB instead.");
             } else if (child.text().indexOf('=') > 0) {
                 Map.Entry<String, String> pair = Pairs.one(child.withoutId().text());
-                set.pair(pair.getKey(), pair.getValue()).set("id", child.id());
+                set.pair(pair.getKey(), pair.getValue()).set("id", child.id()).at(child.line());
                 ledger.take(child);
             }
         }

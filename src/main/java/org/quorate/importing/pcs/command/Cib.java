@@ -85,6 +85,7 @@ final class Cib {
     Element copy(Part source, Element parent) {
         boolean isMaster = source.name().equals("master");
         Element copy = parent.add(isMaster ? "clone" : source.name()).fill(source.element());
+        copy.locate(source, 0);
         recordIds(copy);
         if (isMaster) {
             copy.update("meta_attributes", Map.of("promotable", "true"));
@@ -140,7 +141,7 @@ final class Cib {
                 attributes.remove("id");
             }
             if (!CONTAINERS.contains(child.name()) || !attributes.isEmpty() || !child.children().isEmpty()) {
-                Part copy = target.add(child.name());
+                Part copy = target.add(child.name()).at(child.line());
                 attributes.forEach((name, value) -> copy.set(name, renameRoles && name.endsWith("role") ? currentRole(value) : value));
                 copyChildren(child, copy, renameRoles);
             }

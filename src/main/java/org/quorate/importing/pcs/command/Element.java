@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
+import org.quorate.importing.draft.Part;
 
 /// A mutable XML element that knows its parent and records each change in a [Journal].
 final class Element {
@@ -18,10 +19,26 @@ final class Element {
     private final Map<String, String> attributes = new LinkedHashMap<>();
     private final List<Element> children = new ArrayList<>();
     private @Nullable Element parent;
+    private int line;
 
     Element(Journal journal, String name) {
         this.journal = journal;
         this.name = name;
+        line = journal.line();
+    }
+
+    /// Returns the line of the command that created it or, for a pair, last set it.
+    int line() {
+        return line;
+    }
+
+    /// Takes over the lines of the listed element that it is a copy of.
+    void locate(Part listed, int ofParent) {
+        line = listed.line() == 0 ? ofParent : listed.line();
+        List<Part> parts = listed.children();
+        for (int i = 0; i < parts.size(); i++) {
+            children.get(i).locate(parts.get(i), line);
+        }
     }
 
     String name() {
@@ -53,6 +70,11 @@ final class Element {
     Element set(String attribute, String value) {
         Refusal.unless(XmlText.isName(attribute), "an option name contains characters that XML does not allow");
         journal.put(attributes, attribute, value.isEmpty() ? null : value);
+        if (is("nvpair")) {
+            int former = line;
+            line = journal.line();
+            journal.record(() -> line = former);
+        }
         return this;
     }
 

@@ -11,6 +11,16 @@ import org.jspecify.annotations.Nullable;
 final class Journal {
 
     private final Deque<Runnable> undo = new ArrayDeque<>();
+    private int line;
+
+    void startCommand(int number) {
+        line = number;
+    }
+
+    /// Returns the line of the current command.
+    int line() {
+        return line;
+    }
 
     void record(Runnable inverse) {
         undo.push(inverse);

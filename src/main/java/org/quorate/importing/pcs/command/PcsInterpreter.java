@@ -36,6 +36,7 @@ public final class PcsInterpreter {
     /// @throws Refusal if the command has no effect because pcs refuses it or Quorate does not support it
     public void apply(int line, List<String> arguments) {
         state.notes().startCommand(line);
+        state.journal().startCommand(line);
         try {
             Arguments words = new Arguments(arguments);
             CommandTable.Command command = table.find(words).orElseThrow(() -> new Refusal("Quorate does not support this pcs command"));
