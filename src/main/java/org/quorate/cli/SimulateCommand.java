@@ -126,7 +126,7 @@ final class SimulateCommand implements Callable<Integer> {
             ScenarioRun run = ScenarioRun.of(whatIf, wanted);
             Caveats caveats = Caveats.of(doubts, whatIf, run.outcomes());
             OutcomeReport report = format == Format.json ? new OutcomeJson(whatIf.words(), caveats)
-                    : new OutcomeText(whatIf.words(), caveats, design.topology().intentions());
+                    : new OutcomeText(whatIf, caveats, design.topology().intentions());
             report.write(run, streams.out());
             return caveats.refusal().isEmpty() && run.checks().stream().allMatch(ScenarioRun.Check::isMet) ? ExitCode.FINE : ExitCode.FOUND;
         } catch (UnclearEventException unclear) {

@@ -22,7 +22,8 @@ public final class Places {
     private static final Set<String> OF_THE_WHOLE =
             Set.of("name", "corosync", "sbd", "properties", "resourceDefaults", "operationDefaults", "quorumDevices");
     /// the keys of options that a design spells differently
-    private static final Map<String, String> KEYS = Map.of("nodeId", "nodeid", "votes", "quorum_votes", "disks", "SBD_DEVICE");
+    private static final Map<String, String> KEYS = Map.of("nodeId", "nodeid", "votes", "quorum_votes", "disks", "SBD_DEVICE",
+            "agent", "type");
 
     private final Mapping root;
     private final Map<ElementId, Mapping> elements;
@@ -40,7 +41,7 @@ public final class Places {
         FindingTarget target = finding.target();
         List<Mapping> subjects = finding.subjects().stream().map(elements::get).flatMap(Stream::ofNullable).toList();
         Stream<List<Entry>> searched = target.object().isPresent()
-                ? subjects.stream().map(subject -> subject.entries().subList(1, subject.entries().size()))
+                ? subjects.stream().map(subject -> subject.entries().stream().skip(1).filter(entry -> !entry.name().equals("id")).toList())
                 : Stream.of(root.value("cluster").map(Places::entries).orElse(List.of()).stream()
                         .filter(entry -> OF_THE_WHOLE.contains(entry.name())).toList(),
                         root.value("settings").map(Places::entries).orElse(List.of()));

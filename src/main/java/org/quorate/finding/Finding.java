@@ -17,13 +17,14 @@ import org.quorate.model.edit.Edit;
 /// @param each     whether it holds for each of the subjects by itself, so that one of them can be accepted and the others not
 /// @param caseId   which of the rule's cases it is; selects items of the rule's page
 /// @param target   the object and option that it concerns
+/// @param parts    the findings with the same cause that it merges; empty: it is not merged
 public record Finding(String rule, Severity severity, String message, List<ElementId> subjects, List<String> because,
                       List<Fix> fixes, Optional<Edit> meant, boolean each, Optional<String> caseId, FindingTarget target,
-                      Set<Trait> traits) {
+                      Set<Trait> traits, List<Finding> parts) {
 
     public Finding(String rule, Severity severity, String message, List<ElementId> subjects, List<String> because, List<Fix> fixes,
             Optional<Edit> meant, boolean each) {
-        this(rule, severity, message, subjects, because, fixes, meant, each, Optional.empty(), FindingTarget.of(subjects), Set.of());
+        this(rule, severity, message, subjects, because, fixes, meant, each, Optional.empty(), FindingTarget.of(subjects), Set.of(), List.of());
     }
 
     public Finding(String rule, Severity severity, String message, List<ElementId> subjects, List<String> because, List<Fix> fixes) {
@@ -35,6 +36,7 @@ public record Finding(String rule, Severity severity, String message, List<Eleme
         because = List.copyOf(because);
         fixes = List.copyOf(fixes);
         traits = Set.copyOf(traits);
+        parts = List.copyOf(parts);
     }
 
     public boolean has(Trait trait) {
@@ -42,15 +44,19 @@ public record Finding(String rule, Severity severity, String message, List<Eleme
     }
 
     public Finding withBecause(List<String> newBecause) {
-        return new Finding(rule, severity, message, subjects, newBecause, fixes, meant, each, caseId, target, traits);
+        return new Finding(rule, severity, message, subjects, newBecause, fixes, meant, each, caseId, target, traits, parts);
     }
 
     public Finding withMessage(String newMessage) {
-        return new Finding(rule, severity, newMessage, subjects, because, fixes, meant, each, caseId, target, traits);
+        return new Finding(rule, severity, newMessage, subjects, because, fixes, meant, each, caseId, target, traits, parts);
+    }
+
+    public Finding withParts(List<Finding> merged) {
+        return new Finding(rule, severity, message, subjects, because, fixes, meant, each, caseId, target, traits, merged);
     }
 
     public Finding withoutFixes() {
-        return new Finding(rule, severity, message, subjects, because, List.of(), Optional.empty(), each, caseId, target, traits);
+        return new Finding(rule, severity, message, subjects, because, List.of(), Optional.empty(), each, caseId, target, traits, parts);
     }
 
     /// Identifies the same finding in two checks. The records themselves differ, because edits are never equal.

@@ -23,5 +23,7 @@ public enum Trait {
     /// Giving the nodes addresses fixes it.
     NEEDS_ADDRESSES,
     /// The nodes have one corosync link.
-    SINGLE_LINK
+    SINGLE_LINK,
+    /// Advice that applies to most clusters. It is listed after the other findings of its severity.
+    GENERAL_ADVICE
 }

@@ -11,7 +11,7 @@ import org.quorate.finding.Trait;
 public final class ActivatingFixes {
 
     /// The order in which corrections are safe on a running cluster; most findings are equal in it.
-    public static final Comparator<Finding> LAST = 
+    public static final Comparator<Finding> LAST =
             Comparator.comparingInt(finding -> finding.has(Trait.ENDS_MAINTENANCE) ? 2 : finding.has(Trait.ENABLES_FENCING) ? 1 : 0);
 
     private ActivatingFixes() {

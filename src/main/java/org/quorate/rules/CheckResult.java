@@ -11,7 +11,7 @@ import org.quorate.model.Settings;
 
 /// What the rules say of a design.
 ///
-/// @param findings the worst first (by severity, then by harm), then by rule, then as the design's elements follow each other
+/// @param findings the worst first (by severity, with general advice last, then by harm), then by rule, then as the design's elements follow each other
 /// @param muted    those that the design's settings accept, in the same order
 /// @param unjudged rules that lack a fact
 public record CheckResult(List<Finding> findings, List<Muted> muted, List<Unjudged> unjudged) {

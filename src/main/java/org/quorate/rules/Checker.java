@@ -3,6 +3,7 @@ package org.quorate.rules;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Settings;
@@ -99,23 +101,38 @@ public final class Checker {
         if (missing.isPresent()) {
             return new CheckResult(List.of(), List.of(), List.of(missing.get()));
         }
-        List<Finding> findings = new ArrayList<>();
+        List<Problem> open = new ArrayList<>();
         List<CheckResult.Muted> muted = new ArrayList<>();
-        List<Finding> found = found(rule, design, facts).toList();
-        List<Finding> certain = certain(found, rule, design, facts);
-        certain.forEach(finding ->
-                accepted(finding, design.settings()).ifPresentOrElse(muted::add, () -> findings.add(reminded(finding, design.settings()))));
-        return new CheckResult(findings, muted, certain.size() == found.size() ? List.of()
-                : List.of(new CheckResult.Unjudged(rule.id(), "The cluster's node attributes are not known.", MissingData.CLUSTER_PARTS)));
+        List<Problem> found = found(rule, design, facts).toList();
+        List<Problem> certain = certain(found, rule, design, facts);
+        certain.forEach(problem -> accepted(judged(rule, problem, design.settings()), design.settings())
+                .ifPresentOrElse(muted::add, () -> open.add(problem)));
+        return new CheckResult(merged(rule, open, design.settings()).map(finding -> reminded(finding, design.settings())).toList(), muted,
+                certain.size() == found.size() ? List.of() : List.of(
+                        new CheckResult.Unjudged(rule.id(), "The cluster's node attributes are not known.", MissingData.CLUSTER_PARTS)));
     }
 
-    /// Keeps the findings that hold whatever values the unknown node attributes have.
-    private List<Finding> certain(List<Finding> found, Rule rule, Design design, Facts facts) {
-        List<Finding> certain = new ArrayList<>(found);
+    /// Merges problems with the same cause. Waivers apply before this, so that merging never changes what they cover.
+    private Stream<Finding> merged(Rule rule, List<Problem> open, Settings settings) {
+        Map<Object, List<Problem>> byCause = new LinkedHashMap<>();
+        open.forEach(problem -> byCause
+                .computeIfAbsent(problem.shared().<Object>map(SharedCause::words).orElseGet(Object::new), _ -> new ArrayList<>()).add(problem));
+        return byCause.values().stream().map(same -> {
+            List<Finding> parts = same.stream().map(problem -> judged(rule, problem, settings)).toList();
+            List<SharedCause> causes = same.stream().flatMap(problem -> problem.shared().stream()).toList();
+            return parts.size() == 1 ? parts.getFirst()
+                    : judged(rule, causes.getFirst().words().apply(causes.stream().map(SharedCause::position).toList()), settings)
+                            .withParts(parts);
+        });
+    }
+
+    /// Keeps the problems that hold whatever values the unknown node attributes have.
+    private List<Problem> certain(List<Problem> found, Rule rule, Design design, Facts facts) {
+        List<Problem> certain = new ArrayList<>(found);
         for (Facts variant : found.isEmpty() ? List.<Facts>of() : facts.attributeVariants()) {
             List<List<ElementId>> subjects = rule.missing(variant).isPresent() ? List.of()
-                    : found(rule, design.withTopology(variant.topology()), variant).map(Finding::subjects).toList();
-            certain.removeIf(finding -> !subjects.contains(finding.subjects()));
+                    : found(rule, design.withTopology(variant.topology()), variant).map(Problem::subjects).toList();
+            certain.removeIf(problem -> !subjects.contains(problem.subjects()));
         }
         return certain;
     }
@@ -143,14 +160,12 @@ public final class Checker {
     List<Finding> findings(Design written, Facts plain, Set<String> only) {
         Design design = described(written);
         Facts facts = described(written, plain);
-        return rules.checks().stream().filter(rule -> only.contains(rule.id()) && skipped(rule, facts).isEmpty())
-                .flatMap(rule -> certain(found(rule, design, facts).toList(), rule, design, facts).stream())
-                .filter(finding -> accepted(finding, design.settings()).isEmpty()).toList();
+        return rules.checks().stream().filter(rule -> only.contains(rule.id()))
+                .flatMap(rule -> check(rule, design, facts).findings().stream()).toList();
     }
 
-    private Stream<Finding> found(Rule rule, Design design, Facts facts) {
-        return rule.check(facts, design, rules).flatMap(problem -> parts(rule, problem, design.settings()))
-                .map(problem -> judged(rule, problem, design.settings()));
+    private Stream<Problem> found(Rule rule, Design design, Facts facts) {
+        return rule.check(facts, design, rules).flatMap(problem -> parts(rule, problem, design.settings()));
     }
 
     private static Optional<CheckResult.Unjudged> skipped(Rule rule, Facts facts) {
@@ -159,7 +174,7 @@ public final class Checker {
     }
 
     Comparator<Finding> worstFirst() {
-        return Comparator.comparing(Finding::severity)
+        return Comparator.comparing(Finding::severity).thenComparing(finding -> finding.has(Trait.GENERAL_ADVICE))
                 .thenComparing(finding -> rules.page(finding.rule()).flatMap(RulePage::harm).map(Harm::ordinal).orElse(Harm.values().length));
     }
 
@@ -184,9 +199,10 @@ public final class Checker {
     }
 
     /// A finding that comes back says so.
-    private static Finding reminded(Finding finding, Settings settings) {
+    private Finding reminded(Finding finding, Settings settings) {
         List<String> because = new ArrayList<>(finding.because());
-        waivers(finding, settings).findFirst().ifPresent(ended -> because.add("Its waiver ended on %s%s%s".formatted(ended.until().orElseThrow(),
+        waivers(finding, settings).filter(waiver -> waiver.hasEnded(today.get())).findFirst()
+                .ifPresent(ended -> because.add("Its waiver ended on %s%s%s".formatted(ended.until().orElseThrow(),
                 ended.by().isEmpty() ? "" : " (accepted by " + ended.by() + ")", ended.reason().isEmpty() ? "." : ": " + ended.reason())));
         return finding.withBecause(because);
     }

@@ -1,11 +1,15 @@
 package org.quorate.rules;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.finding.Finding;
 import org.quorate.finding.FindingTarget;
 import org.quorate.finding.Fix;
@@ -25,13 +29,14 @@ import org.quorate.model.edit.Edit;
 /// @param part     the same for some of the subjects; empty: they belong together
 /// @param caseId   which of the rule's cases it is
 /// @param target   the object and option that it concerns
+/// @param shared   its link to other problems with the same cause
 public record Problem(String message, List<ElementId> subjects, List<String> because, List<Fix> fixes,
                       Optional<Severity> severity, Optional<Edit> meant, Optional<Function<Predicate<ElementId>, Optional<Problem>>> part,
-                      Optional<String> caseId, FindingTarget target) {
+                      Optional<String> caseId, FindingTarget target, Optional<SharedCause> shared) {
 
     public Problem(String message, List<ElementId> subjects, List<String> because, List<Fix> fixes, Optional<Severity> severity,
             Optional<Edit> meant, Optional<Function<Predicate<ElementId>, Optional<Problem>>> part) {
-        this(message, subjects, because, fixes, severity, meant, part, Optional.empty(), FindingTarget.of(subjects));
+        this(message, subjects, because, fixes, severity, meant, part, Optional.empty(), FindingTarget.of(subjects), Optional.empty());
     }
 
     public Problem(String message, List<ElementId> subjects, List<String> because, List<Fix> fixes, Optional<Severity> severity,
@@ -49,11 +54,27 @@ public record Problem(String message, List<ElementId> subjects, List<String> bec
             return some.isEmpty() ? Optional.empty() : Optional.of(alike(some, words));
         };
         return new Problem(problem.message(), problem.subjects(), problem.because(), problem.fixes(), problem.severity(), problem.meant(),
-                Optional.of(part), problem.caseId(), problem.target());
+                Optional.of(part), problem.caseId(), problem.target(), Optional.empty());
     }
 
     public Problem(String message, List<ElementId> subjects, List<String> because, List<Fix> fixes, Optional<Severity> severity) {
         this(message, subjects, because, fixes, severity, Optional.empty());
+    }
+
+    /// Returns one problem for each item, so that each can be accepted. A check reports the open ones with the same cause as one finding.
+    ///
+    /// @param cause returns equal values for items with the same cause
+    /// @param words describes one or more items with the same cause
+    public static <T> Stream<Problem> byCause(List<T> items, Function<T, ?> cause, Function<List<T>, Problem> words) {
+        return items.stream().collect(Collectors.groupingBy(cause, LinkedHashMap::new, Collectors.toList())).values().stream()
+                .flatMap(same -> {
+                    Function<List<Integer>, Problem> some = positions -> words.apply(positions.stream().map(same::get).toList());
+                    return IntStream.range(0, same.size()).mapToObj(i -> some.apply(List.of(i)).sharing(new SharedCause(i, some)));
+                });
+    }
+
+    private Problem sharing(SharedCause cause) {
+        return new Problem(message, subjects, because, fixes, severity, meant, part, caseId, target, Optional.of(cause));
     }
 
     public Problem {
@@ -109,7 +130,8 @@ public record Problem(String message, List<ElementId> subjects, List<String> bec
 
     /// With the id of its case, which selects the items of *Why* and *Remedy* on the rule's page.
     public Problem withCase(String id) {
-        return new Problem(message, subjects, because, fixes, severity, meant, mapped(each -> each.withCase(id)), Optional.of(id), target);
+        return new Problem(message, subjects, because, fixes, severity, meant, mapped(each -> each.withCase(id)), Optional.of(id), target,
+                shared);
     }
 
     /// Concerning an option of the first subject, or of the cluster if there is no subject.
@@ -140,7 +162,7 @@ public record Problem(String message, List<ElementId> subjects, List<String> bec
     private Problem concerning(Optional<ElementId> object, Optional<String> option, Optional<String> value) {
         return new Problem(message, subjects, because, fixes, severity, meant,
                 mapped(each -> each.concerning(object.flatMap(_ -> each.subjects.stream().findFirst()), option, value)), caseId,
-                new FindingTarget(object, option, value));
+                new FindingTarget(object, option, value), shared);
     }
 
     private Optional<Function<Predicate<ElementId>, Optional<Problem>>> mapped(UnaryOperator<Problem> change) {
@@ -148,12 +170,12 @@ public record Problem(String message, List<ElementId> subjects, List<String> bec
     }
 
     private Problem with(List<String> facts, List<Fix> answers, Optional<Severity> judged, Optional<Edit> intended) {
-        return new Problem(message, subjects, facts, answers, judged, intended, Optional.empty(), caseId, target);
+        return new Problem(message, subjects, facts, answers, judged, intended, Optional.empty(), caseId, target, shared);
     }
 
     Finding finding(Rule rule, Severity judged) {
         return new Finding(rule.id(), judged, message, subjects, because, fixes, meant, part.isPresent(), caseId, target,
-                rule.traits(this));
+                rule.traits(this), List.of());
     }
 
     private static <T> List<T> appended(List<T> list, T last) {

@@ -22,9 +22,15 @@ public final class Waiving {
     /// @param by    who accepts it; may be empty
     /// @param until the day on which it comes back; empty: never
     public static List<Settings.Waiver> waivers(Finding finding, String reason, String by, Optional<LocalDate> until) {
-        Stream<Optional<ElementId>> objects = finding.each() ? finding.subjects().stream().map(Optional::of)
-                : Stream.of(finding.subjects().stream().findFirst());
-        return objects.map(object -> new Settings.Waiver(finding.rule(), object, reason.strip(), by.strip(), until)).toList();
+        return objects(finding).distinct().map(object -> new Settings.Waiver(finding.rule(), object, reason.strip(), by.strip(), until))
+                .toList();
+    }
+
+    private static Stream<Optional<ElementId>> objects(Finding finding) {
+        if (!finding.parts().isEmpty()) {
+            return finding.parts().stream().flatMap(Waiving::objects);
+        }
+        return finding.each() ? finding.subjects().stream().map(Optional::of) : Stream.of(finding.subjects().stream().findFirst());
     }
 
     /// A waiver that has ended gives way to the new one.

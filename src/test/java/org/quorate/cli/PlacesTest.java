@@ -227,7 +227,7 @@ class PlacesTest {
                   have-watchdog=false
                 """, 8), Arguments.of("""
                 <cib validate-with="pacemaker-3.9"><configuration><crm_config/><nodes><node id="1" uname="f"/></nodes><resources>
-                <!-- <primitive id="f"> method -->
+                <!-- <primitive id="f"> method -->\s
                 <primitive id="f" class="stonith" type="fence_ipmilan"><instance_attributes id="a">
                 <nvpair id="m"
                     name="method" value="cycle"/>

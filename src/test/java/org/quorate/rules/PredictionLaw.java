@@ -36,15 +36,16 @@ final class PredictionLaw {
     private static boolean isShown(Facts facts, Finding error) {
         WhatIf whatIf = WhatIf.of(facts);
         // a single node has nobody to be fenced by, or to be parted from
-        return whatIf.refusal().isPresent() || facts.nodes().all().size() < 2 || switch (RULES.check(error.rule()).orElseThrow().coverage()) {
-            case FENCING -> failures(facts, whatIf).stream().anyMatch(failure -> !failure.unfenceable().isEmpty());
-            case QUORUM -> failures(facts, whatIf).stream().anyMatch(failure -> !failure.quorate());
-            case DANGER -> facts.nodes().clusterNodes().stream().anyMatch(node ->
-                    !whatIf.next(whatIf.running(), List.of(new Event.Fail(Part.of(node.element())))).warnings().isEmpty());
-            case PLACEMENT -> !Placement.estimate(facts).idle().isEmpty();
-            case NOT_NEEDED -> true;
-            case CONTRADICTED, NONE, WARNINGS -> false;
-        };
+        return whatIf.refusal().isPresent() || facts.nodes().all().size() < 2
+                || switch (RULES.check(error.rule()).orElseThrow().coverage()) {
+                    case FENCING -> failures(facts, whatIf).stream().anyMatch(failure -> !failure.unfenceable().isEmpty());
+                    case QUORUM -> failures(facts, whatIf).stream().anyMatch(failure -> !failure.quorate());
+                    case DANGER -> facts.nodes().clusterNodes().stream().anyMatch(node ->
+                            !whatIf.next(whatIf.running(), List.of(new Event.Fail(Part.of(node.element())))).warnings().isEmpty());
+                    case PLACEMENT -> !Placement.estimate(facts).idle().isEmpty();
+                    case NOT_NEEDED -> true;
+                    case CONTRADICTED, NONE, WARNINGS -> false;
+                };
     }
 
     private static List<SweepResult.Failure> failures(Facts facts, WhatIf whatIf) {

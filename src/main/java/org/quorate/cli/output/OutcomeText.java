@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Part;
 import org.quorate.model.Intentions;
 import org.quorate.simulate.whatif.EventWords;
@@ -16,17 +18,20 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Outcome.Turn;
 import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.TimelineStep;
+import org.quorate.simulate.whatif.WhatIf;
 
 /// Outcomes for people.
 public final class OutcomeText implements OutcomeReport {
 
+    private final WhatIf whatIf;
     private final EventWords words;
     private final Caveats caveats;
     private final Intentions intentions;
 
-    public OutcomeText(EventWords words, Caveats caveats, Intentions intentions) {
+    public OutcomeText(WhatIf whatIf, Caveats caveats, Intentions intentions) {
         this.intentions = intentions;
-        this.words = words;
+        this.whatIf = whatIf;
+        words = whatIf.words();
         this.caveats = caveats;
     }
 
@@ -54,7 +59,7 @@ public final class OutcomeText implements OutcomeReport {
         outcome.fates().forEach(fate -> fate.to().ifPresent(node -> nodes.computeIfAbsent(node, _ -> new ArrayList<>())
                 .add(fate.instance() + (fate.role().after() ? " (promoted)" : ""))));
         nodes.forEach((node, runs) -> line(out, "runs", "%s: %s".formatted(node, runs.isEmpty() ? "nothing" : String.join(", ", runs))));
-        alike(outcome, Turn.IDLE).forEach(fates -> line(out, "stopped",
+        alike(outcome.fates(Turn.IDLE).toList(), Turn.IDLE).forEach(fates -> line(out, "stopped",
                 fates.stream().map(Outcome.Fate::instance).collect(Collectors.joining(", ")) + because(fates)));
         line(out, "engine", outcome.placedBy());
     }
@@ -75,7 +80,8 @@ public final class OutcomeText implements OutcomeReport {
         partitions(outcome, out);
         outcome.fenced().forEach(fencing -> line(out, fencing.possible() ? "fenced" : "unfenced", fenced(fencing)));
         for (Turn turn : List.of(Turn.MOVED, Turn.MIGRATED, Turn.RESTARTED, Turn.STARTED, Turn.PROMOTED, Turn.DEMOTED, Turn.ENDED, Turn.BLOCKED, Turn.LOST)) {
-            alike(outcome, turn).forEach(fates -> line(out, turn.name().toLowerCase(Locale.ROOT), fates(turn, fates)));
+            alike(turn == Turn.LOST ? byReplica(outcome.fates(turn).toList()) : outcome.fates(turn).toList(), turn)
+                    .forEach(fates -> line(out, turn.name().toLowerCase(Locale.ROOT), fates(turn, fates)));
         }
         outcome.warnings().forEach(warning -> line(out, "warning", warning.text()));
         outcome.timeline().forEach(step -> line(out, time(step), step.text() + (step.origin().isEmpty() ? "" : " [" + step.origin() + "]")));
@@ -83,11 +89,22 @@ public final class OutcomeText implements OutcomeReport {
         line(out, "engine", outcome.placedBy());
     }
 
+    /// Replaces the container, address, connection and service of a lost bundle replica by one entry.
+    private List<Outcome.Fate> byReplica(List<Outcome.Fate> lost) {
+        Set<String> instances = lost.stream().map(Outcome.Fate::instance).collect(Collectors.toSet());
+        return lost.stream().flatMap(fate -> whatIf.replicaOf(fate.instance()).filter(replica -> instances.contains(replica.container()))
+                .map(replica -> Stream.of(fate).filter(_ -> fate.instance().equals(replica.container()))
+                        .map(_ -> new Outcome.Fate("replica %d of %s%s".formatted(replica.number(), replica.bundle(),
+                                replica.service().map(" (%s)"::formatted).orElse("")), fate.from(), fate.to(), fate.turn(), fate.reason(),
+                                fate.role())))
+                .orElseGet(() -> Stream.of(fate))).toList();
+    }
+
     /// those that have the same reason, and leave the same node where it is named
-    private static Collection<List<Outcome.Fate>> alike(Outcome outcome, Turn turn) {
+    private static Collection<List<Outcome.Fate>> alike(List<Outcome.Fate> fates, Turn turn) {
         boolean leaves = turn == Turn.MOVED || turn == Turn.MIGRATED || turn == Turn.ENDED || turn == Turn.BLOCKED || turn == Turn.LOST;
         Map<List<Optional<?>>, List<Outcome.Fate>> alike = new LinkedHashMap<>();
-        outcome.fates(turn).forEach(fate -> alike.computeIfAbsent(List.of(leaves ? fate.from() : Optional.empty(), fate.reason()), _ -> new ArrayList<>()).add(fate));
+        fates.forEach(fate -> alike.computeIfAbsent(List.of(leaves ? fate.from() : Optional.empty(), fate.reason()), _ -> new ArrayList<>()).add(fate));
         return alike.values();
     }
 

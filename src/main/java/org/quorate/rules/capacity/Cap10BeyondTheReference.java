@@ -1,8 +1,10 @@
 package org.quorate.rules.capacity;
 
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.finding.Trait;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -14,6 +16,11 @@ final class Cap10BeyondTheReference implements Rule {
     @Override
     public String id() {
         return "CAP-10";
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.GENERAL_ADVICE);
     }
 
     @Override

@@ -53,8 +53,9 @@ final class Dom01QuorumSurvivesDomain implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         QuorumOutlook outlook = QuorumOutlook.of(facts);
-        return facts.nodes().clusterNodes().size() < 2 ? Stream.empty() : facts.failureDomains().all().stream()
-                .filter(domain -> isShared(facts, domain)).flatMap(domain -> problem(facts, outlook, domain));
+        return facts.nodes().clusterNodes().size() < 2 ? Stream.empty() : DomainProblem.merged(facts.failureDomains().all().stream()
+                .filter(domain -> isShared(facts, domain))
+                .flatMap(domain -> problem(facts, outlook, domain).map(problem -> new DomainProblem(domain, problem))));
     }
 
     /// hosts are the concern of DOM-08; a site with all cluster nodes takes everything along, which is a problem only where

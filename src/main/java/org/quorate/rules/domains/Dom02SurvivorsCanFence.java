@@ -71,7 +71,8 @@ final class Dom02SurvivorsCanFence implements Rule {
         }
         // one remedy for all: a cluster has watchdogs or has none
         List<Node> all = facts.nodes().all().stream().filter(node -> stuck.values().stream().anyMatch(nodes -> nodes.contains(node))).toList();
-        return stuck.entrySet().stream().filter(entry -> !entry.getValue().isEmpty()).map(entry -> problem(facts, entry.getKey(), entry.getValue(), all));
+        return DomainProblem.merged(stuck.entrySet().stream().filter(entry -> !entry.getValue().isEmpty())
+                .map(entry -> new DomainProblem(entry.getKey(), problem(facts, entry.getKey(), entry.getValue(), all))));
     }
 
     private static Problem problem(Facts facts, FailureDomain domain, List<Node> stuck, List<Node> all) {

@@ -9,15 +9,18 @@ import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
 import org.quorate.model.Score;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 import org.quorate.simulate.quorum.QuorumOutlook;
+import org.quorate.text.Names;
 
 final class Dom05ReplicasOnDifferentHosts implements Rule {
 
     private static final Score RATHER_NOT = Score.of(-1000);
+    private static final int NAMED = 4;
 
     @Override
     public String id() {
@@ -32,9 +35,10 @@ final class Dom05ReplicasOnDifferentHosts implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Lazy<List<Set<Node>>> survivors = new Lazy<>(() -> survivors(facts));
-        return Replicas.of(facts).filter(replicas -> !replicas.areInDifferentPlaces(facts))
-                .filter(replicas -> mayMeet(facts, replicas.first(), replicas.second()))
-                .map(replicas -> problem(replicas, replicas.machines().stream().allMatch(machine -> hasRoom(facts, machine, survivors.get()))));
+        return Problem.byCause(Replicas.of(facts).filter(replicas -> !replicas.areInDifferentPlaces(facts))
+                .filter(replicas -> mayMeet(facts, replicas.first(), replicas.second())).toList(), Replicas::service,
+                pairs -> problem(pairs, Replicas.machines(pairs).stream().allMatch(machine -> hasRoom(facts, machine,
+                        pairs.stream().filter(pair -> pair.machines().contains(machine)).count(), survivors.get()))));
     }
 
     /// The cluster nodes that go on after each single failure.
@@ -48,10 +52,10 @@ final class Dom05ReplicasOnDifferentHosts implements Rule {
                 .map(left -> left.collect(Collectors.toSet())).distinct().toList();
     }
 
-    /// Whether a machine that must keep away from one more still finds a host wherever it finds one now. Pacemaker places one
+    /// Whether a machine that must keep away from more machines still finds a host wherever it finds one now. Pacemaker places one
     /// resource after the other, so each that it must avoid may have taken another host.
-    private static boolean hasRoom(Facts facts, Primitive machine, List<Set<Node>> survivors) {
-        long avoided = facts.colocations().bonds(facts.resources().outermost(machine)).stream().filter(bond -> !bond.together()).count() + 1;
+    private static boolean hasRoom(Facts facts, Primitive machine, long more, List<Set<Node>> survivors) {
+        long avoided = facts.colocations().bonds(facts.resources().outermost(machine)).stream().filter(bond -> !bond.together()).count() + more;
         List<Node> hosts = facts.locations().allowedClusterNodes(machine);
         return survivors.stream().map(left -> hosts.stream().filter(left::contains).count()).allMatch(left -> left == 0 || left > avoided);
     }
@@ -62,11 +66,14 @@ final class Dom05ReplicasOnDifferentHosts implements Rule {
                 .anyMatch(hosts::contains);
     }
 
-    private static Problem problem(Replicas replicas, boolean mandatory) {
-        return Problem.of("%s and %s hold %s, and may run on one host."
-                .formatted(replicas.first().name(), replicas.second().name(), replicas.service()),
-                        replicas.first().id(), replicas.second().id())
-                .fix(ResourceRemedy.colocate("Keep %s and %s apart%s".formatted(replicas.second().name(), replicas.first().name(), mandatory ? "" : " while there are enough hosts"),
-                        replicas.second().name(), replicas.first().name(), mandatory ? Score.MINUS_INFINITY : RATHER_NOT));
+    private static Problem problem(List<Replicas> pairs, boolean mandatory) {
+        List<Primitive> machines = Replicas.machines(pairs);
+        List<String> names = machines.stream().map(Primitive::name).toList();
+        String label = "Keep %s apart%s".formatted(Names.listed(pairs.size() == 1 ? names.reversed() : names, NAMED),
+                mandatory ? "" : " while there are enough hosts");
+        return Problem.of("%s hold %s, and may run on one host.".formatted(Names.listed(names, NAMED), pairs.getFirst().service()),
+                machines.stream().map(Primitive::id).toList())
+                .fix(label, pairs.stream().map(pair -> ResourceRemedy.colocate(label, pair.second().name(), pair.first().name(),
+                        mandatory ? Score.MINUS_INFINITY : RATHER_NOT)).reduce(Edit::then).orElseThrow());
     }
 }

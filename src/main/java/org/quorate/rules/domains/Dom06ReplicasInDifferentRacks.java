@@ -10,6 +10,7 @@ import org.quorate.model.Primitive;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.text.Names;
 
 /// DOM-05 speaks of replicas that may even be on one host.
 final class Dom06ReplicasInDifferentRacks implements Rule {
@@ -33,13 +34,23 @@ final class Dom06ReplicasInDifferentRacks implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         List<FailureDomain> racks = racks(facts);
-        return racks.size() < 2 ? Stream.empty() : Replicas.of(facts)
+        return racks.size() < 2 ? Stream.empty() : Problem.byCause(Replicas.of(facts)
                 .filter(replicas -> facts.colocations().apart(replicas.first().name(), replicas.second().name()).isPresent())
                 .filter(replicas -> !replicas.areInDifferentPlaces(facts))
                 .flatMap(replicas -> racks.stream().filter(rack -> mayMeet(facts, replicas, rack)).limit(1)
-                        .map(rack -> Problem.of("%s and %s hold %s, and may both run in %s.".formatted(replicas.first().name(),
-                                replicas.second().name(), replicas.service(), rack),
-                                replicas.first().id(), replicas.second().id(), rack.element())));
+                        .map(rack -> new Meeting(replicas, rack))).toList(),
+                meeting -> List.of(meeting.pair().service(), meeting.rack()), Dom06ReplicasInDifferentRacks::problem);
+    }
+
+    private record Meeting(Replicas pair, FailureDomain rack) {
+    }
+
+    private static Problem problem(List<Meeting> same) {
+        Meeting first = same.getFirst();
+        List<Primitive> machines = Replicas.machines(same.stream().map(Meeting::pair).toList());
+        return Problem.of("%s hold %s, and %s run in %s.".formatted(Names.listed(machines.stream().map(Primitive::name).toList(), 4),
+                first.pair().service(), same.size() == 1 ? "may both" : "several of them may", first.rack()),
+                Stream.concat(machines.stream().map(Primitive::id), Stream.of(first.rack().element())).toList());
     }
 
     private static List<FailureDomain> racks(Facts facts) {

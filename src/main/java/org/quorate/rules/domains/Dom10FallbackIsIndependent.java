@@ -1,14 +1,18 @@
 package org.quorate.rules.domains;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.finding.Trait;
 import org.quorate.model.FencingLevel;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.text.Names;
 
 final class Dom10FallbackIsIndependent implements Rule {
 
@@ -24,19 +28,29 @@ final class Dom10FallbackIsIndependent implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.nodes().all().stream().filter(node -> facts.fencing().isEnabled() && node.kind() != Node.Kind.GUEST && facts.fencing().levels(node.name()).size() > 1)
-                .flatMap(node -> problem(facts, node));
+        List<Dependency> all = facts.nodes().all().stream().filter(node -> facts.fencing().isEnabled() && node.kind() != Node.Kind.GUEST && facts.fencing().levels(node.name()).size() > 1)
+                .flatMap(node -> dependency(facts, node).stream()).toList();
+        return Problem.byCause(all, Dependency::domain, same -> problem(facts, same.stream().map(Dependency::node).toList(),
+                same.getFirst().domain()));
     }
 
-    private static Stream<Problem> problem(Facts facts, Node node) {
+    private record Dependency(Node node, FailureDomain domain) {
+    }
+
+    private static Problem problem(Facts facts, List<Node> nodes, FailureDomain domain) {
+        return Problem.of("All fencing levels of %s depend on %s.".formatted(Names.listed(nodes.stream().map(Node::name).toList(), 4), domain),
+                Stream.of(nodes.stream().map(Node::element), Stream.of(domain.element()),
+                        nodes.stream().flatMap(node -> facts.fencing().levels(node.name()).stream()).map(FencingLevel::id))
+                        .flatMap(ids -> ids).distinct().toList());
+    }
+
+    private static Optional<Dependency> dependency(Facts facts, Node node) {
         return facts.failureDomains().all().stream().filter(domain -> switch (domain.kind()) {
             case NETWORK, SWITCH, FEED, PDU -> true;
             case SITE, RACK, STORAGE, HOST -> false;
         }).filter(domain -> {
             Outage outage = facts.failureDomains().outage(domain);
             return outage.works(node) && !facts.fenceAvailability().canFence(node, outage);
-        }).reduce((_, later) -> later).stream().map(domain -> Problem.of("All fencing levels of %s depend on %s.".formatted(node.name(), domain),
-                Stream.concat(Stream.of(node.element(), domain.element()), facts.fencing().levels(node.name()).stream()
-                        .map(FencingLevel::id)).toList()));
+        }).reduce((_, later) -> later).map(domain -> new Dependency(node, domain));
     }
 }

@@ -42,8 +42,8 @@ final class Dom11RoomAfterDomainLoss implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.failureDomains().all().stream().filter(domain -> domain.kind() != FailureDomain.Kind.HOST)
-                .flatMap(domain -> problem(facts, domain));
+        return DomainProblem.merged(facts.failureDomains().all().stream().filter(domain -> domain.kind() != FailureDomain.Kind.HOST)
+                .flatMap(domain -> problem(facts, domain).map(problem -> new DomainProblem(domain, problem))));
     }
 
     /// only domains that take several hosts and leave some: a single host is the concern of CAP-01

@@ -17,6 +17,10 @@ record Replicas(String service, List<Primitive> machines) {
         return Stream.concat(apart(facts), cloned(facts));
     }
 
+    static List<Primitive> machines(List<Replicas> pairs) {
+        return pairs.stream().flatMap(pair -> pair.machines().stream()).distinct().toList();
+    }
+
     Primitive first() {
         return machines.getFirst();
     }

@@ -27,7 +27,7 @@ final class Net05TwoLinks implements Rule {
 
     @Override
     public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.SINGLE_LINK);
+        return problem.subjects().isEmpty() ? Set.of(Trait.SINGLE_LINK, Trait.GENERAL_ADVICE) : Set.of(Trait.SINGLE_LINK);
     }
 
     @Override

@@ -1,8 +1,10 @@
 package org.quorate.rules.operation;
 
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Trait;
 import org.quorate.model.Info;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
@@ -18,6 +20,11 @@ final class Ops06PendingNodes implements Rule {
     @Override
     public String id() {
         return "OPS-06";
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.GENERAL_ADVICE);
     }
 
     @Override

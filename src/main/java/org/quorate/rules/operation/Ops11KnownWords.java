@@ -197,7 +197,7 @@ final class Ops11KnownWords implements Rule {
         String name = isProvider ? right.toString() : right.type();
         Problem problem =
                 Problem.of("%s has the agent %s, which is not known; probably %s is meant.".formatted(primitive.name(), agent, name),
-                        primitive.id()).withCase("agent");
+                        primitive.id()).withCase("agent").at("type");
         return (isProvider && AgentCatalogue.bundled().isKnown(right) ? problem.as(Severity.ERROR) : problem)
                 .fix(Remedy.change("Use the agent " + name, primitive.id(), Primitive.class, each -> each.withAgent(right)));
     }

@@ -1,7 +1,9 @@
 package org.quorate.rules.quorum;
 
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Trait;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -10,6 +12,11 @@ final class Quo06ColdStartNeedsEveryNode implements Rule {
     @Override
     public String id() {
         return "QUO-06";
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.GENERAL_ADVICE);
     }
 
     @Override

@@ -2,6 +2,7 @@ package org.quorate.rules.resources;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -33,6 +34,8 @@ import org.quorate.text.Names;
 /// Says what the scheduler leaves stopped although the whole cluster is up.
 final class Res22RunsNowhere implements Rule {
 
+    private static final int NAMED = 3;
+
     /// what other rules speak of, or an operator does at run time
     private static final Set<Reason> ELSEWHERE =
             Set.of(Reason.UNNOTIFIED, Reason.UNNAMED, Reason.MISCONFIGURED, Reason.NO_FENCING_DEVICE, Reason.UNMANAGED, Reason.STOP_ALL,
@@ -61,10 +64,43 @@ final class Res22RunsNowhere implements Rule {
         List<Idle> idle = Placement.estimate(facts).idle();
         Set<String> stopped = idle.stream().map(Idle::resource).collect(Collectors.toSet());
         Set<Resource> named = new HashSet<>();
-        return idle.stream()
+        Map<String, Idle> byName = idle.stream().collect(Collectors.toMap(Idle::resource, each -> each));
+        List<Stopped> all = idle.stream()
                 .filter(each -> !ELSEWHERE.contains(each.root()) && !isFenceDevice(facts, each.resource()) && !isTiedToMachine(facts, each))
                 .flatMap(each -> facts.resources().find(each.resource()).map(resource -> whole(facts, resource, stopped)).filter(named::add)
-                        .flatMap(resource -> problem(facts, resource, each)).stream());
+                        .flatMap(resource -> problem(facts, resource, each).map(problem -> new Stopped(resource, problem,
+                                disabled(facts, each, byName, new HashSet<>()).map(root -> whole(facts, root, stopped))))).stream())
+                .toList();
+        return Problem.byCause(all, each -> each.disabled().orElse(each.resource()).id(), Res22RunsNowhere::merged);
+    }
+
+    /// @param disabled the disabled resource that it is, or that it depends on
+    private record Stopped(Resource resource, Problem problem, Optional<Resource> disabled) {
+    }
+
+    private static Optional<Resource> disabled(Facts facts, Idle idle, Map<String, Idle> byName, Set<String> seen) {
+        if (idle.reason() == Reason.TARGET_ROLE) {
+            return facts.resources().find(idle.resource());
+        }
+        return idle.obstacle().needed().filter(needed -> idle.root() == Reason.TARGET_ROLE && seen.add(needed))
+                .flatMap(facts.resources()::find).stream().flatMap(facts.resources()::primitives)
+                .flatMap(needed -> Stream.ofNullable(byName.get(needed.name()))).findFirst()
+                .flatMap(needed -> disabled(facts, needed, byName, seen));
+    }
+
+    private static Problem merged(List<Stopped> same) {
+        if (same.size() == 1) {
+            return same.getFirst().problem();
+        }
+        Resource disabled = same.getFirst().disabled().orElseThrow();
+        List<Resource> dependents = same.stream().map(Stopped::resource).filter(each -> !each.equals(disabled)).toList();
+        List<String> names = dependents.stream().map(Resource::name).toList();
+        boolean isError = same.stream().anyMatch(each -> each.problem().severity().isEmpty());
+        Problem problem = Problem.of("%s is disabled by target-role, so %s %s not start.".formatted(disabled.name(),
+                Names.listed(names, NAMED), Count.form(names.size(), "does", "do")),
+                Stream.concat(Stream.of(disabled), dependents.stream()).map(Resource::id).toList())
+                .withCase("disabled").at("target-role").as(isError ? Severity.ERROR : Severity.WARNING);
+        return names.size() <= NAMED ? problem : problem.because("Its dependents are %s.".formatted(Names.listed(names, names.size())));
     }
 
     /// the rules on fencing speak of these: a device that does not run can fence

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.PromotionScores;
 import org.quorate.cib.XmlElement;
@@ -26,6 +27,14 @@ final class Item {
 
     /// One replica of a bundle; what it does not have is null.
     record Replica(Item container, @Nullable Item ip, @Nullable Item connection, @Nullable Item child, int node) {
+
+        boolean has(Item part) {
+            return part == container || part == ip || part == connection || part == child;
+        }
+
+        BundleReplica described(Item bundle, int number) {
+            return new BundleReplica(bundle.id, number, container.id, Optional.ofNullable(child).map(service -> service.id));
+        }
     }
 
     /// A location constraint as it reached this resource, for the roles of promotable clones.

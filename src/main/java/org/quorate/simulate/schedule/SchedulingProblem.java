@@ -4,11 +4,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.NodeIds;
@@ -211,6 +214,14 @@ public final class SchedulingProblem {
     /// The primitive instances of a primitive, group, clone or bundle.
     public List<String> instancesWithin(String resource) {
         return items.stream().filter(item -> item.isPrimitive() && item.isWithin(resource)).map(item -> item.id).toList();
+    }
+
+    /// Returns the bundle replica that an instance is a part of.
+    public Optional<BundleReplica> replicaOf(String instance) {
+        return item(instance).flatMap(part -> Stream.iterate(part, Objects::nonNull, each -> each.parent)
+                .flatMap(bundle -> IntStream.range(0, bundle.replicas.size()).filter(number -> bundle.replicas.get(number).has(part))
+                        .mapToObj(number -> bundle.replicas.get(number).described(bundle, number)))
+                .findFirst());
     }
 
     /// The configured resource that an instance is of: the bundle for what Pacemaker makes of one.

@@ -27,6 +27,7 @@ import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.schedule.BundleReplica;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.schedule.LiveClusterState;
@@ -141,6 +142,11 @@ public final class WhatIf {
 
     public EventWords words() {
         return words;
+    }
+
+    /// Returns the bundle replica that an instance is a part of.
+    public Optional<BundleReplica> replicaOf(String instance) {
+        return problem.replicaOf(instance);
     }
 
     public Judge judge() {

@@ -1,0 +1,36 @@
+package org.quorate.rules.domains;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.quorate.analysis.FailureDomain;
+import org.quorate.rules.Problem;
+
+/// Pairs a problem with the failure domain that causes it, to report a site and its only rack once.
+///
+/// @param problem has the domain as its first subject
+record DomainProblem(FailureDomain domain, Problem problem) {
+
+    static Stream<Problem> merged(Stream<DomainProblem> all) {
+        return Problem.byCause(all.toList(), DomainProblem::cause, DomainProblem::describe);
+    }
+
+    private Object cause() {
+        boolean isLocation = domain.kind() == FailureDomain.Kind.SITE || domain.kind() == FailureDomain.Kind.RACK;
+        return !isLocation || domain.machines().isEmpty() ? domain.element()
+                : List.of(Set.copyOf(domain.machines()), problem.subjects().stream().skip(1).toList());
+    }
+
+    /// A fix for the loss of the site also covers the loss of the rack.
+    private static Problem describe(List<DomainProblem> same) {
+        List<DomainProblem> rackFirst = same.stream().sorted(Comparator.comparing(each -> each.domain.kind() == FailureDomain.Kind.SITE))
+                .toList();
+        Problem rack = rackFirst.getFirst().problem;
+        DomainProblem site = rackFirst.getLast();
+        return same.size() == 1 ? rack
+                : new Problem(rack.message(), Stream.concat(rack.subjects().stream(), Stream.of(site.domain.element())).toList(),
+                        rack.because(), site.problem.fixes().isEmpty() ? rack.fixes() : site.problem.fixes(), rack.severity())
+                        .because("The same applies to %s, which has no other hosts.".formatted(site.domain));
+    }
+}
