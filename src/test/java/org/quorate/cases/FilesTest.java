@@ -21,9 +21,9 @@ class FilesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-            "token-10-000.yaml; token is \"10 000\" in totem, and corosync does not start with it.; Line 95 of",
-            "token-comment.conf; token is \"5000 # ms\" in totem, and corosync does not start with it.; Line 7 of",
-            "two_node-yes.conf; two_node is \"yes\" in quorum, and corosync does not start with it.; Line 22 of"})
+            "token-10-000.yaml; token is \"10 000\" in totem, and corosync does not start with it.; :95:",
+            "token-comment.conf; token is \"5000 # ms\" in totem, and corosync does not start with it.; :7:",
+            "two_node-yes.conf; two_node is \"yes\" in quorum, and corosync does not start with it.; :22:"})
     void whatCorosyncCannotReadIsAnErrorWithItsLine(String file, String message, String line) {
         Answer answer = Answer.to("check", file);
 

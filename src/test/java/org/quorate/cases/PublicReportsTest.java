@@ -31,7 +31,7 @@ class PublicReportsTest {
 
     @ParameterizedTest
     @CsvSource({"plugin-lists-other-nodes.txt, FEN-03, 3", "fence-compute-switches-nothing-off.xml, FEN-53, 1",
-            "pdu-without-map.yaml, DOM-02, 4", "kindred-agents.yaml, RES-57, 4", "one-target-two-resources.xml, RES-49, 1",
+            "pdu-without-map.yaml, DOM-02, 2", "kindred-agents.yaml, RES-57, 4", "one-target-two-resources.xml, RES-49, 1",
             "reservations-split-over-devices.sh, FEN-62, 1", "fence-agent-needs-moving-address.xml, FEN-63, 1",
             "bundle-attributes-in-container.xml, RES-66, 1", "address-before-promotion.xml, RES-52, 1",
             "cloud-nodes-with-domain.sh, FEN-57, 1", "follower-probed-on-remotes.xml, RES-19, 1",

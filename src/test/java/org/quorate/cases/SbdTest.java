@@ -37,13 +37,13 @@ class SbdTest {
     @Test
     void rulesThatLackSbdsSettingsSaySo() {
         assertThat(Answer.to("check", "sbd-disk.xml", "n2.conf").lines("not judged"))
-                .contains("What stands in the header of the SBD disks is not known: --assume msgwait=... (FEN-40)")
+                .contains("What stands in the header of the SBD disks is not known (msgwait). Use --assume msgwait=... (FEN-40)")
                 .anyMatch(line -> line.contains("FEN-45"));
         assertThat(Answer.to("check", "sbd-external.xml", "n2.conf").lines("not judged"))
-                .contains("Which disks sbd has is not known: --assume SBD_DEVICE=... (FEN-38, FEN-39)");
+                .contains("Which disks sbd has is not known (SBD_DEVICE). Use --assume SBD_DEVICE=... (FEN-38, FEN-39)");
         assertThat(Answer.to("check", "watchdog2.xml", "qdev-noalg2.conf").lines("not judged")).contains(
-                "Which disks sbd has is not known: --assume SBD_DEVICE=... (FEN-38, FEN-39, FEN-40)",
-                "How long sbd's watchdog waits is not known: --assume SBD_WATCHDOG_TIMEOUT=... (FEN-41, FEN-44)")
+                "Which disks sbd has is not known (SBD_DEVICE). Use --assume SBD_DEVICE=... (FEN-38, FEN-39, FEN-40)",
+                "How long sbd's watchdog waits is not known (SBD_WATCHDOG_TIMEOUT). Use --assume SBD_WATCHDOG_TIMEOUT=... (FEN-41, FEN-44)")
                 .anyMatch(line -> line.contains("FEN-45"));
     }
 

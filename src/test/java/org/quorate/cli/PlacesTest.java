@@ -214,7 +214,7 @@ class PlacesTest {
                 primitive other Dummy
                 primitive f stonith:fence_ipmilan \\
                     params method=cycle pcmk_host_list=n1
-                """, 3), Arguments.of("""
+                """, 4), Arguments.of("""
                 Cluster Name: shop
                 Pacemaker Nodes:
                  n1 n2

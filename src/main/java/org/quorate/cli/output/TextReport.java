@@ -46,7 +46,9 @@ public final class TextReport implements CheckReport {
     private static void remedy(Checked design, Finding finding, PrintStream out) {
         List<Fix> fixes = finding.fixes();
         if (fixes.isEmpty()) {
-            design.rules().page(finding.rule()).map(page -> page.fix(finding)).filter(fix -> !fix.isEmpty() && !finding.message().endsWith(fix))
+            // the title of a profile's rule is also its fix, and is in the message already
+            design.rules().page(finding.rule()).filter(page -> !page.fix().equals(page.title()))
+                    .map(page -> page.fix(finding)).filter(fix -> !fix.isEmpty())
                     .ifPresent(fix -> out.printf("  %17s by hand: %s%n", "", Terminal.line(fix)));
         } else if (!fixes.getFirst().choice()) {
             out.printf("  %17s fix: %s%n", "", Terminal.line(fixes.getFirst().label()));

@@ -34,7 +34,7 @@ final class CommandEffects {
             log.skipped(statement, SkipReason.HARMLESS_COMMAND);
             return;
         }
-        call.objects().startStatement(statement.firstLine());
+        call.objects().startStatement(statement);
         switch (command.effect()) {
             case UNSUPPORTED -> throw new RejectedStatementException(
                     "Quorate cannot reproduce the effect of '%s'. Import the output of 'crm configure show' instead."

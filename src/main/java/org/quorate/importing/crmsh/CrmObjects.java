@@ -22,16 +22,16 @@ final class CrmObjects {
     /// The ID of each member's container.
     private final Map<String, String> parents = new HashMap<>();
     private final Set<String> unpredictableMoves = new HashSet<>();
-    private int line;
+    private Optional<Statement> statement = Optional.empty();
 
-    /// Sets the line that objects get when they are added.
-    void startStatement(int number) {
-        line = number;
+    /// Sets the statement that defines the objects that are added next.
+    void startStatement(Statement next) {
+        statement = Optional.of(next);
     }
 
     /// Records the current line in an object that has none.
     void locate(CrmObject object) {
-        object.element().at(line);
+        statement.ifPresent(current -> current.locate(object.element()));
     }
 
     CrmObjects copy() {

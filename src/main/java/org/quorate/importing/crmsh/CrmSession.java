@@ -3,6 +3,7 @@ package org.quorate.importing.crmsh;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.quorate.importing.crmsh.CommandTable.Command;
 import org.quorate.importing.crmsh.CommandTable.Effect;
@@ -27,7 +28,7 @@ final class CrmSession {
 
     void run(ShellCommand command) {
         Optional<List<Statement>> input = command.input().map(text -> Statement.split(text.text(), text.firstLine()));
-        Statement statement = new Statement(String.join(" ", command.words()), command.firstLine(), command.lastLine(), false);
+        Statement statement = new Statement(String.join(" ", command.words()), command.firstLine(), command.lastLine(), false, Map.of());
         try {
             if (!command.words().getFirst().equals("crm")) {
                 throw new RejectedStatementException(

@@ -99,7 +99,7 @@ final class Loading {
     private void define(Statement statement) {
         List<CrmObject> parsed = parse(statement);
         for (int i = 0; i < parsed.size(); i++) {
-            parsed.get(i).element().at(statement.firstLine());
+            statement.locate(parsed.get(i).element());
             definitions.add(new Definition(statement, parsed.get(i), parsed.get(i).isResource() && i + 1 < parsed.size()));
         }
     }

@@ -1,16 +1,23 @@
 package org.quorate.importing.crmsh;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import org.quorate.importing.draft.Part;
 import org.quorate.importing.draft.SkipReason;
 
 /// One logical line in crmsh's syntax.
 ///
 /// @param firstLine counted from 1
 /// @param isCutOff  whether the text ends where a continuation line is expected
-record Statement(String text, int firstLine, int lastLine, boolean isCutOff) {
+/// @param optionLines the line of each `name=`, for a statement of several lines
+record Statement(String text, int firstLine, int lastLine, boolean isCutOff, Map<String, Integer> optionLines) {
+
+    private static final Pattern OPTION = Pattern.compile("(?<!\\S)([^\\s=]++)=");
 
     /// Joins continuation lines, and leaves out blank lines.
     ///
@@ -26,13 +33,32 @@ record Statement(String text, int firstLine, int lastLine, boolean isCutOff) {
             joined.append(continues ? line.substring(0, line.length() - 1) : line).append(' ');
             if (!continues || i + 1 == lines.size()) {
                 if (i > first || !line.isEmpty()) {
-                    statements.add(new Statement(joined.toString().strip(), firstLine + first, firstLine + i, continues));
+                    statements.add(new Statement(joined.toString().strip(), firstLine + first, firstLine + i, continues,
+                            i > first ? optionLines(lines.subList(first, i + 1), firstLine + first) : Map.of()));
                 }
                 joined.setLength(0);
                 first = i + 1;
             }
         }
         return statements;
+    }
+
+    private static Map<String, Integer> optionLines(List<String> lines, int firstLine) {
+        Map<String, Integer> found = new HashMap<>();
+        for (int i = 0; i < lines.size(); i++) {
+            int line = firstLine + i;
+            OPTION.matcher(lines.get(i)).results().forEach(option -> found.putIfAbsent(option.group(1), line));
+        }
+        return found;
+    }
+
+    /// Records the lines of an object that this statement defines, unless it has them.
+    void locate(Part object) {
+        if (object.line() == 0) {
+            CrmObject.descendants(object).filter(part -> part.name().equals("nvpair"))
+                    .forEach(pair -> pair.at(optionLines.getOrDefault(pair.get("name").orElse(""), firstLine)));
+            object.at(firstLine);
+        }
     }
 
     /// A reason for a comment, and for a message that crmsh has printed.

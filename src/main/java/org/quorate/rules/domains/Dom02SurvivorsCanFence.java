@@ -40,14 +40,18 @@ final class Dom02SurvivorsCanFence implements Rule {
 
     @Override
     public MissingData missingData(Facts facts) {
-        return MissingData.FAILURE_DOMAINS;
+        return hasOnlyHosts(facts) ? MissingData.FAILURE_DOMAINS : MissingData.OTHER;
     }
 
     @Override
     public Optional<String> missing(Facts facts) {
-        return facts.failureDomains().all().stream().allMatch(domain -> domain.kind() == FailureDomain.Kind.HOST)
+        return hasOnlyHosts(facts)
                 ? Optional.of("The design does not say in which sites and racks, at which feeds and switches the hosts are.")
                 : unconfirmed(facts).filter(_ -> check(facts).findAny().isEmpty());
+    }
+
+    private static boolean hasOnlyHosts(Facts facts) {
+        return facts.failureDomains().all().stream().allMatch(domain -> domain.kind() == FailureDomain.Kind.HOST);
     }
 
     /// Names a failure after which only devices with unknown targets are left to fence a node.
