@@ -3,6 +3,8 @@ package org.quorate.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
@@ -15,7 +17,7 @@ import org.quorate.model.Topology;
 /// What one rule says of one design, with the assertions that the tests of rules share:
 ///
 /// ```java
-/// RuleVerdict.of(new Quo04TwoNodeOnlyForTwo(), design).finds("two_node is set, with 3 cluster nodes.").everyFixRemoves();
+/// RuleVerdict.of(new Quo04TwoNodeOnlyForTwo(), design).finds(on().at("two_node").stating("3")).everyFixRemoves();
 /// ```
 public final class RuleVerdict {
 
@@ -64,21 +66,17 @@ public final class RuleVerdict {
         return rule.missing(facts).isPresent() ? List.of() : rule.check(facts, judged.info()).toList();
     }
 
+    /// These problems, in this order, and no others.
+    public RuleVerdict finds(ExpectedProblem first, ExpectedProblem... more) {
+        List<ExpectedProblem> expected = Stream.concat(Stream.of(first), Stream.of(more)).toList();
+        assertThat(problems).extracting(Problem::message).hasSameSizeAs(expected);
+        IntStream.range(0, expected.size()).forEach(i -> expected.get(i).verify(problems.get(i)));
+        return this;
+    }
+
     /// These messages, in this order, and no others.
     public RuleVerdict finds(String... messages) {
         assertThat(problems).extracting(Problem::message).containsExactly(messages);
-        return this;
-    }
-
-    /// Problems of these cases, in this order, and no others.
-    public RuleVerdict findsCases(String... ids) {
-        assertThat(problems).extracting(problem -> problem.caseId().orElse("")).containsExactly(ids);
-        return this;
-    }
-
-    /// The option that the first problem concerns.
-    public RuleVerdict at(String option) {
-        assertThat(problems.getFirst().target().option()).contains(option);
         return this;
     }
 

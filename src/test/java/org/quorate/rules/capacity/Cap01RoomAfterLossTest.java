@@ -1,6 +1,7 @@
 package org.quorate.rules.capacity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,7 @@ class Cap01RoomAfterLossTest {
 
     @Test
     void theSumIsNotEnough() {
-        RuleVerdict.of(rule, hosts(3, 40)).finds("Without node1 there is no room for vm3.").about("node1", "vm3");
+        RuleVerdict.of(rule, hosts(3, 40)).finds(on("node1", "vm3")).about("node1", "vm3");
     }
 
     @Test
@@ -46,7 +47,7 @@ class Cap01RoomAfterLossTest {
         Designs designs = Designs.cluster().hosts(2).opaque("vm1").opaque("vm2");
         List.of("host1", "host2").forEach(host -> designs.change(Host.class, host, each -> Components.with(each, "memory", Optional.of(65536))));
         List.of("vm1", "vm2").forEach(vm -> designs.change(VirtualMachine.class, vm, each -> Components.with(each, "memory", Optional.of(40000))));
-        RuleVerdict.of(rule, designs).finds("Without node1 there is no room for vm2.");
+        RuleVerdict.of(rule, designs).finds(on("node1", "vm2"));
     }
 
     @Test
@@ -59,7 +60,7 @@ class Cap01RoomAfterLossTest {
     void servicesTakeRoomToo() {
         Designs designs = Designs.cluster().nodes(2).capacity("node1", "memory", "10").capacity("node2", "memory", "10");
         RuleVerdict.of(rule, designs.resource("A").demand("A", "memory", "6").resource("B").demand("B", "memory", "6"))
-                .finds("Without node1 there is no room for B.");
+                .finds(on("node1", "B"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.capacity;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -12,7 +14,7 @@ class Cap02UtilizationNeedsStrategyTest {
     void ignored() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).capacity("node1", "memory", "4096").capacity("node2", "memory",
                 "4096").opaque("vm1").demand("vm1", "memory", "2048"))
-                .finds("vm1 has a utilization, and placement-strategy is default.").about("vm1").everyFixRemoves();
+                .finds(on("vm1").at("placement-strategy")).about("vm1").everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.capacity;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Cap03HostsDeclareWhatIsAskedTest {
     @Test
     void oneHostDeclaresNothing() {
         RuleVerdict.of(rule, heeded().capacity("node1", "memory", "4096").opaque("vm1").demand("vm1", "memory", "2048"))
-                .finds("vm1 asks for memory, and node2 declares none.").about("node2", "vm1");
+                .finds(on("node2", "vm1").at("memory")).about("node2", "vm1");
     }
 
     @Test

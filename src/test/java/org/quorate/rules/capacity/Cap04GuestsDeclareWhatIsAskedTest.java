@@ -1,5 +1,7 @@
 package org.quorate.rules.capacity;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -10,7 +12,7 @@ class Cap04GuestsDeclareWhatIsAskedTest {
 
     @Test
     void theGuestDeclaresNothing() {
-        RuleVerdict.of(rule, inGuest()).finds("A asks for memory, and the guest node g1 declares none.").about("A", "vm1");
+        RuleVerdict.of(rule, inGuest()).finds(on("A", "vm1").at("memory").stating("g1")).about("A", "vm1");
     }
 
     @Test

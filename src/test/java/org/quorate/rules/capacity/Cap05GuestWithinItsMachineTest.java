@@ -1,5 +1,7 @@
 package org.quorate.rules.capacity;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Cap05GuestWithinItsMachineTest {
     @Test
     void moreInsideThanTheMachineHas() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").demand("vm1", "memory", "2048").entry("g1", "memory", "4096"))
-                .finds("g1 offers 4096 of memory, and its machine vm1 takes 2048.").about("vm1");
+                .finds(on("vm1").at("memory").stating("g1", "4096", "2048")).about("vm1");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.capacity;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -12,7 +14,7 @@ class Cap06VirtualDomainUtilizationTest {
     @Test
     void hostsDeclareOtherNames() {
         RuleVerdict.of(rule, host("cpu", "memory").opaque("vm1"))
-                .finds("VirtualDomain sets host_memory, hv_memory on vm1, and node1 does not declare them.").about("node1", "vm1")
+                .finds(on("node1", "vm1").stating("host_memory", "hv_memory")).about("node1", "vm1")
                         .everyFixRemoves();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.capacity;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Cap07WholeNumbersTest {
     @Test
     void halves() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).capacity("node1", "cpu", "4.5").opaque("vm1").demand("vm1", "cpu", "two"))
-                .finds("The utilization cpu=4.5 of node1 is no whole number, and counts as 4.", "The utilization cpu=two of vm1 is no whole number, and counts as 0.").about("node1");
+                .finds(on("node1").at("cpu").stating("cpu=4.5", "4"), on("vm1").at("cpu").stating("cpu=two", "0")).about("node1");
     }
 
     @Test

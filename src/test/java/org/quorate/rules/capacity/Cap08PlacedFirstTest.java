@@ -1,5 +1,7 @@
 package org.quorate.rules.capacity;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -10,7 +12,7 @@ class Cap08PlacedFirstTest {
 
     @Test
     void smallOnesTakeTheRoom() {
-        RuleVerdict.of(rule, services(3, 3, 8)).finds("c finds no room, and would if it were placed first.").about("c").everyFixRemoves();
+        RuleVerdict.of(rule, services(3, 3, 8)).finds(on("c")).about("c").everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.capacity;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -18,7 +20,7 @@ class Cap09MigrationStormTest {
 
     @Test
     void manyForEachHost() {
-        RuleVerdict.of(rule, machines(9)).finds("9 virtual machines on 2 cluster nodes may migrate all at once.").everyFixRemoves();
+        RuleVerdict.of(rule, machines(9)).finds(on().at("migration-limit").stating("9", "2")).everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.capacity;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Cap10BeyondTheReferenceTest {
     @Test
     void seventeenNodes() {
         RuleVerdict.of(rule, Designs.cluster().nodes(17))
-                .finds("17 cluster nodes with 0 guest nodes are beyond the layout that upstream has tested.");
+                .finds(on().ofCase("size").stating("17", "0"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.quorate.rules.domains;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -42,7 +43,7 @@ class Dom01QuorumSurvivesDomainTest {
     @Test
     void aSiteWithMostVotes() {
         RuleVerdict.of(rule, Designs.cluster().site("A").site("B").hosts(3).place("host1", "A").place("host2", "A").place("host3", "B"))
-                .finds("The loss of site A takes quorum: 1 vote is left together, and 2 are needed.").as(Severity.WARNING);
+                .finds(on("A").as(Severity.WARNING).stating("1", "2"));
     }
 
     @Test

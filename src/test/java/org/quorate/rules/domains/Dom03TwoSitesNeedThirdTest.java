@@ -1,5 +1,7 @@
 package org.quorate.rules.domains;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -19,7 +21,7 @@ class Dom03TwoSitesNeedThirdTest {
     @Test
     void twoAndTwoWithATieBreaker() {
         RuleVerdict.of(rule, twoAndTwo().quorum("auto_tie_breaker", "1"))
-                .finds("A and B have the same votes, and no third place decides between them.").about("A", "B").as(Severity.WARNING);
+                .finds(on("A", "B").as(Severity.WARNING)).about("A", "B");
     }
 
     @Test
@@ -32,7 +34,7 @@ class Dom03TwoSitesNeedThirdTest {
     void aDeviceAtOneOfTheTwo() {
         RuleVerdict.of(rule, twoAndTwo().siteFailOver().qdevice("ffsplit", "votes", "1").change(QuorumDevice.class, "qdevice",
                 device -> device.withPlace(Optional.of(Designs.id("B")))))
-                .finds("A and B have the same votes, and no third place decides between them.");
+                .finds(on("A", "B"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.domains;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -27,7 +29,7 @@ class Dom06ReplicasInDifferentRacksTest {
 
     @Test
     void twoHostsInOneRack() {
-        RuleVerdict.of(rule, inRacks("a", "a", "b")).finds("vm1 and vm2 hold A and B, and may both run in rack a.").about("vm1", "vm2",
+        RuleVerdict.of(rule, inRacks("a", "a", "b")).finds(on("vm1", "vm2", "a").stating("A", "B")).about("vm1", "vm2",
                 "a");
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.domains;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -10,7 +12,7 @@ class Dom08VotersOnOneHypervisorTest {
 
     @Test
     void twoOfThreeOnOne() {
-        RuleVerdict.of(rule, voters("hv1", "hv1", "hv2")).finds("node1, node2 run on hv1, and quorum does not outlive it.")
+        RuleVerdict.of(rule, voters("hv1", "hv1", "hv2")).finds(on("hv1", "node1", "node2"))
                 .about("hv1", "node1", "node2");
     }
 

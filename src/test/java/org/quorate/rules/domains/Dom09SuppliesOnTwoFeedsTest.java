@@ -1,5 +1,7 @@
 package org.quorate.rules.domains;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -13,7 +15,7 @@ class Dom09SuppliesOnTwoFeedsTest {
 
     @Test
     void bothOnOneFeed() {
-        RuleVerdict.of(rule, feeds().supplies("host1", "pdu1", "pdu2")).finds("All 2 power supplies of host1 hang on power feed A.")
+        RuleVerdict.of(rule, feeds().supplies("host1", "pdu1", "pdu2")).finds(on("host1", "A").ofCase("one-feed").stating("2"))
                 .about("host1", "A").everyFixRemoves();
     }
 
@@ -26,13 +28,13 @@ class Dom09SuppliesOnTwoFeedsTest {
     @Test
     void aSupplyWhosePduIsGone() {
         RuleVerdict.of(rule, Edit.remove("", List.of(Designs.id("pdu3"))).apply(feeds().supplies("host1", "pdu1", "pdu3").design()))
-                .finds("host1 has 1 power supply with no source: predictions take it as never failing.").as(Severity.INFO);
+                .finds(on("host1").ofCase("supply-without-source").as(Severity.INFO).stating("1"));
     }
 
     @Test
     void aPduWhoseFeedIsGone() {
         RuleVerdict.of(rule, Edit.remove("", List.of(Designs.id("B"))).apply(feeds().supplies("host1", "pdu1", "pdu3").design()))
-                .finds("pdu3 hangs on no feed: predictions take the power there as never failing.").as(Severity.INFO);
+                .finds(on("pdu3").ofCase("pdu-without-feed").as(Severity.INFO));
     }
 
     private static Designs feeds() {

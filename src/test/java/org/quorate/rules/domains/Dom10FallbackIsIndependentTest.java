@@ -1,5 +1,7 @@
 package org.quorate.rules.domains;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -26,7 +28,7 @@ class Dom10FallbackIsIndependentTest {
 
     @Test
     void bothBehindOneSwitch() {
-        RuleVerdict.of(rule, twoLevels("msw1")).finds("All fencing levels of node1 depend on switch msw1.")
+        RuleVerdict.of(rule, twoLevels("msw1")).finds(on("node1", "msw1", "fl-node1-1", "fl-node1-2"))
                 .about("node1", "msw1", "fl-node1-1", "fl-node1-2");
     }
 

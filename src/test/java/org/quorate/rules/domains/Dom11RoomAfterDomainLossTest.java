@@ -1,5 +1,7 @@
 package org.quorate.rules.domains;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -19,8 +21,7 @@ class Dom11RoomAfterDomainLossTest {
 
     @Test
     void sixtyPercentEach() {
-        RuleVerdict.of(rule, racks(60)).finds("Without rack A there is no room for vm3, vm4.",
-                "Without rack B there is no room for vm3, vm4.").about("A", "vm3", "vm4");
+        RuleVerdict.of(rule, racks(60)).finds(on("A", "vm3", "vm4"), on("B", "vm3", "vm4")).about("A", "vm3", "vm4");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Net03OneFamilyPerLinkTest {
     @Test
     void mixed() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).addresses("node1", "10.0.0.1", "fd00::1").addresses("node2", "fd01::2", "fd00::2"))
-                .finds("Link 0 has IPv4 on node1 and IPv6 on node2.").about("node1", "node2");
+                .finds(on("node1", "node2").stating("0", "IPv4", "IPv6")).about("node1", "node2");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Net04AddressesUniqueTest {
     @Test
     void twice() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).addresses("node1", "10.0.0.1").addresses("node2", "10.0.0.1"))
-                .finds("The address 10.0.0.1 occurs 2 times, on node1, node2.").about("node1", "node2");
+                .finds(on("node1", "node2").stating("10.0.0.1", "2")).about("node1", "node2");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
@@ -14,13 +16,13 @@ class Net05TwoLinksTest {
     @Test
     void oneLink() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).links(1).network("ring", Network.Purpose.CLUSTER).link(0, "ring"))
-                .finds("The cluster nodes have one link between them, and it is not bonded.");
+                .finds(on("ring"));
     }
 
     @Test
     void corosyncDoesNotKnowOfBonds() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).links(1).fenceEach())
-                .finds("The cluster nodes have one link between them, and nothing says that it is bonded.").as(Severity.INFO);
+                .finds(on().as(Severity.INFO));
     }
 
     @Test

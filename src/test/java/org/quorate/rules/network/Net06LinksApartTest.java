@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.model.Network;
@@ -17,20 +19,20 @@ class Net06LinksApartTest {
     @Test
     void oneSwitchForBoth() {
         RuleVerdict.of(rule, twoNetworks().switches("sw1", "ring0", "ring1"))
-                .finds("All links of node1, node2 run over the switch sw1.").about("sw1", "node1", "node2");
+                .finds(on("sw1", "node1", "node2").ofCase("shared")).about("sw1", "node1", "node2");
     }
 
     @Test
     void oneHostIsPluggedInWrongly() {
         RuleVerdict.of(rule, twoNetworks().switches("sw1", "ring0", "ring1").switches("sw2", "ring0", "ring1")
                         .port("host1", "ring0", "sw1").port("host1", "ring1", "sw2").port("host2", "ring0", "sw1").port("host2", "ring1", "sw1"))
-                .finds("All links of node2 run over the switch sw1.");
+                .finds(on("sw1", "node2").ofCase("shared"));
     }
 
     @Test
     void aHostOnNoneOfTheNetworksHasNoLinkToLose() {
         RuleVerdict.of(rule, twoNetworks().network("other", Network.Purpose.CLUSTER).switches("sw1", "ring0", "other").switches("sw2", "ring1")
-                .port("host2", "other", "sw1")).finds("No port of node2 is on a network that corosync's links run over.");
+                .port("host2", "other", "sw1")).finds(on("node2").ofCase("no-port"));
     }
 
     @Test

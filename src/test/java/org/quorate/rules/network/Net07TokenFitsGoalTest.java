@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
@@ -12,21 +14,21 @@ class Net07TokenFitsGoalTest {
     @Test
     void sixteenNodesTakeLongerThanTheGoal() {
         RuleVerdict.of(rule, Designs.cluster().nodes(16).failOver(10))
-                .finds("The loss of a node is noticed after 26.6 s, and services are to run again after 10 s.").as(Severity.ERROR)
+                .finds(on().at("token").as(Severity.ERROR).stating("26.6", "10"))
                         .everyFixRemoves();
     }
 
     @Test
     void withoutAGoalItIsTold() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(16)).finds("The loss of a node is noticed after 26.6 s.");
+        RuleVerdict.of(rule, Designs.cluster().nodes(16)).finds(on().at("token").stating("26.6"));
     }
 
     @Test
     void aCloudAsksForALongToken() {
         Designs slow = Designs.cluster().nodes(2).totem("token", "30000");
-        RuleVerdict.of(rule, slow).finds("The loss of a node is noticed after 66.0 s.");
+        RuleVerdict.of(rule, slow).finds(on().at("token").stating("66.0"));
         RuleVerdict.of(rule, slow.resource("lb", "ocf:heartbeat:azure-lb")).findsNothing();
-        RuleVerdict.of(rule, slow.failOver(60)).finds("The loss of a node is noticed after 66.0 s, and services are to run again after 60 s.");
+        RuleVerdict.of(rule, slow.failOver(60)).finds(on().at("token").as(Severity.ERROR).stating("66.0", "60"));
     }
 
     @Test

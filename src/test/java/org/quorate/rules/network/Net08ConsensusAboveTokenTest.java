@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
@@ -12,13 +14,13 @@ class Net08ConsensusAboveTokenTest {
     @Test
     void below() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).totem("token", "5000").totem("consensus", "4000"))
-                .finds("consensus is 4000 ms, below 1.2 times the token timeout of 5650 ms.").everyFixRemoves();
+                .finds(on().at("consensus").stating("4000", "1.2", "5650")).everyFixRemoves();
     }
 
     @Test
     void twoNodesSufferLess() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).totem("token", "5000").totem("consensus", "4000"))
-                .finds("consensus is 4000 ms, below 1.2 times the token timeout of 5000 ms.").as(Severity.WARNING);
+                .finds(on().at("consensus").as(Severity.WARNING).stating("4000", "1.2", "5000"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
@@ -15,8 +17,9 @@ class Net09LatencyTest {
 
     @Test
     void farApart() {
-        RuleVerdict.of(rule, sites(400)).finds("Cluster nodes at A and B are 400.0 ms apart.").about("A-B", "A", "B").as(Severity.ERROR);
-        RuleVerdict.of(rule, sites(8)).finds("Cluster nodes at A and B are 8.0 ms apart.");
+        RuleVerdict.of(rule, sites(400))
+                .finds(on("A-B", "A", "B").as(Severity.ERROR).stating("400.0")).about("A-B", "A", "B");
+        RuleVerdict.of(rule, sites(8)).finds(on("A-B", "A", "B").stating("8.0"));
     }
 
     @Test

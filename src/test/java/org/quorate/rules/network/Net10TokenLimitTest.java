@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -10,7 +12,7 @@ class Net10TokenLimitTest {
 
     @Test
     void above() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(3).totem("token", "400000")).finds("The token timeout is 400 s, above 300 s.")
+        RuleVerdict.of(rule, Designs.cluster().nodes(3).totem("token", "400000")).finds(on().at("token").stating("400", "300"))
                 .everyFixRemoves();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
@@ -12,19 +14,19 @@ class Net11EncryptionTest {
     @Test
     void cipherWithoutHash() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).totem("crypto_cipher", "aes256"))
-                .finds("crypto_cipher is aes256 without a crypto_hash.").everyFixRemoves();
+                .finds(on().ofCase("no-hash").at("crypto_cipher").stating("aes256", "crypto_hash")).everyFixRemoves();
     }
 
     @Test
     void switchedOff() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).totem("crypto_cipher", "none").totem("crypto_hash", "none"))
-                .finds("The traffic between cluster nodes is not encrypted.").as(Severity.WARNING).everyFixRemoves();
+                .finds(on().ofCase("unencrypted").at("crypto_cipher").as(Severity.WARNING)).everyFixRemoves();
     }
 
     @Test
     void udpuHasNone() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).transport("udpu").totem("crypto_cipher", "aes256").totem("crypto_hash", "sha256"))
-                .finds("udpu has no encryption, and crypto options are set.").everyFixRemoves();
+                .finds(on().ofCase("not-knet").at("crypto_cipher")).everyFixRemoves();
     }
 
     @Test
@@ -37,10 +39,11 @@ class Net11EncryptionTest {
     void secauthIsShortForBoth() {
         Designs udpu = Designs.cluster().nodes(2).transport("udpu").totem("secauth", "on");
         RuleVerdict.of(rule, udpu).findsNothing();
-        RuleVerdict.of(rule, udpu.property("dc-version", "2.1.7-5.el9")).finds("udpu has no encryption, and crypto options are set.")
+        RuleVerdict.of(rule, udpu.property("dc-version", "2.1.7-5.el9")).finds(on().ofCase("not-knet").at("crypto_cipher"))
                 .everyFixRemoves();
         RuleVerdict.of(rule, Designs.cluster().nodes(2).totem("secauth", "on")).findsNothing();
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).totem("secauth", "off")).finds("The traffic between cluster nodes is not encrypted.")
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).totem("secauth", "off"))
+                .finds(on().ofCase("unencrypted").at("crypto_cipher").as(Severity.WARNING))
                 .everyFixRemoves();
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.rules.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +17,7 @@ class Net12LegacyTransportTest {
 
     @Test
     void udpu() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).transport("udpu")).finds("corosync runs over udpu.").everyFixRemoves();
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).transport("udpu")).finds(on().at("transport")).everyFixRemoves();
     }
 
     @ParameterizedTest
@@ -35,7 +36,7 @@ class Net12LegacyTransportTest {
     void aFileOfCorosync2MayStandOnCorosync3() {
         Designs old = Designs.cluster().nodes(2).transport("udpu").totem("secauth", "on");
 
-        RuleVerdict.of(rule, old).finds("corosync 3 does not start with this file: udpu has no encryption, and crypto options are set.")
+        RuleVerdict.of(rule, old).finds(on().at("transport").as(Severity.INFO).stating("3"))
                 .as(Severity.INFO);
         assertThat(old.facts().gaps()).extracting(Gap::option).contains("the version of corosync");
         RuleVerdict.of(rule, old.property("dc-version", "1.1.23")).findsNothing();

@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -16,7 +18,7 @@ class Net13StaticAddressesTest {
 
     @Test
     void addressesOfAServer() {
-        RuleVerdict.of(rule, address("ring", "dhcp")).finds("host1 and host2 get corosync's address from a DHCP server.").about("host1",
+        RuleVerdict.of(rule, address("ring", "dhcp")).finds(on("host1", "host2").ofCase("dhcp")).about("host1",
                 "host2");
     }
 
@@ -33,7 +35,7 @@ class Net13StaticAddressesTest {
     @Test
     void nodesWithoutAnyAddress() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).addresses("node2", "10.0.0.2"))
-                .finds("node1 and node3 have no address for corosync.").as(Severity.INFO);
+                .finds(on("node1", "node3").ofCase("no-address").as(Severity.INFO));
     }
 
     private static Designs address(String network, String address) {

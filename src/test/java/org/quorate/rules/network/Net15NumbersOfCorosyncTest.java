@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,7 +29,7 @@ class Net15NumbersOfCorosyncTest {
     @Test
     void switchesAreNumbers() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).quorum("wait_for_all", "on"))
-                .finds("wait_for_all is \"on\" in quorum, and corosync does not start with it.").everyFixRemoves();
+                .finds(on().at("wait_for_all").stating("on")).everyFixRemoves();
     }
 
     @Test
@@ -39,11 +41,11 @@ class Net15NumbersOfCorosyncTest {
     @Test
     void words() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).totem("link_mode", "Active"))
-                .finds("link_mode is \"Active\" in totem, and corosync does not start with it.");
+                .finds(on().at("link_mode").stating("Active"));
         RuleVerdict.of(rule, Designs.cluster().nodes(2).totem("crypto_cipher", "aes-256"))
-                .finds("crypto_cipher is \"aes-256\" in totem, and corosync does not start with it.");
+                .finds(on().at("crypto_cipher").stating("aes-256"));
         RuleVerdict.of(rule, Designs.cluster().nodes(2).totem("rrp_mode", "both"))
-                .finds("rrp_mode is \"both\" in totem, and corosync does not start with it.");
+                .finds(on().at("rrp_mode").stating("both"));
         RuleVerdict.of(rule, Designs.cluster().nodes(2).totem("rrp_mode", "both").totem("link_mode", "rr")).findsNothing();
         RuleVerdict.of(rule, Designs.cluster().nodes(2).totem("crypto_cipher", "camellia")).findsNothing();
     }

@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,19 +26,20 @@ class Net16AddressesInTheirNetworkTest {
 
     @Test
     void aHostOutsideOfItsNetwork() {
-        RuleVerdict.of(rule, host("192.0.2.129")).finds("192.0.2.129 of host1 is not in lan, which is 192.0.2.0/25.").about("host1", "lan");
+        RuleVerdict.of(rule, host("192.0.2.129"))
+                .finds(on("host1", "lan").ofCase("outside").stating("192.0.2.129", "192.0.2.0/25")).about("host1", "lan");
     }
 
     @Test
     void aNodeOnALink() {
         RuleVerdict.of(rule, host("192.0.2.1").link(0, "lan").addresses("node1", "198.51.100.1"))
-                .finds("198.51.100.1 of node1 is not in lan, which is 192.0.2.0/25.");
+                .finds(on("node1", "lan").ofCase("outside").stating("198.51.100.1", "192.0.2.0/25"));
     }
 
     @Test
     void aManagementController() {
         RuleVerdict.of(rule, host("192.0.2.1").controller("host1", "2001:db8::1", "lan", "sw"))
-                .finds("2001:db8::1 of host1 is not in lan, which is 192.0.2.0/25.");
+                .finds(on("host1", "lan").ofCase("outside").stating("2001:db8::1", "192.0.2.0/25"));
     }
 
     @Test
@@ -45,7 +48,9 @@ class Net16AddressesInTheirNetworkTest {
                 .of(rule,
                         host("192.0.2.1").change(Network.class, "lan",
                                 lan -> Components.with(lan, "subnet", Optional.of("192.0.2.0/255.255.255.0"))))
-                .finds("lan has the subnet 192.0.2.0/255.255.255.0, which is not read; 10.0.0.0/24 is the form.").as(Severity.WARNING);
+                .finds(
+                        on("lan").ofCase("invalid-subnet").at("subnet").as(Severity.WARNING)
+                                .stating("192.0.2.0/255.255.255.0", "10.0.0.0/24")).as(Severity.WARNING);
     }
 
     @Test
@@ -64,12 +69,12 @@ class Net16AddressesInTheirNetworkTest {
                 List.of(host.ports().getFirst(), new Port(Designs.id("lan"), Optional.empty(), Optional.empty()))));
         RuleVerdict.of(rule, design.addresses("node1", "192.0.2.1", "192.0.2.2")).findsNothing();
         RuleVerdict.of(rule, design.addresses("node1", "192.0.2.1", "198.51.100.1"))
-                .finds("corosync uses 198.51.100.1 on node1, and no known port of that machine has the address.");
+                .finds(on("node1").ofCase("no-port").as(Severity.INFO).stating("198.51.100.1"));
     }
 
     @Test
     void anAddressOfCorosyncThatNoPortHas() {
         RuleVerdict.of(rule, host("192.0.2.1").link(0, "lan").addresses("node1", "192.0.2.1", "198.51.100.1"))
-                .finds("corosync uses 198.51.100.1 on node1, and no known port of that machine has the address.").as(Severity.INFO);
+                .finds(on("node1").ofCase("no-port").as(Severity.INFO).stating("198.51.100.1"));
     }
 }

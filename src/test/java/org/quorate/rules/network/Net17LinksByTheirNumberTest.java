@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.corosync.CorosyncImport;
@@ -32,9 +34,9 @@ class Net17LinksByTheirNumberTest {
 
     @Test
     void ringnumberIsNotReadByKnet() throws Exception {
-        RuleVerdict.of(rule, imported(TWO)).finds("2 interface sections have a ringnumber, and all of them set link 0.").everyFixRemoves();
+        RuleVerdict.of(rule, imported(TWO)).finds(on().ofCase("ringnumber").at("ringnumber").stating("2", "0")).everyFixRemoves();
         RuleVerdict.of(rule, imported(TWO.replace("version: 2", "transport: knet")))
-                .finds("2 interface sections have a ringnumber, and all of them set link 0.");
+                .finds(on().ofCase("ringnumber").at("ringnumber").stating("2", "0"));
     }
 
     @Test
@@ -50,7 +52,7 @@ class Net17LinksByTheirNumberTest {
     void allLinksAtOnceAreAskedForByLinkMode() {
         Designs knet = Designs.cluster().nodes(2).property("dc-version", "2.1.7-5.el9").totem("rrp_mode", "active");
         RuleVerdict.of(rule, knet).findsNothing();
-        RuleVerdict.of(rule, knet.links(2)).finds("rrp_mode is active, and corosync 3 uses one link at a time.")
+        RuleVerdict.of(rule, knet.links(2)).finds(on().ofCase("rrp-mode").at("rrp_mode").stating("3"))
                 .everyFixRemoves();
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.corosync.CorosyncImport;
@@ -31,7 +33,7 @@ class Net19OneWordOnAddressesTest {
 
     @Test
     void theNetworkBesideTheList() throws Exception {
-        RuleVerdict.of(rule, imported(UDPU)).finds("bindnetaddr is 10.0.0.0, and the nodelist has the addresses of the nodes.")
+        RuleVerdict.of(rule, imported(UDPU)).finds(on().at("bindnetaddr").stating("10.0.0.0"))
                 .everyFixRemoves();
         RuleVerdict.of(rule, imported(UDPU).property("dc-version", "2.1.5")).as(Severity.INFO).everyFixRemoves();
     }

@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
@@ -12,7 +14,7 @@ class Net21NodesMeetTest {
     @Test
     void aLoopbackAddress() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).addresses("node1", "127.0.1.1"))
-                .finds("No other node reaches node1 at 127.0.1.1, a loopback address.");
+                .finds(on("node1").ofCase("loopback").stating("127.0.1.1"));
         RuleVerdict.of(rule, Designs.cluster().nodes(1).addresses("node1", "127.0.0.1")).findsNothing();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.nodes;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Nod01UniqueNamesTest {
     @Test
     void caseDoesNotMakeADifference() {
         RuleVerdict.of(rule, Designs.cluster().node("alpha").node("beta").node("Alpha"))
-                .finds("2 cluster nodes have the name alpha.")
+                .finds(on("alpha", "Alpha").stating("2"))
                 .about("alpha", "Alpha");
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.nodes;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -26,7 +28,8 @@ class Nod02NodeIdsTest {
         Designs read = Designs.cluster().node("node1").addresses("node1", "10.33.0.1").transport("udpu").corosync(each -> each.withLayout("{nodes}"));
 
         RuleVerdict.of(rule, id(read, "node1", null)).findsNothing();
-        RuleVerdict.of(rule, id(read.totem("nodeid", "1"), "node1", null)).finds("node1 has no node id.").everyFixRemoves();
+        RuleVerdict.of(rule, id(read.totem("nodeid", "1"), "node1", null))
+                .finds(on("node1").ofCase("in-totem").at("nodeid")).everyFixRemoves();
     }
 
     @Test
@@ -43,7 +46,7 @@ class Nod02NodeIdsTest {
     void aCibAloneWithOtherIds() {
         Designs cib = id(id(Designs.cluster().nodes(3), "node1", "node1"), "node2", "c97a3ee5-02d8-4fad-a9fb-a79ae2b35549")
                 .cluster(each -> Components.with(each, "validateWith", Optional.of("pacemaker-3.9")));
-        RuleVerdict.of(rule, cib).finds("node1 and node2 have ids that are no numbers in the CIB, and corosync knows nodes by numbers.")
+        RuleVerdict.of(rule, cib).finds(on("node1", "node2").ofCase("not-numbers").as(Severity.WARNING))
                 .as(Severity.WARNING).everyFixRemoves();
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.rules.nodes;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
@@ -11,18 +13,19 @@ class Nod03NodeCountTest {
 
     @Test
     void beyondAnySupport() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(33)).finds("33 cluster nodes are more than the 32 that vendors support.").as(Severity.ERROR);
+        RuleVerdict.of(rule, Designs.cluster().nodes(33))
+                .finds(on().ofCase("unsupported").as(Severity.ERROR).stating("33", "32"));
     }
 
     @Test
     void beyondWhatIsTested() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(17)).finds("17 cluster nodes are more than the 16 that upstream has tested.");
+        RuleVerdict.of(rule, Designs.cluster().nodes(17)).finds(on().ofCase("untested").stating("17", "16"));
     }
 
     @Test
     void withAClusterFileSystem() {
         RuleVerdict.of(rule, Designs.cluster().nodes(17).resource("dlm", "ocf:pacemaker:controld"))
-                .finds("17 cluster nodes are more than the 16 that are supported with dlm.").about("dlm").as(Severity.ERROR);
+                .finds(on("dlm").as(Severity.ERROR).stating("17", "16")).about("dlm");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.nodes;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Nod04MemberIsNoResourceTest {
     @Test
     void theClusterWouldStopItsOwnVoter() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).opaque("vm3").on("node3", "vm3-machine"))
-                .finds("node3 runs on the machine that the resource vm3 starts and stops.").about("vm3", "node3").everyFixRemoves();
+                .finds(on("vm3", "node3")).about("vm3", "node3").everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.nodes;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -13,8 +15,7 @@ class Nod05VirtualMembersStayTest {
     @Test
     void migratedAndNotReserved() {
         RuleVerdict.of(rule, member(true, Optional.of(false)))
-                .finds("The hypervisor may migrate vm1, on which node1 runs.",
-                        "Processor and memory of vm1, on which node1 runs, are not reserved.")
+                .finds(on("vm1", "node1").ofCase("migrating").at("drifting"), on("vm1", "node1").ofCase("unreserved").at("reserved"))
                 .about("vm1", "node1").everyFixRemoves();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.nodes;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -13,7 +15,7 @@ class Nod06OnePlatformTest {
 
     @Test
     void twoArchitectures() {
-        RuleVerdict.of(rule, platforms("x86_64", "x86_64", "ppc64le")).finds("The cluster nodes are on 2 platforms.").about("node1",
+        RuleVerdict.of(rule, platforms("x86_64", "x86_64", "ppc64le")).finds(on("node1", "node2", "node3").stating("2")).about("node1",
                 "node2", "node3");
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.rules.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,13 +20,13 @@ class Nod07OneNameTest {
 
     @Test
     void anotherNameInCorosync() {
-        RuleVerdict.of(rule, called("node2.example")).finds("node2 is called node2.example in corosync.conf.").everyFixRemoves();
+        RuleVerdict.of(rule, called("node2.example")).finds(on("node2").ofCase("two-names").stating("node2.example")).everyFixRemoves();
     }
 
     @Test
     void aFenceDeviceDependsOnTheName() {
         RuleVerdict.of(rule, called("node2.example").fence("f", "fence_ipmilan", "node2"))
-                .finds("node2 is called node2.example in corosync.conf.").as(Severity.ERROR).everyFixRemoves();
+                .finds(on("node2").ofCase("two-names").as(Severity.ERROR).stating("node2.example")).everyFixRemoves();
         assertThat(rule.check(called("node2.example").fence("f", "fence_ipmilan", "node2", "node2.example").facts()))
                 .allMatch(problem -> problem.severity().isEmpty());
     }
@@ -33,7 +34,7 @@ class Nod07OneNameTest {
     @Test
     void almostTheNameOfAHost() {
         RuleVerdict.of(rule, Designs.cluster().hosts(2).host("host3").node("hots3"))
-                .finds("No host is called hots3; probably host3 is meant.").about("hots3");
+                .finds(on("hots3").ofCase("unknown-host").stating("host3")).about("hots3");
         RuleVerdict.of(rule, Designs.cluster().hosts(2).node("hots2")).findsNothing();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.nodes;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -10,7 +12,7 @@ class Nod09SingleNodeTest {
 
     @Test
     void one() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(1).remote("r1")).finds("node1 is the only cluster node.").about("node1");
+        RuleVerdict.of(rule, Designs.cluster().nodes(1).remote("r1")).finds(on("node1")).about("node1");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.nodes;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -10,13 +12,13 @@ class Nod10ClusterNameTest {
 
     @Test
     void none() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).named("")).finds("The cluster has no name.").everyFixRemoves();
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).named("")).finds(on().at("cluster_name")).everyFixRemoves();
     }
 
     @Test
     void blanksWithGfs2() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).named("my cluster name").resource("dlm", "ocf:pacemaker:controld"))
-                .finds("The cluster name \"my cluster name\" does not suit dlm.").everyFixRemoves();
+                .finds(on("dlm").at("cluster_name")).everyFixRemoves();
     }
 
     @Test

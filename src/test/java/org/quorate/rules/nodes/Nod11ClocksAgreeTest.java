@@ -1,5 +1,7 @@
 package org.quorate.rules.nodes;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +17,7 @@ class Nod11ClocksAgreeTest {
 
     @Test
     void officeHours() {
-        RuleVerdict.of(rule, timed("loc-web-node1")).finds("loc-web-node1 goes by the clock, which has to be right on every cluster node.")
+        RuleVerdict.of(rule, timed("loc-web-node1")).finds(on("loc-web-node1"))
                 .about("loc-web-node1");
     }
 

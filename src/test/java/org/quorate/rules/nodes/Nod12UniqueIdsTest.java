@@ -1,5 +1,7 @@
 package org.quorate.rules.nodes;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Nod12UniqueIdsTest {
     @Test
     void aResourceAndAGroup() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("web").resource("db").group("web", "db"))
-                .finds("The id is \"web\" for 2 objects, and Pacemaker refuses the CIB.");
+                .finds(on("web", "web-2").at("id").stating("2"));
     }
 
     @Test

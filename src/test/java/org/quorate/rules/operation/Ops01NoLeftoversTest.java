@@ -1,7 +1,10 @@
 package org.quorate.rules.operation;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.finding.Severity;
 import org.quorate.rules.RuleVerdict;
 
 class Ops01NoLeftoversTest {
@@ -12,7 +15,10 @@ class Ops01NoLeftoversTest {
     void theClusterWouldDoNothing() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).property("maintenance-mode", "true").property("stop-all-resources",
                 "yes").attribute("node2", "standby", "on"))
-                .finds("maintenance-mode is set.", "stop-all-resources is set.", "node2 is in standby.").everyFixRemoves();
+                .finds(
+                        on().ofCase("maintenance").at("maintenance-mode"),
+                        on().ofCase("stopped").at("stop-all-resources"),
+                        on("node2").ofCase("standby").at("standby").as(Severity.WARNING)).everyFixRemoves();
     }
 
     @Test
@@ -24,12 +30,14 @@ class Ops01NoLeftoversTest {
     void whatIsNotManagedIsNotStarted() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("a").meta("a", "is-managed", "false").resource("b").group("g", "b")
                 .meta("g", "maintenance", "true").meta("b", "is-managed", "true"))
-                .finds("a is not managed.", "g is not managed.").everyFixRemoves();
+                .finds(
+                        on("a").ofCase("unmanaged").at("is-managed").as(Severity.WARNING),
+                        on("g").ofCase("unmanaged").at("maintenance").as(Severity.WARNING)).everyFixRemoves();
     }
 
     @Test
     void whatIsNotManagedByDefault() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("a").resourceDefault("is-managed", "false"))
-                .finds("No resource is managed unless it says so itself.").everyFixRemoves();
+                .finds(on().ofCase("unmanaged").at("is-managed")).everyFixRemoves();
     }
 }

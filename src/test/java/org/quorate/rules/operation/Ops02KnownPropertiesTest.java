@@ -1,5 +1,7 @@
 package org.quorate.rules.operation;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -15,8 +17,9 @@ class Ops02KnownPropertiesTest {
     @Test
     void aTypingErrorAndAnInvention() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).property("stonit-enabled", "true").property("bogus_prop", "1"))
-                .finds("No Pacemaker up to 3.0.2 has a cluster property stonit-enabled.",
-                        "No Pacemaker up to 3.0.2 has a cluster property bogus_prop.").everyFixRemoves();
+                .finds(
+                        on().ofCase("unknown").at("stonit-enabled").stating("3.0.2"),
+                        on().ofCase("unknown").at("bogus_prop").stating("3.0.2")).everyFixRemoves();
     }
 
     @Test
@@ -28,7 +31,7 @@ class Ops02KnownPropertiesTest {
     @Test
     void oneOfPacemaker1() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).property("default-resource-stickiness", "100"))
-                .finds("Pacemaker 2.0 and later ignore the cluster property default-resource-stickiness.").everyFixRemoves();
+                .finds(on().ofCase("removed").at("default-resource-stickiness").stating("2.0")).everyFixRemoves();
     }
 
     @Test
@@ -41,7 +44,8 @@ class Ops02KnownPropertiesTest {
     @Test
     void aNewWordForAnOlderPacemaker() {
         Designs cluster = Designs.cluster().nodes(2).property("fencing-enabled", "true").property("node-pending-timeout", "0");
-        RuleVerdict.of(rule, forPacemaker("2.1", cluster)).finds("Pacemaker 2.1 does not know fencing-enabled, which came with 3.0.2.").everyFixRemoves();
+        RuleVerdict.of(rule, forPacemaker("2.1", cluster))
+                .finds(on().ofCase("other-version").at("fencing-enabled").stating("2.1", "3.0.2")).everyFixRemoves();
         RuleVerdict.of(rule, forPacemaker("3.0", cluster)).findsNothing();
         RuleVerdict.of(rule, forPacemaker("a newer one", cluster)).findsNothing();
     }
@@ -49,7 +53,8 @@ class Ops02KnownPropertiesTest {
     @Test
     void anOldWordForANewerPacemaker() {
         Designs cluster = Designs.cluster().nodes(2).property("remove-after-stop", "true");
-        RuleVerdict.of(rule, forPacemaker("3.0", cluster)).finds("Pacemaker 3.0 ignores remove-after-stop, which ended with 3.0.").everyFixRemoves();
+        RuleVerdict.of(rule, forPacemaker("3.0", cluster))
+                .finds(on().ofCase("other-version").at("remove-after-stop").stating("3.0")).everyFixRemoves();
         RuleVerdict.of(rule, forPacemaker("2.1", cluster)).findsNothing();
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.rules.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -20,7 +21,7 @@ class Ops03NoMovesLeftTest {
     void banned() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).resource("A").location("A", "node1", "-INFINITY")
                         .change(LocationConstraint.class, "loc-A-node1", each -> Components.with(each, "name", "cli-ban-A-on-node1")))
-                .finds("The constraint cli-ban-A-on-node1 was left over by a manual move.").about("loc-A-node1").everyFixRemoves();
+                .finds(on("loc-A-node1").stating("cli-ban-A-on-node1")).about("loc-A-node1").everyFixRemoves();
     }
 
     @Test
@@ -40,7 +41,7 @@ class Ops03NoMovesLeftTest {
     void aBanThatEndsAllFailoverIsAnError() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("A").location("A", "node1", "-INFINITY")
                 .change(LocationConstraint.class, "loc-A-node1", each -> Components.with(each, "name", "cli-ban-A-on-node1")))
-                .finds("The constraint cli-ban-A-on-node1 was left over by a manual move, so that A cannot fail over from node2.")
+                .finds(on("loc-A-node1").as(Severity.ERROR).stating("cli-ban-A-on-node1", "A", "node2"))
                 .as(Severity.ERROR).everyFixRemoves();
     }
 
@@ -49,9 +50,9 @@ class Ops03NoMovesLeftTest {
         Designs banned = Designs.cluster().nodes(3).resource("A").location("A", "node1", "-INFINITY")
                 .change(LocationConstraint.class, "loc-A-node1", each -> Components.with(each, "name", "cli-ban-A-on-node1"));
         RuleVerdict.of(rule, banned.attribute("node3", "standby", "on"))
-                .finds("The constraint cli-ban-A-on-node1 was left over by a manual move, so that A cannot fail over from node2.")
+                .finds(on("loc-A-node1").as(Severity.ERROR).stating("cli-ban-A-on-node1", "A", "node2"))
                 .as(Severity.ERROR).everyFixRemoves();
         RuleVerdict.of(rule, banned.attribute("node1", "standby", "on"))
-                .finds("The constraint cli-ban-A-on-node1 was left over by a manual move.");
+                .finds(on("loc-A-node1").stating("cli-ban-A-on-node1"));
     }
 }

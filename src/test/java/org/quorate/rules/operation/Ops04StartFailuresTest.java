@@ -1,7 +1,10 @@
 package org.quorate.rules.operation;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.finding.Severity;
 import org.quorate.rules.RuleVerdict;
 
 class Ops04StartFailuresTest {
@@ -11,7 +14,7 @@ class Ops04StartFailuresTest {
     @Test
     void aThresholdAlone() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("A").meta("A", "migration-threshold", "3"))
-                .finds("A single failed start counts as fatal in spite of migration-threshold.").about("A").everyFixRemoves();
+                .finds(on("A").ofCase("fatal").at("migration-threshold")).about("A").everyFixRemoves();
     }
 
     @Test
@@ -30,15 +33,16 @@ class Ops04StartFailuresTest {
     @Test
     void retriedForEver() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("A").resource("B").meta("B", "migration-threshold", "3")
-                .property("start-failure-is-fatal", "false")).finds("A never goes to another node after a failed start.").about("A").everyFixRemoves();
+                .property("start-failure-is-fatal", "false"))
+                .finds(on("A").ofCase("endless").as(Severity.WARNING)).about("A").everyFixRemoves();
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("A").meta("A", "migration-threshold", "INFINITY")
-                .property("start-failure-is-fatal", "false")).finds("A never goes to another node after a failed start.").offersNothing();
+                .property("start-failure-is-fatal", "false")).finds(on("A").ofCase("endless").as(Severity.WARNING)).offersNothing();
     }
 
     @Test
     void onFailComesBeforeTheThreshold() {
         RuleVerdict.of(rule, hopeful("fence")).findsNothing();
-        RuleVerdict.of(rule, hopeful("restart")).finds("A single failed start counts as fatal in spite of migration-threshold.");
+        RuleVerdict.of(rule, hopeful("restart")).finds(on("A").ofCase("fatal").at("migration-threshold"));
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("A").property("start-failure-is-fatal", "false")
                 .operation("A", "start", "0s", "on-fail", "block")).findsNothing();
     }

@@ -1,5 +1,7 @@
 package org.quorate.rules.operation;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +28,7 @@ class Ops05RecheckForDatesTest {
 
     @Test
     void byTheHour() {
-        RuleVerdict.of(rule, atNight()).finds("The constraint loc-A-node1 depends on the time of day, which is looked at every 15 minutes.")
+        RuleVerdict.of(rule, atNight()).finds(on("loc-A-node1").stating("15"))
                 .about("loc-A-node1").everyFixRemoves();
     }
 
@@ -39,7 +41,7 @@ class Ops05RecheckForDatesTest {
     @Test
     void lookedAtLessOften() {
         RuleVerdict.of(rule, atNight().property("cluster-recheck-interval", "1h"))
-                .finds("The constraint loc-A-node1 depends on the time of day, which is looked at every 60 minutes.").everyFixRemoves();
+                .finds(on("loc-A-node1").stating("60")).everyFixRemoves();
     }
 
     /// Pacemaker Explained has such a stickiness for the core hours
@@ -50,6 +52,6 @@ class Ops05RecheckForDatesTest {
         NvSet core = new NvSet(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(rules.rules().getFirst()),
                 List.of(Nv.of("resource-stickiness", "INFINITY")), Foreign.NONE);
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("A").cluster(cluster -> cluster.withResourceDefaults(List.of(core))))
-                .finds("What holds for all resources depends on the time of day, which is looked at every 15 minutes.").everyFixRemoves();
+                .finds(on().stating("15")).everyFixRemoves();
     }
 }

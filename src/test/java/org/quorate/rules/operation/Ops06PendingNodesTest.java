@@ -1,5 +1,7 @@
 package org.quorate.rules.operation;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -16,7 +18,7 @@ class Ops06PendingNodesTest {
 
     @Test
     void forEverByDefault() {
-        RuleVerdict.of(rule, of("3.19.0")).finds("A node that hangs while it joins is waited for without end.").everyFixRemoves();
+        RuleVerdict.of(rule, of("3.19.0")).finds(on().at("node-pending-timeout")).everyFixRemoves();
     }
 
     @Test

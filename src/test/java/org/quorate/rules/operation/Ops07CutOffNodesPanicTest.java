@@ -1,5 +1,7 @@
 package org.quorate.rules.operation;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Ops07CutOffNodesPanicTest {
     @Test
     void stop() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("scsi", "fence_scsi", "node1", "node2"))
-                .finds("scsi cuts nodes off storage, and they go on half alive.").about("scsi").everyFixRemoves();
+                .finds(on("scsi")).about("scsi").everyFixRemoves();
     }
 
     @Test

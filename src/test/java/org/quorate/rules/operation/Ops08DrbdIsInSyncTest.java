@@ -1,5 +1,7 @@
 package org.quorate.rules.operation;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.model.Components;
@@ -14,7 +16,7 @@ class Ops08DrbdIsInSyncTest {
     void theHandlerHasLeftAConstraint() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("r0").location("r0", "node1", "-INFINITY")
                 .change(LocationConstraint.class, "loc-r0-node1", each -> Components.with(each, "name", "drbd-fence-by-handler-r0-ms_r0")))
-                .finds("DRBD has left the constraint drbd-fence-by-handler-r0-ms_r0: r0 can be promoted on one node alone.")
+                .finds(on("loc-r0-node1").stating("drbd-fence-by-handler-r0-ms_r0", "r0"))
                 .offersNothing();
     }
 

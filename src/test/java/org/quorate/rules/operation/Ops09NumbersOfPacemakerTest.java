@@ -1,8 +1,11 @@
 package org.quorate.rules.operation;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.finding.Severity;
 import org.quorate.model.LocationConstraint;
 import org.quorate.rules.RuleVerdict;
 
@@ -13,19 +16,19 @@ class Ops09NumbersOfPacemakerTest {
     @Test
     void theDefaultCountsForWhatIsNoTime() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("db").operation("db", "start", "0s", "timeout", "120,5s"))
-                .finds("timeout is \"120,5s\" in start of db, and Pacemaker takes the default, 20s.");
+                .finds(on("db").at("timeout").stating("120,5s", "20s"));
     }
 
     @Test
     void aFractionIsCutOff() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).property("stonith-timeout", "1.5min"))
-                .finds("stonith-timeout is \"1.5min\" in the cluster, and Pacemaker takes 60s.");
+                .finds(on().at("stonith-timeout").as(Severity.WARNING).stating("1.5min", "60s"));
     }
 
     @Test
     void thousandsAreCutOff() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("db").meta("db", "migration-threshold", "1 000"))
-                .finds("migration-threshold is \"1 000\" in db, and Pacemaker takes 1.");
+                .finds(on("db").at("migration-threshold").as(Severity.WARNING).stating("1 000", "1"));
     }
 
     @Test
@@ -39,9 +42,9 @@ class Ops09NumbersOfPacemakerTest {
     @Test
     void wordsThatThereAreNot() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).property("no-quorum-policy", "halt"))
-                .finds("no-quorum-policy is \"halt\" in the cluster, and Pacemaker does not read it.");
+                .finds(on().at("no-quorum-policy").stating("halt"));
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("web").location("web", "node1", "5")
                 .change(LocationConstraint.class, "loc-web-node1", each -> each.withDiscovery(Optional.of("exclusiv"))))
-                .finds("discovery is \"exclusiv\" in loc-web-node1, and Pacemaker does not read it.");
+                .finds(on("loc-web-node1").at("discovery").stating("exclusiv"));
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.rules.operation;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Ops10SecretsAreNamedTest {
     @Test
     void aPasswordWithinOptions() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("fs").param("fs", "options", "username=a,password=b"))
-                .finds("The parameter options of fs has a password in the open.");
+                .finds(on("fs").at("options"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.quorate.rules.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.List;
 import java.util.Map;
@@ -45,20 +46,19 @@ class Ops11KnownWordsTest {
     @Test
     void aMetaAttribute() {
         RuleVerdict.of(rule, Designs.cluster().resource("vm").meta("vm", "remote-nod", "guest1").meta("vm", "department", "sales"))
-                .finds("vm sets remote-nod, which is no meta attribute; probably remote-node is meant.").everyFixRemoves();
+                .finds(on("vm").ofCase("meta-attribute").at("remote-nod")).everyFixRemoves();
     }
 
     @Test
     void aResourceDefault() {
         RuleVerdict.of(rule, Designs.cluster().resourceDefault("resource-stickyness", "100").resourceDefault("department", "sales"))
-                .finds("The resource defaults have resource-stickyness, which is no meta attribute; "
-                        + "probably resource-stickiness is meant.");
+                .finds(on().ofCase("meta-attribute").at("resource-stickyness"));
     }
 
     @Test
     void anAlgorithm() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).qdevice("last"))
-                .finds("The quorum device qdevice has the algorithm last, which there is not; ffsplit and lms are usual.");
+                .finds(on("qdevice").ofCase("quorum-device").at("algorithm"));
         RuleVerdict.of(rule, Designs.cluster().nodes(2).qdevice("lms")).findsNothing();
     }
 
@@ -66,7 +66,7 @@ class Ops11KnownWordsTest {
     void theHostOfTheQuorumDevice() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).qdevice("lms")
                 .change(QuorumDevice.class, "qdevice", each -> each.withNet(Map.of("address", "qnetd", "algorithm", "lms"))))
-                .finds("The quorum device qdevice has the option address, which there is not; host is meant.").as(Severity.ERROR)
+                .finds(on("qdevice").ofCase("quorum-device").at("address").as(Severity.ERROR))
                 .everyFixRemoves();
     }
 
@@ -85,20 +85,20 @@ class Ops11KnownWordsTest {
     @Test
     void anOperation() {
         RuleVerdict.of(rule, Designs.cluster().resource("a").operation("a", "moniter", "10s").operation("a", "backup", "1h"))
-                .finds("a has the operation moniter, which is not known; probably monitor is meant.");
+                .finds(on("a").ofCase("operation").at("op").stating("moniter"));
     }
 
     @Test
     void anOptionOfQuorum() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).quorum("two_nodes", "1"))
-                .finds("The quorum section of corosync.conf has two_nodes, which is no option; probably two_node is meant.")
+                .finds(on().ofCase("corosync-option").at("two_nodes").stating("two_node"))
                 .everyFixRemoves();
     }
 
     @Test
     void anOptionOfTotem() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).totem("token_coeficient", "0").totem("link_mode", "active").totem("x", "1"))
-                .finds("The totem section of corosync.conf has token_coeficient, which is no option; probably token_coefficient is meant.")
+                .finds(on().ofCase("corosync-option").at("token_coeficient").stating("token_coefficient"))
                 .everyFixRemoves();
     }
 
@@ -119,7 +119,7 @@ class Ops11KnownWordsTest {
     @Test
     void anOptionOfAnOperation() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("r").operation("r", "stop", "0s", "on_fail", "fence"))
-                .finds("An operation of r has on_fail, which is no option; probably on-fail is meant.");
+                .finds(on("r").ofCase("misspelt-option").at("on_fail"));
     }
 
     @Test
@@ -132,12 +132,14 @@ class Ops11KnownWordsTest {
     @Test
     void aParameterThatHasSlippedIntoAnOperation() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("r").operation("r", "monitor", "30s", "nic", "eth0"))
-                .finds("An operation of r has nic, which is no option of operations.");
+                .finds(on("r").ofCase("operation-option").at("nic"));
     }
 
     @Test
     void theOtherProviderHasIt() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("gw", "ocf:heartbeat:ping"))
-                .finds("gw has the agent ocf:heartbeat:ping, which is not known; probably ocf:pacemaker:ping is meant.").everyFixRemoves();
+                .finds(
+                        on("gw").ofCase("agent").at("type").as(Severity.ERROR).stating("ocf:heartbeat:ping", "ocf:pacemaker:ping"))
+                .everyFixRemoves();
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.rules.operation;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Ops12OptionsInTheirPlaceTest {
     @Test
     void optionsOfTheClone() {
         RuleVerdict.of(rule, redis().meta("r", "interleave", "true"))
-                .finds("interleave has no effect in the meta attributes of r: it belongs in those of the clone c.");
+                .finds(on("r").at("interleave").stating("c"));
         RuleVerdict.of(rule, redis().meta("r", "interleave", "true").meta("c", "interleave", "true")).findsNothing();
         RuleVerdict.of(rule, redis().meta("r", "master-max", "1").meta("r", "clone-max", "2").meta("r", "notify", "true")).findsNothing();
     }
@@ -19,9 +21,9 @@ class Ops12OptionsInTheirPlaceTest {
     @Test
     void parametersAndMetaAttributes() {
         RuleVerdict.of(rule, redis().meta("r", "port", "1"))
-                .finds("port has no effect in the meta attributes of r: it belongs in the agent's parameters.");
+                .finds(on("r").at("port"));
         RuleVerdict.of(rule, redis().param("r", "is-managed", "false"))
-                .finds("is-managed has no effect in the parameters of r: it belongs in its meta attributes.");
+                .finds(on("r").at("is-managed"));
         RuleVerdict.of(rule, redis().param("r", "is-managed", "false").property("dc-version", "1.1.23")).findsNothing();
         RuleVerdict.of(rule, redis().meta("r", "owner", "us")).findsNothing();
     }
@@ -29,17 +31,17 @@ class Ops12OptionsInTheirPlaceTest {
     @Test
     void operations() {
         RuleVerdict.of(rule, redis().meta("r", "on-fail", "fence"))
-                .finds("on-fail has no effect in the meta attributes of r: it belongs in an operation.");
+                .finds(on("r").at("on-fail"));
         RuleVerdict.of(rule, redis().operation("r", "monitor", "5s", "failure-timeout", "60"))
-                .finds("failure-timeout has no effect in an operation of r: it belongs in the resource's meta attributes.");
+                .finds(on("r").at("failure-timeout"));
     }
 
     @Test
     void ofTheCluster() {
         RuleVerdict.of(rule, redis().resourceDefault("no-quorum-policy", "freeze"))
-                .finds("no-quorum-policy has no effect in the resource defaults: it belongs in the cluster properties.");
+                .finds(on().at("no-quorum-policy"));
         RuleVerdict.of(rule, redis().totem("two_node", "1"))
-                .finds("two_node has no effect in the totem section of corosync.conf: it belongs in the quorum section.");
+                .finds(on().at("two_node"));
     }
 
     private static Designs redis() {

@@ -1,6 +1,7 @@
 package org.quorate.rules.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -17,7 +18,7 @@ class Ops13FailuresAreRecoveredTest {
     @Test
     void aMonitorThatLeadsToNothing() {
         RuleVerdict.of(rule, service().operation("r", "monitor", "10s", "on-fail", "block"))
-                .finds("Nothing restarts or moves r after a failure: the monitor has on-fail=block.").everyFixRemoves();
+                .finds(on("r").ofCase("failed-monitor").at("on-fail").as(Severity.WARNING).stating("on-fail=block")).everyFixRemoves();
         RuleVerdict.of(rule, service().operation("r", "monitor", "10s", "on-fail", "restart")).findsNothing();
     }
 
@@ -32,7 +33,7 @@ class Ops13FailuresAreRecoveredTest {
     void aFailureThatIsNeverForgotten() {
         Designs design = service().resourceDefault("migration-threshold", "1");
         RuleVerdict.of(rule, design)
-                .finds("One failure keeps r off a node until a cleanup: migration-threshold is 1, without a failure-timeout.");
+                .finds(on("r").ofCase("threshold").at("migration-threshold").as(Severity.INFO).stating("1"));
         RuleVerdict.of(rule, design.meta("r", "failure-timeout", "10min")).findsNothing();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.operation;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Ops14NothingStartsTwiceTest {
     @Test
     void withoutProbes() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).property("enable-startup-probes", "false"))
-                .finds("The cluster starts resources without looking whether they run already: enable-startup-probes is false.")
+                .finds(on().ofCase("no-probes").at("enable-startup-probes"))
                 .everyFixRemoves();
     }
 
@@ -20,6 +22,6 @@ class Ops14NothingStartsTwiceTest {
         Designs design = Designs.cluster().nodes(2).resourceDefault("requires", "quorum").resource("r");
         RuleVerdict.of(rule, design).findsNothing();
         RuleVerdict.of(rule, design.resource("fs", "ocf:heartbeat:Filesystem"))
-                .finds("fs starts again before its lost node is fenced: it has requires=quorum.");
+                .finds(on("fs").ofCase("requires").at("requires").stating("requires=quorum"));
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -10,7 +12,7 @@ class Quo01NoClusterNodeTest {
 
     @Test
     void remoteNodesAloneAreNoCluster() {
-        RuleVerdict.of(rule, Designs.cluster().remote("r1").remote("r2")).finds("The design has no cluster node.");
+        RuleVerdict.of(rule, Designs.cluster().remote("r1").remote("r2")).finds(on());
     }
 
     @Test

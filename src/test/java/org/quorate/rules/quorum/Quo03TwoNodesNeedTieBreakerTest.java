@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Quo03TwoNodesNeedTieBreakerTest {
     @Test
     void twoNodesWithPlainVotequorum() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).quorum("two_node", "0"))
-                .finds("node1 and node2 have neither two_node nor a quorum device nor a tie breaker.")
+                .finds(on("node1", "node2").stating("two_node"))
                 .about("node1", "node2")
                 .everyFixRemoves();
     }

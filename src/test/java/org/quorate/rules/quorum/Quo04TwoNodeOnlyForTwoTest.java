@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Quo04TwoNodeOnlyForTwoTest {
     @Test
     void threeNodes() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).quorum("two_node", "1"))
-                .finds("two_node is set in a cluster of 3 cluster nodes.")
+                .finds(on().at("two_node").stating("3"))
                 .everyFixRemoves();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Quo05WaitForAllStaysOnTest {
     @Test
     void aNodeThatBootsAloneWouldBeQuorate() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).quorum("two_node", "1").quorum("wait_for_all", "0"))
-                .finds("wait_for_all is switched off while two_node is in force.").everyFixRemoves();
+                .finds(on().at("wait_for_all").stating("two_node")).everyFixRemoves();
     }
 
     @Test

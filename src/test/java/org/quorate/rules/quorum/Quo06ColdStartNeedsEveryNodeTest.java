@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,13 +13,13 @@ class Quo06ColdStartNeedsEveryNodeTest {
     @Test
     void twoNodesWaitForEachOther() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2))
-                .finds("After a full outage nothing starts until all 2 cluster nodes have been up together.");
+                .finds(on().at("two_node").stating("2"));
     }
 
     @Test
     void theQuorumDeviceIsWaitedForToo() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).qdevice("lms").quorum("wait_for_all", "1"))
-                .finds("After a full outage nothing starts until all 3 cluster nodes and the quorum device have been up together.");
+                .finds(on().at("wait_for_all").stating("3"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Quo07TwoNodeExcludesTieBreakerTest {
     @Test
     void bothAreSet() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).quorum("two_node", "1").quorum("auto_tie_breaker", "1"))
-                .finds("two_node and auto_tie_breaker are both set.").everyFixRemoves();
+                .finds(on().at("two_node").stating("auto_tie_breaker")).everyFixRemoves();
     }
 
     @Test

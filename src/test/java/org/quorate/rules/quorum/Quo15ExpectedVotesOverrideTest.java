@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
@@ -12,19 +14,19 @@ class Quo15ExpectedVotesOverrideTest {
     @Test
     void quorumThatIsNeverReachedIsAnError() {
         RuleVerdict.of(rule, Designs.cluster().nodes(4).quorum("expected_votes", "9"))
-                .finds("expected_votes is 9, and all votes together are 4.").as(Severity.ERROR).everyFixRemoves();
+                .finds(on().at("expected_votes").as(Severity.ERROR).stating("9", "4")).everyFixRemoves();
     }
 
     @Test
     void tooLowMakesTwoHalvesQuorate() {
         RuleVerdict.of(rule, Designs.cluster().nodes(4).quorum("expected_votes", "3"))
-                .finds("expected_votes is 3, and all votes together are 4.").as(Severity.ERROR).everyFixRemoves();
+                .finds(on().at("expected_votes").as(Severity.ERROR).stating("3", "4")).everyFixRemoves();
     }
 
     @Test
     void withoutANodeListTheNumberStays() {
         RuleVerdict.of(rule, Designs.cluster().nodes(4).quorum("expected_votes", "3").corosync(each -> each.withLayout("totem {\n}\n")))
-                .finds("expected_votes is 3, and all votes together are 4.").offersNothing();
+                .finds(on().at("expected_votes").as(Severity.ERROR).stating("3", "4")).offersNothing();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,8 +13,9 @@ class Quo16LastManStandingNeedsTest {
     @Test
     void withoutWaitForAllAndWithWeights() {
         RuleVerdict.of(rule, Designs.cluster().nodes(8).votes("node1", 2).quorum("last_man_standing", "1"))
-                .finds("last_man_standing is set without wait_for_all.",
-                        "last_man_standing is set, and cluster nodes have other than one vote.").everyFixRemoves();
+                .finds(
+                        on().ofCase("no-wait-for-all").at("last_man_standing").stating("wait_for_all"),
+                        on().ofCase("uneven-votes").at("last_man_standing")).everyFixRemoves();
     }
 
     @Test

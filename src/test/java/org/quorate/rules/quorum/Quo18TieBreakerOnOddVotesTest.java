@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
@@ -12,13 +14,13 @@ class Quo18TieBreakerOnOddVotesTest {
     @Test
     void corosyncSwitchesItOff() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).quorum("auto_tie_breaker", "1"))
-                .finds("auto_tie_breaker is set with 3 votes and without wait_for_all.").everyFixRemoves();
+                .finds(on().at("auto_tie_breaker").stating("3", "wait_for_all")).everyFixRemoves();
     }
 
     @Test
     void withLastManStandingItDoesNotStart() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).quorum("auto_tie_breaker", "1").quorum("last_man_standing", "1"))
-                .finds("auto_tie_breaker is set with 3 votes and without wait_for_all.").as(Severity.ERROR).everyFixRemoves();
+                .finds(on().at("auto_tie_breaker").as(Severity.ERROR).stating("3", "wait_for_all")).everyFixRemoves();
     }
 
     @Test

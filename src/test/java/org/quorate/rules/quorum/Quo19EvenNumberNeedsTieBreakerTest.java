@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -10,7 +12,7 @@ class Quo19EvenNumberNeedsTieBreakerTest {
 
     @Test
     void fourNodes() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(4)).finds("4 cluster nodes have no quorum device and no tie breaker.").everyFixRemoves();
+        RuleVerdict.of(rule, Designs.cluster().nodes(4)).finds(on().at("auto_tie_breaker").stating("4")).everyFixRemoves();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.quorate.rules.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -15,13 +16,13 @@ class Quo22QuorumIsNotIgnoredTest {
     @Test
     void aMinorityWouldGoOn() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).property("no-quorum-policy", "ignore"))
-                .finds("no-quorum-policy is ignore.").everyFixRemoves();
+                .finds(on().at("no-quorum-policy")).everyFixRemoves();
     }
 
     @Test
     void aPairHasNoMinority() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).property("no-quorum-policy", "ignore"))
-                .finds("no-quorum-policy is ignore.").as(Severity.WARNING).everyFixRemoves();
+                .finds(on().at("no-quorum-policy").as(Severity.WARNING)).everyFixRemoves();
     }
 
     @Test
@@ -44,6 +45,6 @@ class Quo22QuorumIsNotIgnoredTest {
     /// Pacemaker reads it whatever the case
     @Test
     void inCapitals() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(3).property("no-quorum-policy", "Ignore")).finds("no-quorum-policy is ignore.");
+        RuleVerdict.of(rule, Designs.cluster().nodes(3).property("no-quorum-policy", "Ignore")).finds(on().at("no-quorum-policy"));
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Quo24SuicideNeedsFencingTest {
     @Test
     void withoutFencing() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).property("no-quorum-policy", "suicide").property("stonith-enabled", "false"))
-                .finds("no-quorum-policy is suicide while fencing is switched off.").everyFixRemoves();
+                .finds(on().at("no-quorum-policy")).everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Quo25RemotesDoNotVoteTest {
     @Test
     void remotesAreCounted() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).remote("r1").guest("vm1", "g1").quorum("expected_votes", "5"))
-                .finds("expected_votes is 5, which counts 2 remote and guest nodes.").everyFixRemoves();
+                .finds(on().at("expected_votes").stating("5", "2")).everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,9 @@ class Quo26OneVoteEachTest {
     @Test
     void zeroAndWeight() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).votes("node1", 0).votes("node3", 2))
-                .finds("node1 has 0 votes.", "node3 has 2 votes.").about("node1").everyFixRemoves();
+                .finds(
+                        on("node1").at("quorum_votes").stating("0"),
+                        on("node3").at("quorum_votes").stating("2")).about("node1").everyFixRemoves();
     }
 
     @Test

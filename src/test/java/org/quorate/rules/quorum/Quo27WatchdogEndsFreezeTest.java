@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Quo27WatchdogEndsFreezeTest {
     @Test
     void freezeHasNoLastingEffect() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd().property("no-quorum-policy", "freeze"))
-                .finds("no-quorum-policy is freeze, and SBD without disks resets a node that loses quorum.");
+                .finds(on().at("no-quorum-policy"));
     }
 
     @Test

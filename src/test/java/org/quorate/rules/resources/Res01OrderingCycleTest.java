@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,19 +13,21 @@ class Res01OrderingCycleTest {
     @Test
     void threeInACircle() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("A").resource("B").resource("C").order("A", "B").order("B", "C").order("C", "A"))
-                .finds("A, B, C wait for each other.").about("ord-A-B", "ord-B-C", "ord-C-A").everyFixRemoves();
+                .finds(
+                        on("ord-A-B", "ord-B-C", "ord-C-A").ofCase("loop").stating("A", "B", "C"))
+                .about("ord-A-B", "ord-B-C", "ord-C-A").everyFixRemoves();
     }
 
     @Test
     void againstTheGroup() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("A").resource("B").group("g", "A", "B").order("B", "A"))
-                .finds("A, B wait for each other.").about("ord-B-A").everyFixRemoves();
+                .finds(on("ord-B-A").ofCase("loop").stating("A", "B")).about("ord-B-A").everyFixRemoves();
     }
 
     @Test
     void aMemberThatIsThereTwice() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("A").resource("B").group("g", "A", "B", "A"))
-                .finds("A is twice in the group g.").everyFixRemoves();
+                .finds(on("g").ofCase("repeated-member").stating("A")).everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -12,13 +14,13 @@ class Res02ContradictingColocationTest {
     void directly() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("A").resource("B").colocation("A", "B", "INFINITY")
                 .colocation("A", "B", "-INFINITY"))
-                .finds("A and B are tied to one node and kept apart.").about("col-A-B-2").everyFixRemoves();
+                .finds(on("col-A-B-2").stating("B")).about("col-A-B-2").everyFixRemoves();
     }
 
     @Test
     void alongAChainWithAGroup() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("A").resource("B").resource("C").group("g", "A", "B")
-                .colocation("C", "g", "INFINITY").colocation("B", "C", "-INFINITY")).finds("B and C are tied to one node and kept apart.");
+                .colocation("C", "g", "INFINITY").colocation("B", "C", "-INFINITY")).finds(on("col-B-C").stating("B", "C"));
     }
 
     @Test

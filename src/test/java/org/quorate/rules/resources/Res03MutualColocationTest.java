@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -12,7 +14,7 @@ class Res03MutualColocationTest {
     void both() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("A").resource("B").colocation("A", "B", "INFINITY")
                 .colocation("B", "A", "INFINITY"))
-                .finds("A and B are each colocated with the other.").about("col-A-B", "col-B-A").everyFixRemoves();
+                .finds(on("col-A-B", "col-B-A").stating("B")).about("col-A-B", "col-B-A").everyFixRemoves();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.quorate.rules.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,9 +22,10 @@ class Res04UnknownResourceTest {
     void oneOfEachKind() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("web").order("web", "database").colocation("wbe", "web", "INFINITY")
                 .location("WEB1", "node1", "100"))
-                .finds("The constraint ord-web-database speaks of database, which is no resource.",
-                        "The constraint col-wbe-web speaks of wbe, which is no resource.",
-                        "The constraint loc-WEB1-node1 speaks of WEB1, which is no resource.")
+                .finds(
+                        on("ord-web-database").ofCase("unknown").stating("database"),
+                        on("col-wbe-web").ofCase("unknown").stating("wbe"),
+                        on("loc-WEB1-node1").ofCase("unknown").stating("WEB1"))
                 .about("ord-web-database").everyFixRemoves();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +18,7 @@ class Res05UnknownNodeTest {
     @Test
     void aTypingError() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).resource("web").location("web", "nod1", "INFINITY"))
-                .finds("The constraint loc-web-nod1 speaks of nod1, which is no node.").about("loc-web-nod1").everyFixRemoves();
+                .finds(on("loc-web-nod1").stating("nod1")).about("loc-web-nod1").everyFixRemoves();
     }
 
     @Test

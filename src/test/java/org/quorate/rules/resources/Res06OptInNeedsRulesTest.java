@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -12,7 +14,7 @@ class Res06OptInNeedsRulesTest {
     void withoutAnyRule() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).property("symmetric-cluster", "false").resource("A").resource("B")
                 .location("A", "node1", "0"))
-                .finds("No constraint lets B run anywhere, and the cluster is opt-in.").about("B").everyFixRemoves();
+                .finds(on("B")).about("B").everyFixRemoves();
     }
 
     @Test

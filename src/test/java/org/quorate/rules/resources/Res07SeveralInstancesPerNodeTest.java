@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Res07SeveralInstancesPerNodeTest {
     @Test
     void withoutGloballyUnique() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("A").clone("c", "A").meta("c", "clone-node-max", "2"))
-                .finds("c asks for several instances on a node without globally-unique.").about("c").everyFixRemoves();
+                .finds(on("c").at("clone-node-max")).about("c").everyFixRemoves();
     }
 
     @Test

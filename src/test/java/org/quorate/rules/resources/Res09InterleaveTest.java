@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -18,14 +20,18 @@ class Res09InterleaveTest {
 
     @Test
     void notInterleaved() {
-        RuleVerdict.of(rule, clones()).finds("Every instance of fs-clone waits for all instances of dlm-clone.")
+        RuleVerdict.of(rule, clones())
+                .finds(on("fs-clone", "ord-dlm-clone-fs-clone").ofCase("not-set").at("interleave").stating("dlm-clone"))
                 .about("fs-clone", "ord-dlm-clone-fs-clone").everyFixRemoves();
     }
 
     @Test
     void differentNumbersPerNode() {
         RuleVerdict.of(rule, clones().meta("fs-clone", "interleave", "true").meta("dlm-clone", "clone-node-max", "2"))
-                .finds("fs-clone cannot interleave with dlm-clone: clone-node-max is 1 and 2.").as(Severity.ERROR).everyFixRemoves();
+                .finds(
+                        on("fs-clone", "dlm-clone", "ord-dlm-clone-fs-clone").ofCase("different-node-max").at("clone-node-max")
+                                .as(Severity.ERROR)
+                                .stating("1", "2")).as(Severity.ERROR).everyFixRemoves();
     }
 
     @Test

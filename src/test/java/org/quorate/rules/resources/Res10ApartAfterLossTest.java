@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Res10ApartAfterLossTest {
     @Test
     void oneWouldStop() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).opaque("vm1").opaque("vm2").colocation("vm1", "vm2", "-INFINITY"))
-                .finds("vm1, vm2 must not share a node, and after the loss of 1 of 2 nodes 1 are left.").about("col-vm1-vm2").everyFixRemoves();
+                .finds(on("col-vm1-vm2").stating("vm1", "vm2", "1", "2")).about("col-vm1-vm2").everyFixRemoves();
     }
 
     @Test
@@ -23,6 +25,6 @@ class Res10ApartAfterLossTest {
     @Test
     void twoLossesAreAskedFor() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).survive(2).opaque("vm1").opaque("vm2").colocation("vm1", "vm2", "-INFINITY"))
-                .finds("vm1, vm2 must not share a node, and after the loss of 2 of 3 nodes 1 are left.");
+                .finds(on("col-vm1-vm2").stating("vm1", "vm2", "2", "3", "1"));
     }
 }

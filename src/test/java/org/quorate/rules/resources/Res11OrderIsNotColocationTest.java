@@ -1,6 +1,7 @@
 package org.quorate.rules.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class Res11OrderIsNotColocationTest {
     @Test
     void theFileSystemMayBeElsewhere() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("fs", "ocf:heartbeat:Filesystem").resource("db").order("fs", "db"))
-                .finds("db starts after fs, and may start on another node.").about("ord-fs-db").everyFixRemoves();
+                .finds(on("ord-fs-db").stating("db", "fs")).about("ord-fs-db").everyFixRemoves();
     }
 
     /// colocated alone, the second could be kept from the node by the rest of its group
@@ -26,7 +27,7 @@ class Res11OrderIsNotColocationTest {
     void theSecondStandsInAGroup() {
         Designs designs = Designs.cluster().nodes(2).resource("fs", "ocf:heartbeat:Filesystem").resource("ip").resource("db")
                 .group("shop", "ip", "db").order("fs", "db");
-        RuleVerdict.of(rule, designs).finds("db starts after fs, and may start on another node.").everyFixRemoves();
+        RuleVerdict.of(rule, designs).finds(on("ord-fs-db").stating("db", "fs")).everyFixRemoves();
         assertThat(rule.check(designs.facts())).flatExtracting(Problem::fixes).extracting(Fix::label)
                 .containsExactly("Colocate shop with fs");
     }

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,9 +13,9 @@ class Res13StickinessTest {
     @Test
     void virtualMachinesWouldMoveBack() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).opaque("vm1").guest("vm2", "g2"))
-                .finds("vm1, vm2 have no resource-stickiness.").about("vm1", "vm2").everyFixRemoves();
+                .finds(on("vm1", "vm2")).about("vm1", "vm2").everyFixRemoves();
         RuleVerdict.of(rule, Designs.cluster().nodes(2).opaque("vm1").opaque("vm2").opaque("vm3").opaque("vm4").opaque("vm5"))
-                .finds("vm1, vm2, vm3 and 2 more have no resource-stickiness.");
+                .finds(on("vm1", "vm2", "vm3", "vm4", "vm5").stating("2"));
     }
 
     @Test

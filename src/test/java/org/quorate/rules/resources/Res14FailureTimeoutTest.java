@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -12,7 +14,7 @@ class Res14FailureTimeoutTest {
     void shorterThanAnOperation() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("A").operation("A", "start", "0s", "timeout", "90s").meta("A",
                 "failure-timeout", "10s"))
-                .finds("failure-timeout of A is 10s, and its longest operation may take 90s.").about("A").everyFixRemoves();
+                .finds(on("A").at("failure-timeout").stating("10s", "90s")).about("A").everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -12,7 +14,7 @@ class Res15ExclusiveElsewhereTest {
     void thePreferenceIsVoid() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).guest("vm1", "g1").guest("vm2", "g2").resource("A").confine("A", "g1")
                 .location("A", "g2", "100"))
-                .finds("A prefers g2, and is confined to other nodes.").about("loc-A-g2").everyFixRemoves();
+                .finds(on("loc-A-g2").stating("g2")).about("loc-A-g2").everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Res17OneDomainTwiceTest {
     @Test
     void oneDefinitionForTwo() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).opaque("vm1").opaque("vm2").param("vm2", "config", "/etc/libvirt/qemu/vm1.xml"))
-                .finds("vm1, vm2 start the same virtual machine, /etc/libvirt/qemu/vm1.xml.").about("vm1", "vm2");
+                .finds(on("vm1", "vm2").at("config").stating("/etc/libvirt/qemu/vm1.xml")).about("vm1", "vm2");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -10,7 +12,7 @@ class Res18EmptyGroupTest {
 
     @Test
     void empty() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).group("g")).finds("The group g has no members.").about("g").everyFixRemoves();
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).group("g")).finds(on("g")).about("g").everyFixRemoves();
     }
 
     @Test

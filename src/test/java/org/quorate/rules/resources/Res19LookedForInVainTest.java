@@ -1,6 +1,7 @@
 package org.quorate.rules.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -18,14 +19,14 @@ class Res19LookedForInVainTest {
 
     @Test
     void bannedFromARemoteNode() {
-        RuleVerdict.of(rule, banned("ocf:heartbeat:pgsql")).finds("Pacemaker looks for db on r1 too, where it never runs.")
+        RuleVerdict.of(rule, banned("ocf:heartbeat:pgsql")).finds(on("db", "r1"))
                 .everyFixRemoves();
     }
 
     @Test
     void inAnOptInCluster() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").resource("db", "systemd:mariadb").location("db", "node1", "0")
-                .property("symmetric-cluster", "false")).finds("Pacemaker looks for db on r1 too, where it never runs.").offersNothing();
+                .property("symmetric-cluster", "false")).finds(on("db", "r1")).offersNothing();
     }
 
     @Test
@@ -46,7 +47,7 @@ class Res19LookedForInVainTest {
     void whereANodeOnlyVotes() {
         Designs voter =
                 Designs.cluster().nodes(3).resource("db", "ocf:heartbeat:pgsqlms").clone("dbs", "db").location("dbs", "node3", "-INFINITY");
-        RuleVerdict.of(rule, voter).finds("Pacemaker looks for dbs on node3 too, where it never runs.").everyFixRemoves();
+        RuleVerdict.of(rule, voter).finds(on("dbs", "node3")).everyFixRemoves();
         RuleVerdict.of(rule, voter.resource("web", "ocf:heartbeat:apache")).findsNothing();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
@@ -13,13 +15,13 @@ class Res20KnownParametersTest {
     void misspelt() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("vip", "ocf:heartbeat:IPaddr2").param("vip", "ip", "10.0.0.1")
                 .param("vip", "cidr_netmsk", "24"))
-                .finds("vip sets cidr_netmsk, which ocf:heartbeat:IPaddr2 does not have.").about("vip").everyFixRemoves();
+                .finds(on("vip").at("cidr_netmsk").stating("ocf:heartbeat:IPaddr2")).about("vip").everyFixRemoves();
     }
 
     @Test
     void aFenceDevice() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("f", "fence_ipmilan", "node1").param("f", "lanplis", "1"))
-                .finds("f sets lanplis, which stonith:fence_ipmilan does not have.").everyFixRemoves();
+                .finds(on("f").at("lanplis").stating("stonith:fence_ipmilan")).everyFixRemoves();
     }
 
     @Test
@@ -39,7 +41,7 @@ class Res20KnownParametersTest {
                 .param("vip", "secondary-addresses", "10.0.0.9").param("vip", "trace_ra", "1");
         RuleVerdict.of(rule, twice).findsNothing();
         RuleVerdict.of(rule, twice.property("dc-version", "2.1.5-7.el9"))
-                .finds("vip sets secondary-addresses, which ocf:heartbeat:awsvip does not have.").as(Severity.INFO);
+                .finds(on("vip").at("secondary-addresses").as(Severity.INFO).stating("ocf:heartbeat:awsvip"));
         RuleVerdict.of(rule, twice.property("dc-version", "3.0.1-2.el10")).findsNothing();
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Res21RequiredParametersTest {
     @Test
     void missing() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("data", "ocf:heartbeat:Filesystem").param("data", "device", "/dev/sdb"))
-                .finds("data has no directory and no fstype, which ocf:heartbeat:Filesystem needs.").about("data");
+                .finds(on("data").stating("ocf:heartbeat:Filesystem")).about("data");
     }
 
     @Test

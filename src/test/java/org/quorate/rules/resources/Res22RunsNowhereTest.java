@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -20,15 +22,14 @@ class Res22RunsNowhereTest {
     @Test
     void whatIsBannedFromEveryNodeAndWhatDependsOnIt() {
         RuleVerdict.of(rule, two().location("A", "node1", "-INFINITY").location("A", "node2", "-INFINITY").colocation("B", "A", "INFINITY"))
-                .finds("A can run nowhere: loc-A-node1 and loc-A-node2 rule every node out for it.",
-                        "B can run nowhere: it needs A, which can run nowhere (col-B-A).");
+                .finds(on("A", "loc-A-node1", "loc-A-node2").ofCase("banned"), on("B", "col-B-A").ofCase("dependency").stating("A"));
     }
 
     @Test
     void whatHasToRunWithAnotherThatIsHeldElsewhere() {
         Designs design = two().location("A", "node1", "-INFINITY").location("B", "node2", "-INFINITY").colocation("B", "A", "INFINITY");
         RuleVerdict.of(rule, design)
-                .finds("B can run nowhere: it has to run with A (col-B-A), but may run only on node1, and A only on node2.");
+                .finds(on("B", "col-B-A").ofCase("no-eligible-node").stating("A", "node1", "node2"));
     }
 
     @Test

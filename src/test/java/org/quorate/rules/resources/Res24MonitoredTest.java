@@ -1,6 +1,7 @@
 package org.quorate.rules.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,17 +22,18 @@ class Res24MonitoredTest {
     @Test
     void aDeadServiceStaysDead() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("web", "ocf:heartbeat:apache").operation("web", "monitor", "0s"))
-                .finds("web is never monitored.").everyFixRemoves();
+                .finds(on("web").ofCase("unmonitored")).everyFixRemoves();
     }
 
     @Test
     void aLostRemoteNodeIsNotNoticed() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1")).finds("r1 is never monitored.").as(Severity.ERROR).everyFixRemoves();
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1"))
+                .finds(on("r1").ofCase("remote-node").as(Severity.ERROR)).everyFixRemoves();
     }
 
     @Test
     void fenceDevicesOfOneAgentAreOneProblem() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach()).finds("fence-node1 and fence-node2 are never monitored.")
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach()).finds(on("fence-node1", "fence-node2").ofCase("unmonitored"))
                 .everyFixRemoves();
     }
 
@@ -65,7 +67,7 @@ class Res24MonitoredTest {
     @Test
     void aMonitorThatIsOffStaysOff() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("web").operation("web", "monitor", "10s", "enabled", "false"))
-                .finds("web is never monitored.").offersNothing();
+                .finds(on("web").ofCase("unmonitored")).offersNothing();
     }
 
     @Test

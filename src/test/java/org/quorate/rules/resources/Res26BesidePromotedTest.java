@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -27,13 +29,13 @@ class Res26BesidePromotedTest {
     @Test
     void aFileSystemMayMissItsDevice() {
         RuleVerdict.of(rule, after("ocf:linbit:drbd", "ocf:heartbeat:Filesystem"))
-                .finds("app starts after data-clone is promoted, and may start on another node.").as(Severity.ERROR);
+                .finds(on("app", "ord-data-clone-app").ofCase("not-colocated").as(Severity.ERROR).stating("data-clone"));
     }
 
     @Test
     void colocatedWithTheCloneIsNotEnough() {
         RuleVerdict.of(rule, after("ocf:linbit:drbd", "ocf:heartbeat:Filesystem").colocation("app", "data-clone", "INFINITY"))
-                .finds("app starts after data-clone is promoted, and may start on another node.").everyFixRemoves();
+                .finds(on("app", "ord-data-clone-app").ofCase("not-colocated").as(Severity.ERROR).stating("data-clone")).everyFixRemoves();
     }
 
     @Test
@@ -50,7 +52,7 @@ class Res26BesidePromotedTest {
     @Test
     void reachedByAnAddressThatFollows() {
         Designs database = after("ocf:heartbeat:pgsql", "ocf:heartbeat:apache").resource("vip", "ocf:heartbeat:IPaddr2");
-        RuleVerdict.of(rule, database).finds("app starts after data-clone is promoted, and may start on another node.");
+        RuleVerdict.of(rule, database).finds(on("app", "ord-data-clone-app").ofCase("not-colocated").stating("data-clone"));
         RuleVerdict.of(rule, beside(database, "vip", "Promoted")).findsNothing();
     }
 
@@ -72,7 +74,7 @@ class Res26BesidePromotedTest {
         Designs designs = Designs.cluster().nodes(2).resource("data", "ocf:linbit:drbd").clone("data-clone", "data")
                 .meta("data-clone", "promotable", "true").resource("vip", "ocf:heartbeat:IPaddr2");
         RuleVerdict.of(rule, designs.colocation("vip", "data-clone", "INFINITY"))
-                .finds("vip runs beside any instance of data-clone, not only where it is promoted.").about("vip", "col-vip-data-clone")
+                .finds(on("vip", "col-vip-data-clone").ofCase("any-instance").stating("data-clone")).about("vip", "col-vip-data-clone")
                 .everyFixRemoves();
         RuleVerdict.of(rule, designs.colocation("vip", "data-clone", "INFINITY").meta("data-clone", "promoted-max", "2")).findsNothing();
         RuleVerdict.of(rule, beside(designs, "vip", "Promoted")).findsNothing();
@@ -82,6 +84,6 @@ class Res26BesidePromotedTest {
     void thePromotionFollowsWhatWaitsForIt() {
         RuleVerdict.of(rule, after("ocf:linbit:drbd", "ocf:heartbeat:Filesystem").colocation("data-clone", "app", "INFINITY")
                 .change(ColocationConstraint.class, "col-data-clone-app", each -> each.withDependentRole(Optional.of("Promoted"))))
-                .finds("data-clone is promoted only where app is placed, and app waits for that promotion.");
+                .finds(on("col-data-clone-app", "ord-data-clone-app").ofCase("reversed").stating("data-clone", "app"));
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.rules.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -14,13 +15,13 @@ class Res28SomewhereElseToGoTest {
     @Test
     void bannedFromEveryOtherNode() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("web").location("web", "node2", "-INFINITY"))
-                .finds("web may run on node1 alone, and is down with it.").about("web", "loc-web-node2");
+                .finds(on("web", "loc-web-node2").stating("node1")).about("web", "loc-web-node2");
     }
 
     @Test
     void confinedToARemoteNode() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").resource("web").confine("web", "r1"))
-                .finds("web may run on r1 alone, and is down with it.");
+                .finds(on("web", "loc-web-r1").stating("r1"));
     }
 
     @Test
@@ -39,14 +40,14 @@ class Res28SomewhereElseToGoTest {
                 "-INFINITY");
         RuleVerdict.of(rule, twins).findsNothing();
         RuleVerdict.of(rule, twins.param("b", "state", "/other"))
-                .finds("a may run on node1 alone, and is down with it.", "b may run on node2 alone, and is down with it.");
+                .finds(on("a", "loc-a-node2").stating("node1"), on("b", "loc-b-node1").stating("node2"));
     }
 
     @Test
     void nobodyToPromoteInstead() {
         Designs designs = Designs.cluster().nodes(2).resource("db").clone("dbs", "db").location("dbs", "node2", "-INFINITY");
         RuleVerdict.of(rule, designs).findsNothing();
-        RuleVerdict.of(rule, designs.meta("dbs", "promotable", "true")).finds("dbs may run on node1 alone, and is down with it.");
+        RuleVerdict.of(rule, designs.meta("dbs", "promotable", "true")).finds(on("dbs", "loc-dbs-node2").stating("node1"));
     }
 
     @Test
@@ -58,7 +59,7 @@ class Res28SomewhereElseToGoTest {
     void aNodeInStandbyIsNowhereToGo() {
         Designs arbiter = Designs.cluster().nodes(3).attribute("node3", "standby", "on").resource("web");
         RuleVerdict.of(rule, arbiter).findsNothing();
-        RuleVerdict.of(rule, arbiter.location("web", "node2", "-INFINITY")).finds("web may run on node1 alone, and is down with it.");
+        RuleVerdict.of(rule, arbiter.location("web", "node2", "-INFINITY")).finds(on("web", "loc-web-node2").stating("node1"));
         RuleVerdict.of(rule, Designs.cluster().nodes(2).attribute("node2", "standby", "on").resource("web")).findsNothing();
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +58,7 @@ class Res29PromotedRoleExistsTest {
         Designs designs = drbd().meta("drbds", "promotable", "true").resource("fs").order("drbds", "fs");
         RuleVerdict.of(rule, designs.change(OrderConstraint.class, "ord-drbds-fs",
                 order -> Components.with(order, "firstAction", Optional.of("promote"))))
-                .finds("fs does not wait for drbds: without then-action ord-drbds-fs means a promotion of fs.").everyFixRemoves();
+                .finds(on("ord-drbds-fs", "fs").ofCase("no-then-action").stating("drbds")).everyFixRemoves();
         RuleVerdict.of(rule, designs.change(OrderConstraint.class, "ord-drbds-fs", order -> order.withActions("promote", "start")))
                 .findsNothing();
     }

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,12 +13,13 @@ class Res30NotificationsAreOnTest {
     @Test
     void sqlServerRefusesToStart() {
         RuleVerdict.of(rule, clone("ocf:mssql:ag"))
-                .finds("r0 does not start: ocf:mssql:ag needs notify=true on r0-clone.");
+                .finds(on("r0-clone", "r0").ofCase("no-start").at("notify").stating("ocf:mssql:ag", "notify=true"));
     }
 
     @Test
     void drbdRefusesToStart() {
-        RuleVerdict.of(rule, clone("ocf:linbit:drbd")).finds("r0 does not start: ocf:linbit:drbd needs notify=true on r0-clone.")
+        RuleVerdict.of(rule, clone("ocf:linbit:drbd"))
+                .finds(on("r0-clone", "r0").ofCase("no-start").at("notify").stating("ocf:linbit:drbd", "notify=true"))
                 .about("r0-clone", "r0")
                 .everyFixRemoves();
     }
@@ -24,7 +27,9 @@ class Res30NotificationsAreOnTest {
     @Test
     void onThePrimitiveItHasNoEffect() {
         RuleVerdict.of(rule, clone("ocf:heartbeat:pgsqlms").meta("r0", "notify", "true"))
-                .finds("r0 does not start: ocf:heartbeat:pgsqlms needs notify=true on r0-clone.").everyFixRemoves();
+                .finds(
+                        on("r0-clone", "r0").ofCase("no-start").at("notify").stating("ocf:heartbeat:pgsqlms", "notify=true"))
+                .everyFixRemoves();
     }
 
     @Test
@@ -38,7 +43,7 @@ class Res30NotificationsAreOnTest {
     void outsideOfACloneThereAreNone() {
         Designs plain = Designs.cluster().nodes(2).resource("r0", "ocf:linbit:drbd").meta("r0", "notify", "true");
         RuleVerdict.of(rule, plain)
-                .finds("r0 does not start: ocf:linbit:drbd needs a promotable clone with notify=true around it.").about("r0")
+                .finds(on("r0").ofCase("no-clone").stating("ocf:linbit:drbd", "notify=true")).about("r0")
                 .offersNothing();
         RuleVerdict.of(rule, plain.param("r0", "ignore_missing_notifications", "true")).findsNothing();
     }
@@ -56,7 +61,7 @@ class Res30NotificationsAreOnTest {
     @Test
     void replicasFollowByNotifications() {
         RuleVerdict.of(rule, clone("ocf:heartbeat:redis"))
-                .finds("The replicas of r0 are not told of a promotion: ocf:heartbeat:redis needs notify=true on r0-clone.")
+                .finds(on("r0-clone", "r0").ofCase("replicas").at("notify").stating("ocf:heartbeat:redis", "notify=true"))
                 .everyFixRemoves();
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("r0", "ocf:heartbeat:redis")).findsNothing();
     }

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -23,13 +25,13 @@ class Res31HypervisorOutlivesGuestTest {
 
     @Test
     void anOptionalOrderDoesNotHoldItBack() {
-        RuleVerdict.of(rule, machine().with(optional())).finds("libvirtd-clone may be stopped while vm still migrates away from its node.")
+        RuleVerdict.of(rule, machine().with(optional())).finds(on("vm", "libvirtd-clone"))
                 .everyFixRemoves();
     }
 
     @Test
     void noOrderAtAll() {
-        RuleVerdict.of(rule, machine()).finds("libvirtd-clone may be stopped while vm still migrates away from its node.")
+        RuleVerdict.of(rule, machine()).finds(on("vm", "libvirtd-clone"))
                 .about("vm", "libvirtd-clone");
     }
 

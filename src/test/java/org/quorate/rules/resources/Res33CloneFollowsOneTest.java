@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -17,10 +19,10 @@ class Res33CloneFollowsOneTest {
 
     @Test
     void theOthersStayStopped() {
-        RuleVerdict.of(rule, web().colocation("web-clone", "ip", "INFINITY")).finds("web-clone runs on one node alone, that of ip.")
+        RuleVerdict.of(rule, web().colocation("web-clone", "ip", "INFINITY")).finds(on("web-clone", "col-web-clone-ip").stating("ip"))
                 .about("web-clone", "col-web-clone-ip").everyFixRemoves();
         RuleVerdict.of(rule, web().group("g", "ip").colocation("web-clone", "g", "INFINITY"))
-                .finds("web-clone runs on one node alone, that of g.").everyFixRemoves();
+                .finds(on("web-clone", "col-web-clone-g").stating("g")).everyFixRemoves();
     }
 
     @Test
@@ -54,6 +56,6 @@ class Res33CloneFollowsOneTest {
                 .location("web-clone", "node3", "-INFINITY").colocation("web-clone", "ip", "INFINITY")).findsNothing();
         RuleVerdict.of(rule, web().location("ip", "node1", "-INFINITY").location("ip", "node2", "-INFINITY")
                 .location("web-clone", "node3", "-INFINITY").colocation("web-clone", "ip", "INFINITY"))
-                .finds("web-clone runs on one node alone, that of ip.").offersNothing();
+                .finds(on("web-clone", "col-web-clone-ip").stating("ip")).offersNothing();
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.rules.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ class Res35ReportsMoveNothingTest {
     @Test
     void lastInAGroup() {
         RuleVerdict.of(rule, services("ocf:heartbeat:MailTo").group("g", "db", "report"))
-                .finds("report only reports, and takes db along when it fails to start.").about("report", "g").everyFixRemoves();
+                .finds(on("report", "g").ofCase("critical").stating("db")).about("report", "g").everyFixRemoves();
         RuleVerdict.of(rule, services("ocf:heartbeat:MailTo").group("g", "db", "report").meta("report", "critical", "false"))
                 .findsNothing();
         RuleVerdict.of(rule, services("ocf:heartbeat:MailTo").group("g", "db", "report").meta("g", "critical", "false")).findsNothing();
@@ -37,7 +38,7 @@ class Res35ReportsMoveNothingTest {
     @Test
     void colocated() {
         RuleVerdict.of(rule, services("systemd:prometheus-mysqld-exporter").colocation("report", "db", "INFINITY"))
-                .finds("report only reports, and takes db along when it fails to start.").about("report", "col-report-db")
+                .finds(on("report", "col-report-db").ofCase("critical").stating("db")).about("report", "col-report-db")
                 .everyFixRemoves();
         RuleVerdict.of(rule, services("systemd:telegraf.service").colocation("db", "report", "INFINITY"))
                 .finds("report only reports, and db cannot run without it.").everyFixRemoves();
@@ -53,7 +54,7 @@ class Res35ReportsMoveNothingTest {
         RuleVerdict.of(rule, designs).findsNothing();
         RuleVerdict
                 .of(rule, designs.change(ColocationConstraint.class, "col-metrics-msl", each -> each.withWithRole(Optional.of("Master"))))
-                .finds("metrics only reports, and takes msl along when it fails to start.").everyFixRemoves();
+                .finds(on("metrics", "col-metrics-msl").ofCase("critical").stating("msl")).everyFixRemoves();
         RuleVerdict.of(rule, designs.meta("metrics", "critical", "false")).findsNothing();
     }
 
@@ -67,9 +68,9 @@ class Res35ReportsMoveNothingTest {
     @Test
     void agentsThatRunAnyProgram() {
         RuleVerdict.of(rule, services("ocf:heartbeat:anything").param("report", "binfile", "/usr/local/bin/node_exporter")
-                .group("g", "db", "report")).finds("report only reports, and takes db along when it fails to start.");
+                .group("g", "db", "report")).finds(on("report", "g").ofCase("critical").stating("db"));
         RuleVerdict.of(rule, services("ocf:heartbeat:podman").param("report", "image", "quay.io/prometheus/node-exporter:v1.8")
-                .group("g", "db", "report")).finds("report only reports, and takes db along when it fails to start.");
+                .group("g", "db", "report")).finds(on("report", "g").ofCase("critical").stating("db"));
         RuleVerdict.of(rule, services("ocf:heartbeat:podman").param("report", "image", "registry:5000/shop").group("g", "db", "report"))
                 .findsNothing();
     }
@@ -88,6 +89,6 @@ class Res35ReportsMoveNothingTest {
         assertThat(rule.check(Facts.of(services("ocf:heartbeat:MailTo").group("g", "db", "report").design().topology()), old))
                 .singleElement().satisfies(problem -> assertThat(problem.fixes()).isEmpty());
         RuleVerdict.of(rule, services("ocf:heartbeat:MailTo").group("g", "db", "report").property("dc-version", "1.1.23-1.el7"))
-                .finds("report only reports, and takes db along when it fails to start.").offersNothing();
+                .finds(on("report", "g").ofCase("critical").stating("db")).offersNothing();
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.rules.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,8 +22,8 @@ class Res36GaleraNamesNodesTest {
     @Test
     void addresses() {
         RuleVerdict.of(rule, galera("gcomm://192.0.2.1,192.0.2.2"))
-                .finds("db does not start on node1 and node2: its wsrep_cluster_address does not name them.").about("db", "node1", "node2");
-        RuleVerdict.of(rule, galera("gcomm://node1")).finds("db does not start on node2: its wsrep_cluster_address does not name it.");
+                .finds(on("db", "node1", "node2").ofCase("cluster-address").at("wsrep_cluster_address")).about("db", "node1", "node2");
+        RuleVerdict.of(rule, galera("gcomm://node1")).finds(on("db", "node2").ofCase("cluster-address").at("wsrep_cluster_address"));
     }
 
     @Test

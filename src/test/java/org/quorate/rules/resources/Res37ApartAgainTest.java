@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -17,8 +19,7 @@ class Res37ApartAgainTest {
 
     @Test
     void bothStay() {
-        RuleVerdict.of(rule, sap("5000", "3000")).finds(
-                "Once ers and ascs are on one node, they stay there: their stickiness outweighs the -5000 of col-ers-ascs.")
+        RuleVerdict.of(rule, sap("5000", "3000")).finds(on("col-ers-ascs").at("score").stating("ers", "ascs", "-5000"))
                 .about("col-ers-ascs");
     }
 

@@ -1,10 +1,13 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.finding.Severity;
 import org.quorate.model.Foreign;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.OrderSetConstraint;
@@ -23,14 +26,14 @@ class Res39LocksOutliveFailoverTest {
     @Test
     void theReplicatorStopsFirst() {
         RuleVerdict.of(rule, sap().order("ascs", "ers"))
-                .finds("ers may stop before ascs has started on its node: SAP's locks are lost then.").everyFixRemoves();
+                .finds(on("ord-ascs-ers", "ers", "ascs").ofCase("early-stop")).everyFixRemoves();
     }
 
     @Test
     void aSetMayOrderMoreThanThese() {
         RuleVerdict.of(rule, sap().with(new OrderSetConstraint(Designs.id("steps"), "steps", Optional.empty(), Optional.empty(),
                 List.of(ResourceSet.of(List.of("ascs", "ers"), Map.of())), Foreign.NONE)))
-                .finds("ers may stop before ascs has started on its node: SAP's locks are lost then.").about("steps", "ers", "ascs")
+                .finds(on("steps", "ers", "ascs").ofCase("early-stop")).about("steps", "ers", "ascs")
                 .offersNothing();
     }
 
@@ -47,7 +50,7 @@ class Res39LocksOutliveFailoverTest {
                 order -> order.withActions("start", "stop").withKind(Optional.of("Optional")).withSymmetrical(Optional.of("false")));
         OrderConstraint extra = new OrderConstraint(Designs.id("extra"), "extra", "ascs", Optional.empty(), "ers", Optional.empty(),
                 Optional.empty(), Optional.empty(), Foreign.NONE);
-        RuleVerdict.of(rule, right.with(extra)).finds("ascs cannot take over: ers is to stop before it starts and after it has started.")
+        RuleVerdict.of(rule, right.with(extra)).finds(on("extra", "ord-ascs-ers", "ers", "ascs").ofCase("contradiction").as(Severity.ERROR))
                 .everyFixRemoves();
         RuleVerdict.of(rule, right.with(extra.withKind(Optional.of("Optional")))).findsNothing();
         RuleVerdict.of(rule, right.with(extra.withSymmetrical(Optional.of("false")))).findsNothing();

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -28,10 +30,10 @@ class Res41FollowsThePromotionTest {
     @Test
     void theMembersOfAGroupHoldOnTogether() {
         RuleVerdict.of(rule, database("1000", "2000", "ip", "lb"))
-                .finds("g stays where it is when the promotion of dbs moves: its stickiness is 2000, and the score of col-g-dbs 2000.")
+                .finds(on("g", "col-g-dbs").stating("dbs", "2000"))
                 .about("g", "col-g-dbs").because("The stickiness of a group is the sum of that of its members.").everyFixRemoves();
         RuleVerdict.of(rule, database("700", "2000", "a", "b", "c"))
-                .finds("g stays where it is when the promotion of dbs moves: its stickiness is 2100, and the score of col-g-dbs 2000.");
+                .finds(on("g", "col-g-dbs").stating("dbs", "2100", "2000"));
     }
 
     @Test

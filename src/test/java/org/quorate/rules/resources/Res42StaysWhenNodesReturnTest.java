@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
@@ -18,21 +20,21 @@ class Res42StaysWhenNodesReturnTest {
     /// crm_simulate 2.1.5 moves it back after node1 was in standby
     @Test
     void aPreferenceAndNoStickiness() {
-        RuleVerdict.of(rule, preferring("100")).finds("ip goes back to node1 as soon as that has returned, and is interrupted once more.")
+        RuleVerdict.of(rule, preferring("100")).finds(on("ip").ofCase("failback").as(Severity.WARNING).stating("node1"))
                 .because("loc-ip-node1 weighs more than the stickiness, which is 0.").as(Severity.WARNING).everyFixRemoves();
     }
 
     @Test
     void tooLittleStickiness() {
         RuleVerdict.of(rule, preferring("100").resourceDefault("resource-stickiness", "50"))
-                .finds("ip goes back to node1 as soon as that has returned, and is interrupted once more.").as(Severity.INFO)
+                .finds(on("ip").ofCase("failback").as(Severity.INFO).stating("node1"))
                 .everyFixRemoves();
     }
 
     @Test
     void nothingOutweighsInfinity() {
         RuleVerdict.of(rule, preferring("INFINITY"))
-                .finds("ip goes back to node1 as soon as that has returned, and is interrupted once more.").offersNothing();
+                .finds(on("ip").ofCase("failback").as(Severity.WARNING).stating("node1")).offersNothing();
     }
 
     @Test

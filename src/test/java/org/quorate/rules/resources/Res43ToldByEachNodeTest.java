@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,7 +26,7 @@ class Res43ToldByEachNodeTest {
 
     @Test
     void aPrimitiveTellsOfOneNode() {
-        RuleVerdict.of(rule, pinged("pingd")).finds("gw runs on one node, and l asks every node for pingd.").everyFixRemoves();
+        RuleVerdict.of(rule, pinged("pingd")).finds(on("gw", "l")).everyFixRemoves();
     }
 
     @Test

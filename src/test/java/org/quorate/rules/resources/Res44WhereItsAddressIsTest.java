@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -19,16 +21,16 @@ class Res44WhereItsAddressIsTest {
 
     @Test
     void nothingKeepsTheAddressWithThePromotedInstance() {
-        RuleVerdict.of(rule, promotable()).finds("db counts on 10.0.0.9 where it is promoted, and nothing keeps ip there.")
+        RuleVerdict.of(rule, promotable()).finds(on("ip", "db").ofCase("promoted").stating("10.0.0.9"))
                 .everyFixRemoves();
         RuleVerdict.of(rule, promotable().colocation("ip", "dbs", "INFINITY"))
-                .finds("db counts on 10.0.0.9 where it is promoted, and nothing keeps ip there.").everyFixRemoves();
+                .finds(on("ip", "db").ofCase("promoted").stating("10.0.0.9")).everyFixRemoves();
     }
 
     @Test
     void aServiceListensOnAnAddressOfAnotherNode() {
         RuleVerdict.of(rule, using("ocf:heartbeat:iSCSITarget", "portals", "10.0.0.8:3260 10.0.0.9:3260"))
-                .finds("db uses the address of ip, and may run on another node.").everyFixRemoves();
+                .finds(on("db", "ip").ofCase("not-colocated").at("portals")).everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -16,9 +18,9 @@ class Res45WaitsForTheWayTest {
 
     @Test
     void theAddressComesAtAnyTime() {
-        RuleVerdict.of(rule, proxied()).finds("keystones waits for haproxies, and not for vip, by which it is reached.");
+        RuleVerdict.of(rule, proxied()).finds(on("keystones", "vip").stating("haproxies"));
         RuleVerdict.of(rule, proxied().order("haproxies", "vip"))
-                .finds("keystones waits for haproxies, and not for vip, by which it is reached.");
+                .finds(on("keystones", "vip").stating("haproxies"));
     }
 
     @Test

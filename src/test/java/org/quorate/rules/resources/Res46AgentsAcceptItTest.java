@@ -1,6 +1,7 @@
 package org.quorate.rules.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,7 @@ class Res46AgentsAcceptItTest {
     @Test
     void whatIsRefusedStaysStopped() {
         Designs design = design("Filesystem", "clone", "fstype=xfs");
-        RuleVerdict.of(rule, design).finds("r does not start: ocf:heartbeat:Filesystem needs a cluster or network file system in a clone.");
+        RuleVerdict.of(rule, design).finds(on("r").ofCase("no-start").stating("ocf:heartbeat:Filesystem"));
         assertThat(Placement.estimate(design.facts()).idle()).extracting(idle -> idle.reason().name()).containsExactly("MISCONFIGURED");
     }
 
@@ -83,6 +84,6 @@ class Res46AgentsAcceptItTest {
     @Test
     void quotesFromAWebPage() {
         RuleVerdict.of(rule, design("apache", "alone", "configfile=”/etc/a.conf”"))
-                .finds("configfile of r stands in typographic quotes, which the agent takes for a part of the value.");
+                .finds(on("r").ofCase("quoted").at("configfile"));
     }
 }

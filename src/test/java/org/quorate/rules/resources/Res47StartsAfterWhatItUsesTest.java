@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
@@ -14,20 +16,20 @@ class Res47StartsAfterWhatItUsesTest {
         RuleVerdict
                 .of(rule,
                         database().param("fs", "directory", "/var/lib/mysql").resource("my", "ocf:heartbeat:mysql").group("g", "my", "fs"))
-                .finds("my uses /var/lib/mysql, and starts before fs has brought it.");
+                .finds(on("my", "fs").ofCase("unordered").as(Severity.ERROR).stating("/var/lib/mysql"));
     }
 
     @Test
     void aGroupTheWrongWayRound() {
         RuleVerdict.of(rule, database().group("g", "db", "fs"))
-                .finds("db uses /srv/data, and starts before fs has brought it.").as(Severity.ERROR).everyFixRemoves();
+                .finds(on("db", "fs").ofCase("unordered").as(Severity.ERROR).stating("/srv/data")).everyFixRemoves();
         RuleVerdict.of(rule, database().group("g", "fs", "db")).findsNothing();
     }
 
     @Test
     void aColocationOrdersNothing() {
         RuleVerdict.of(rule, database().colocation("db", "fs", "INFINITY"))
-                .finds("db uses /srv/data, and may start before fs has brought it.");
+                .finds(on("db", "fs").ofCase("unordered").stating("/srv/data"));
     }
 
     @Test
@@ -47,7 +49,7 @@ class Res47StartsAfterWhatItUsesTest {
                 .of(rule,
                         database().param("fs", "device", "/dev/mapper/my--vg-lv").resource("vg", "ocf:heartbeat:LVM-activate")
                                 .param("vg", "vgname", "my-vg").group("g", "fs", "vg", "db"))
-                .finds("fs uses /dev/mapper/my--vg-lv, and starts before vg has brought it.").everyFixRemoves();
+                .finds(on("fs", "vg").ofCase("unordered").as(Severity.ERROR).stating("/dev/mapper/my--vg-lv")).everyFixRemoves();
     }
 
     @Test
@@ -56,7 +58,7 @@ class Res47StartsAfterWhatItUsesTest {
                 .of(rule,
                         database().resource("log", "ocf:heartbeat:Filesystem").param("log", "directory", "/srv/log").group("g", "log", "fs",
                                 "db"))
-                .finds("log uses /srv/log, and starts before fs has brought it.");
+                .finds(on("log", "fs").ofCase("unordered").as(Severity.ERROR).stating("/srv/log"));
     }
 
     private static Designs database() {
@@ -67,7 +69,7 @@ class Res47StartsAfterWhatItUsesTest {
     @Test
     void aGroupWithoutOrder() {
         RuleVerdict.of(rule, database().group("g", "fs", "db").meta("g", "ordered", "false"))
-                .finds("db uses /srv/data, and may start before fs has brought it.").offersNothing();
+                .finds(on("db", "fs").ofCase("unordered").stating("/srv/data")).offersNothing();
     }
 
     private static Designs sap(String... members) {
@@ -77,7 +79,7 @@ class Res47StartsAfterWhatItUsesTest {
 
     @Test
     void sapNeedsTheAddressOfItsGroup() {
-        RuleVerdict.of(rule, sap("ascs", "vip")).finds("ascs uses its virtual host name, and starts before vip has brought the address.");
+        RuleVerdict.of(rule, sap("ascs", "vip")).finds(on("ascs", "vip").ofCase("sap-address"));
         RuleVerdict.of(rule, sap("vip", "ascs")).findsNothing();
     }
 }

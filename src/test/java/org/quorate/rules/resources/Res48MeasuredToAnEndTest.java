@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -17,7 +19,7 @@ class Res48MeasuredToAnEndTest {
     @Test
     void nobodyAsks() {
         RuleVerdict.of(rule, pinged())
-                .finds("Nothing leaves a node that p finds cut off: no location rule asks for pingd.").as(Severity.INFO);
+                .finds(on("p").ofCase("connectivity").as(Severity.INFO));
         RuleVerdict.of(rule, pinged().colocation("web", "c", "INFINITY"))
                 .because("The agent goes on running there, and so does what runs with it.");
         RuleVerdict.of(rule, pinged().param("p", "failure_score", "1")).findsNothing();
@@ -41,7 +43,7 @@ class Res48MeasuredToAnEndTest {
     void healthNeedsAStrategy() {
         Designs design = Designs.cluster().nodes(2).resource("h", "ocf:pacemaker:HealthCPU");
         RuleVerdict.of(rule, design)
-                .finds("Nothing leaves a node that h finds ill: there is no node-health-strategy.");
+                .finds(on("h").ofCase("health"));
         RuleVerdict.of(rule, design.property("node-health-strategy", "only-green")).findsNothing();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,20 +13,20 @@ class Res50OperationsDoTheirWorkTest {
     @Test
     void aStartDoesNotRecur() {
         RuleVerdict.of(rule, mount().operation("fs", "start", "10s"))
-                .finds("Pacemaker ignores the operation start of fs: it has the interval 10s, and cannot recur.");
+                .finds(on("fs").ofCase("recurring").at("interval").stating("10s"));
         RuleVerdict.of(rule, mount().operation("fs", "start", "0s")).findsNothing();
     }
 
     @Test
     void anIgnoredStop() {
         RuleVerdict.of(rule, mount().operation("fs", "stop", "0s", "on-fail", "ignore"))
-                .finds("fs may run on two nodes: a stop that fails counts as done (on-fail=ignore).");
+                .finds(on("fs").ofCase("ignored-stop").at("on-fail").stating("on-fail=ignore"));
     }
 
     @Test
     void aHurriedMonitor() {
         RuleVerdict.of(rule, mount().operation("fs", "monitor", "5s", "timeout", "3s"))
-                .finds("fs counts as failed when its monitor takes 3s (advised: 40s).");
+                .finds(on("fs").ofCase("short-monitor").at("op").stating("monitor", "3s", "40s"));
         RuleVerdict.of(rule, mount().operation("fs", "monitor", "5s")).findsNothing();
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.rules.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -18,15 +19,15 @@ class Res52AddressLeadsToServiceTest {
     @Test
     void aHealthProbeOnItsOwn() {
         RuleVerdict.of(rule, serving("azure-lb"))
-                .finds("s draws the load balancer's clients to its node, and no address runs with it.");
+                .finds(on("s").ofCase("load-balancer"));
         RuleVerdict.of(rule, serving("azure-lb").group("g", "ip", "s")).findsNothing();
     }
 
     @Test
     void exportsComeFirst() {
         RuleVerdict.of(rule, serving("exportfs").group("g", "ip", "s"))
-                .finds("ip answers clients while s is not exported.");
-        RuleVerdict.of(rule, serving("iSCSILogicalUnit").group("g", "ip", "s")).finds("ip answers clients while s is not exported.");
+                .finds(on("g").ofCase("before-export").stating("ip", "s"));
+        RuleVerdict.of(rule, serving("iSCSILogicalUnit").group("g", "ip", "s")).finds(on("g").ofCase("before-export").stating("ip", "s"));
         RuleVerdict.of(rule, serving("exportfs").group("g", "s", "ip")).findsNothing();
         RuleVerdict.of(rule, serving("exportfs").resource("b", "ocf:heartbeat:portblock").group("g", "b", "ip", "s")).findsNothing();
     }

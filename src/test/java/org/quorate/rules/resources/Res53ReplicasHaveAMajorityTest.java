@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Res53ReplicasHaveAMajorityTest {
     @Test
     void twoAreTooFew() {
         RuleVerdict.of(rule, group().meta("c", "clone-max", "2"))
-                .finds("ag has two instances, and needs three to fail over.");
+                .finds(on("ag"));
         RuleVerdict.of(rule, group()).findsNothing();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Res54BindMountsStopAloneTest {
     @Test
     void onlyOldAgents() {
         RuleVerdict.of(rule, bound().property("dc-version", "1.1.18"))
-                .finds("A stop of the bind mount fs can kill all that uses the file system beneath it.").everyFixRemoves();
+                .finds(on("fs").at("options")).everyFixRemoves();
         RuleVerdict.of(rule, bound().property("dc-version", "2.1.5")).findsNothing();
         RuleVerdict.of(rule, bound()).findsNothing();
     }

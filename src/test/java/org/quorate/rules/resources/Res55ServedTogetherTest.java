@@ -1,6 +1,7 @@
 package org.quorate.rules.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -13,8 +14,8 @@ class Res55ServedTogetherTest {
 
     @Test
     void anAddressAndAServerThatNothingTies() {
-        RuleVerdict.of(rule, served("systemd:nginx")).finds("Nothing keeps ip and s on one node.");
-        RuleVerdict.of(rule, served("lsb:ours")).finds("Nothing keeps ip and s on one node.");
+        RuleVerdict.of(rule, served("systemd:nginx")).finds(on("ip", "s").ofCase("primitive"));
+        RuleVerdict.of(rule, served("lsb:ours")).finds(on("ip", "s").ofCase("primitive"));
         RuleVerdict.of(rule, served("systemd:nginx").group("g", "ip", "s")).findsNothing();
         RuleVerdict.of(rule, served("systemd:nginx").colocation("s", "ip", "INFINITY")).findsNothing();
         RuleVerdict.of(rule, served("systemd:node_exporter")).findsNothing();
@@ -22,9 +23,9 @@ class Res55ServedTogetherTest {
 
     @Test
     void besideAClone() {
-        RuleVerdict.of(rule, served("systemd:haproxy").clone("c", "s")).finds("Nothing moves ip off a node where c has failed.");
+        RuleVerdict.of(rule, served("systemd:haproxy").clone("c", "s")).finds(on("ip", "c").ofCase("clone"));
         RuleVerdict.of(rule, served("ocf:heartbeat:pgsqlms").clone("c", "s").meta("c", "promotable", "true"))
-                .finds("Nothing keeps ip on the node where c is promoted.");
+                .finds(on("ip", "c").ofCase("promotable"));
         RuleVerdict.of(rule, served("systemd:haproxy").clone("c", "s").colocation("ip", "c", "INFINITY")).findsNothing();
         RuleVerdict.of(rule, served("systemd:libvirtd").clone("c", "s")).findsNothing();
     }
@@ -38,7 +39,7 @@ class Res55ServedTogetherTest {
     @Test
     void aFileSystemThatNothingUses() {
         Designs design = served("systemd:nginx").group("g", "ip", "s").resource("fs", "ocf:heartbeat:Filesystem");
-        RuleVerdict.of(rule, design.param("fs", "fstype", "xfs")).finds("Nothing keeps fs and g on one node.");
+        RuleVerdict.of(rule, design.param("fs", "fstype", "xfs")).finds(on("fs", "g").ofCase("primitive"));
         RuleVerdict.of(rule, design.param("fs", "fstype", "nfs")).findsNothing();
     }
 

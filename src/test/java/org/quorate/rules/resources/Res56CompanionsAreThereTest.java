@@ -1,6 +1,7 @@
 package org.quorate.rules.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +37,7 @@ class Res56CompanionsAreThereTest {
     @Test
     void theAddressOfThePrimary() {
         RuleVerdict.of(rule, design("pgsql master_ip=10.0.0.6, IPaddr2 ip=10.0.0.5").clone("c", "r0").meta("c", "promotable", "true"))
-                .finds("r0 needs the floating address 10.0.0.6, which the cluster does not have.");
+                .finds(on("r0").stating("10.0.0.6"));
     }
 
     private static Designs design(String resources) {

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,23 +21,23 @@ class Res58ConstraintsHaveAnEffectTest {
 
     @Test
     void aSetOnItsOwnThatIsNotSequential() {
-        RuleVerdict.of(rule, set("false")).finds("c has no effect: its only set has sequential=false.");
+        RuleVerdict.of(rule, set("false")).finds(on("c").ofCase("not-sequential").at("sequential").stating("sequential=false"));
         RuleVerdict.of(rule, set("true")).findsNothing();
     }
 
     @Test
     void rulesThatHoldNowhere() {
         RuleVerdict.of(rule, ruled("#uname", "and"))
-                .finds("A rule of l holds for no node: it asks for two names, and joins them by \"and\".");
+                .finds(on("l").ofCase("two-names"));
         RuleVerdict.of(rule, ruled("uname", "or"))
-                .finds("A rule of l asks for the attribute uname, which no node has; Pacemaker's own is #uname.");
+                .finds(on("l").ofCase("missing-hash").stating("uname", "#uname"));
         RuleVerdict.of(rule, ruled("#uname", "or")).findsNothing();
     }
 
     @Test
     void everyNodeIsTheFirstChoice() {
         RuleVerdict.of(rule, two().location("a", "node1", "INFINITY").location("a", "node2", "INFINITY"))
-                .finds("a prefers every node with INFINITY, and so none.");
+                .finds(on("loc-a-node1", "loc-a-node2").ofCase("equal-scores"));
         RuleVerdict.of(rule, two().location("a", "node1", "INFINITY").location("a", "node2", "50")).findsNothing();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -10,14 +12,14 @@ class Res60PingAsksOutsideTest {
 
     @Test
     void theNodesAreNoWitnesses() {
-        RuleVerdict.of(rule, ping("node1 node2")).finds("p asks only the cluster itself (node1 and node2).");
+        RuleVerdict.of(rule, ping("node1 node2")).finds(on("p").ofCase("inward").at("host_list").stating("node1", "node2"));
         RuleVerdict.of(rule, ping("node1 gateway")).findsNothing();
     }
 
     @Test
     void silenceTakesLongerThanTheMonitorHas() {
         RuleVerdict.of(rule, ping("a b").param("p", "timeout", "10"))
-                .finds("p takes up to 24s when no host answers, and its monitor has 20s.");
+                .finds(on("p").ofCase("slow").at("timeout").stating("24s", "20s"));
         RuleVerdict.of(rule, ping("a b").param("p", "timeout", "2")).findsNothing();
     }
 

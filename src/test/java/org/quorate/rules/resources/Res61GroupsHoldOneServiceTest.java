@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -13,7 +15,7 @@ class Res61GroupsHoldOneServiceTest {
         Designs design = Designs.cluster().nodes(2).resource("a", "ocf:heartbeat:iSCSITarget").resource("b", "ocf:heartbeat:iSCSITarget");
         RuleVerdict.of(rule, design).findsNothing();
         RuleVerdict.of(rule, design.group("g", "a", "b"))
-                .finds("b is stopped whenever a stops, fails or is deleted: it stands after it in g.");
+                .finds(on("g").stating("b"));
         RuleVerdict.of(rule, design.meta("g", "ordered", "false")).findsNothing();
     }
 }

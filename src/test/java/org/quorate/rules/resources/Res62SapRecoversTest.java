@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
@@ -14,7 +16,7 @@ class Res62SapRecoversTest {
         Designs design =
                 Designs.cluster().nodes(2).resource("ascs", "ocf:heartbeat:SAPInstance").param("ascs", "InstanceName", "HA1_ASCS00_a")
                         .resource("ers", "ocf:heartbeat:SAPInstance").param("ers", "InstanceName", "HA1_ERS10_e").group("g", "ers");
-        RuleVerdict.of(rule, design).finds("Nothing keeps ers away from ascs: the locks and their copy may be on one node.");
+        RuleVerdict.of(rule, design).finds(on("ers", "ascs").ofCase("not-separated"));
         RuleVerdict.of(rule, design.colocation("g", "ascs", "-5000")).findsNothing();
     }
 

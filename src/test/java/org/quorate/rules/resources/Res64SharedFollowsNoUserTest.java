@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
@@ -17,7 +19,7 @@ class Res64SharedFollowsNoUserTest {
     @Test
     void oneUserTakesTheOthersAlong() {
         RuleVerdict.of(rule, shared().order("fs", "mail").colocation("fs", "web", "INFINITY"))
-                .finds("When web can run nowhere, fs stops too, and with it mail.");
+                .finds(on("col-fs-web").stating("web", "fs", "mail"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,13 +13,13 @@ class Fen01FencingEnabledTest {
     @Test
     void disabled() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).fenceEach().property("stonith-enabled", "false"))
-                .finds("Fencing is disabled for the whole cluster.").everyFixRemoves();
+                .finds(on().at("stonith-enabled")).everyFixRemoves();
     }
 
     @Test
     void theNameOfNewerVersions() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).fenceEach().property("fencing-enabled", "no"))
-                .finds("Fencing is disabled for the whole cluster.").everyFixRemoves();
+                .finds(on().at("fencing-enabled")).everyFixRemoves();
     }
 
     @Test

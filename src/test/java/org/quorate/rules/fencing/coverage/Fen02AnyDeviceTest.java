@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -10,7 +12,7 @@ class Fen02AnyDeviceTest {
 
     @Test
     void nothingToFenceWith() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(3)).finds("Fencing is enabled and there is no fence device.");
+        RuleVerdict.of(rule, Designs.cluster().nodes(3)).finds(on());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,26 +21,26 @@ class Fen03ClusterNodesCoveredTest {
     @Test
     void oneIsForgotten() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().node("node3"))
-                .finds("No enabled fence device covers cluster node node3.").about("node3");
+                .finds(on("node3")).about("node3");
     }
 
     @Test
     void aControllerWithAnAddressGetsADeviceLikeTheOthers() {
         RuleVerdict.of(rule, Designs.cluster().hosts(2).fenceEach().host("host3").node("node3").on("node3", "host3")
                 .network("m", Network.Purpose.MANAGEMENT).switches("s", "m").controller("host3", "10.8.0.3", "m", "s"))
-                .finds("No enabled fence device covers cluster node node3.").everyFixRemoves();
+                .finds(on("node3")).everyFixRemoves();
     }
 
     @Test
     void aManagementServerTakesAnotherName() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).fence("vc", "fence_vmware_rest", "node1", "node2"))
-                .finds("No enabled fence device covers cluster node node3.").everyFixRemoves();
+                .finds(on("node3")).everyFixRemoves();
     }
 
     @Test
     void aDisabledDeviceDoesNotCount() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().meta("fence-node2", "target-role", "Stopped"))
-                .finds("No enabled fence device covers cluster node node2.");
+                .finds(on("node2"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.model.AgentName;
@@ -12,7 +14,7 @@ class Fen04RemoteNodesCoveredTest {
 
     @Test
     void aRemoteNodeIsForgotten() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(3).fenceEach().remote("r1")).finds("No enabled fence device covers remote node r1.")
+        RuleVerdict.of(rule, Designs.cluster().nodes(3).fenceEach().remote("r1")).finds(on("r1"))
                 .about("r1");
     }
 
@@ -24,7 +26,7 @@ class Fen04RemoteNodesCoveredTest {
     @Test
     void aManagementServerTakesAnotherName() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).remote("r1").fence("vc", "fence_vmware_rest", "node1"))
-                .finds("No enabled fence device covers remote node r1.").everyFixRemoves();
+                .finds(on("r1")).everyFixRemoves();
     }
 
     @Test

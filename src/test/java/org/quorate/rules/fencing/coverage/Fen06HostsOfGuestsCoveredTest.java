@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Fen06HostsOfGuestsCoveredTest {
     @Test
     void aHostWithoutDevice() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().node("node3").guest("vm1", "g1").guest("vm2", "g2"))
-                .finds("node3 may run the VM of g1 and 1 more, and no fence device covers it.").about("node3", "vm1", "vm2");
+                .finds(on("node3", "vm1", "vm2").stating("g1", "1")).about("node3", "vm1", "vm2");
     }
 
     @Test

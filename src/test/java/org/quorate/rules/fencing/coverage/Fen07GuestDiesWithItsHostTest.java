@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Fen07GuestDiesWithItsHostTest {
     @Test
     void aHypervisorElsewhere() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").param("vm1", "hypervisor", "qemu+ssh://other/system"))
-                .finds("The VM vm1 of guest node g1 runs on another machine, qemu+ssh://other/system.").about("vm1").everyFixRemoves();
+                .finds(on("vm1").at("hypervisor").stating("g1", "qemu+ssh://other/system")).about("vm1").everyFixRemoves();
     }
 
     @Test

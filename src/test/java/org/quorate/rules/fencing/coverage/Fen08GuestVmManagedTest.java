@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,13 +13,13 @@ class Fen08GuestVmManagedTest {
     @Test
     void unmanaged() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").meta("vm1", "is-managed", "false"))
-                .finds("The VM vm1 of guest node g1 is not managed.").everyFixRemoves();
+                .finds(on("vm1").at("is-managed").stating("g1")).everyFixRemoves();
     }
 
     @Test
     void maintenanceOfItsGroup() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").group("G", "vm1").meta("G", "maintenance", "true"))
-                .finds("The VM vm1 of guest node g1 is not managed, by its group G.").everyFixRemoves();
+                .finds(on("vm1").at("maintenance").stating("g1", "G")).everyFixRemoves();
     }
 
     @Test

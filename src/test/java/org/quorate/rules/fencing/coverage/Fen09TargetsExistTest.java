@@ -1,6 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class Fen09TargetsExistTest {
 
     @Test
     void aSlipOfTheKeyboard() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("f1", "fence_ipmilan", "nod1")).finds("f1 names nod1, which is no node.")
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("f1", "fence_ipmilan", "nod1")).finds(on("f1").stating("nod1"))
                 .about("f1").everyFixRemoves();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.model.Network;
@@ -12,14 +14,14 @@ class Fen13SingleTargetNamedTest {
     @Test
     void noList() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("ipmi-node1", "fence_ipmilan"))
-                .finds("ipmi-node1 names no target and cannot list its own.").everyFixRemoves();
+                .finds(on("ipmi-node1")).everyFixRemoves();
     }
 
     @Test
     void theAddressTellsTheNode() {
         RuleVerdict.of(rule, Designs.cluster().hosts(2).network("m", Network.Purpose.MANAGEMENT).switches("s", "m").controller("host2",
                 "10.8.0.2", "m", "s")
-                .fence("f", "fence_ipmilan").param("f", "ip", "10.8.0.2")).finds("f names no target and cannot list its own.")
+                .fence("f", "fence_ipmilan").param("f", "ip", "10.8.0.2")).finds(on("f"))
                 .everyFixRemoves();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Fen14StaticListHasListTest {
     @Test
     void noList() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("vc", "fence_vmware_rest").param("vc", "pcmk_host_check", "static-list"))
-                .finds("vc has pcmk_host_check=static-list and no list.").everyFixRemoves();
+                .finds(on("vc").at("pcmk_host_check").stating("pcmk_host_check=static-list")).everyFixRemoves();
     }
 
     @Test

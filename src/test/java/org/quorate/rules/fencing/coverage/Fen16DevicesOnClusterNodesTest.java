@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Fen16DevicesOnClusterNodesTest {
     @Test
     void sentToARemoteNode() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").fenceEach().location("fence-node1", "r1", "100"))
-                .finds("loc-fence-node1-r1 sends fence device fence-node1 to remote node r1.").everyFixRemoves();
+                .finds(on("fence-node1", "loc-fence-node1-r1").stating("r1")).everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,14 +13,14 @@ class Fen17DeviceUsableTest {
     @Test
     void disabled() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().meta("fence-node1", "target-role", "Stopped"))
-                .finds("fence-node1 is disabled.").everyFixRemoves();
+                .finds(on("fence-node1").ofCase("disabled").at("target-role")).everyFixRemoves();
     }
 
     @Test
     void bannedEverywhere() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().location("fence-node1", "node1", "-INFINITY")
                 .location("fence-node1", "node2", "-INFINITY"))
-                .finds("No cluster node may execute fence-node1.").everyFixRemoves();
+                .finds(on("fence-node1").ofCase("banned")).everyFixRemoves();
     }
 
     @Test
@@ -28,7 +30,7 @@ class Fen17DeviceUsableTest {
 
     @Test
     void aWatchdogDeviceIsKnownByItsName() {
-        RuleVerdict.of(rule, byWatchdog("own")).finds("Pacemaker ignores own: a device of fence_watchdog has to be named watchdog.");
+        RuleVerdict.of(rule, byWatchdog("own")).finds(on("own").ofCase("misnamed").stating("fence_watchdog"));
         RuleVerdict.of(rule, byWatchdog("watchdog")).findsNothing();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
@@ -12,14 +14,14 @@ class Fen18ExecutorOtherThanTargetTest {
     @Test
     void boundToItsTarget() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().location("fence-node1", "node2", "-INFINITY"))
-                .finds("Only node1 itself may execute fence-node1, which is to fence it.").about("fence-node1", "node1").everyFixRemoves();
+                .finds(on("fence-node1", "node1")).about("fence-node1", "node1").everyFixRemoves();
     }
 
     @Test
     void admittedToItsTargetOnly() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("f1", "fence_ipmilan", "node1").property("symmetric-cluster", "false")
                 .location("f1", "node1", "0"))
-                .finds("Only node1 itself may execute f1, which is to fence it.").everyFixRemoves();
+                .finds(on("f1", "node1")).everyFixRemoves();
     }
 
     @Test
@@ -30,6 +32,6 @@ class Fen18ExecutorOtherThanTargetTest {
     @Test
     void anotherDeviceFencesTheNode() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().location("fence-node1", "node2", "-INFINITY").fence("f2", "fence_vmware_rest", "node1"))
-                .finds("Only node1 itself may execute fence-node1, which is to fence it.").as(Severity.WARNING);
+                .finds(on("fence-node1", "node1").as(Severity.WARNING));
     }
 }

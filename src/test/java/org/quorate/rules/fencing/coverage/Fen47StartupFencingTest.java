@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Fen47StartupFencingTest {
     @Test
     void switchedOff() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).property("startup-fencing", "false"))
-                .finds("startup-fencing is false: nodes not seen at the start are taken for clean.").everyFixRemoves();
+                .finds(on().at("startup-fencing")).everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Fen49OptInDevicesAdmittedTest {
     @Test
     void nothingAdmitsIt() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("f1", "fence_ipmilan", "node1").property("symmetric-cluster", "false"))
-                .finds("Nothing admits fence device f1 to a cluster node, and the cluster is opt-in.").everyFixRemoves();
+                .finds(on("f1")).everyFixRemoves();
     }
 
     @Test

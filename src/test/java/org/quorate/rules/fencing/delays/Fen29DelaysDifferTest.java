@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.delays;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -12,14 +14,14 @@ class Fen29DelaysDifferTest {
     void equal() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().param("fence-node1", "pcmk_delay_base", "5s")
                 .param("fence-node2", "pcmk_delay_base", "5"))
-                .finds("Fencing node1 and fencing node2 wait equally long.").everyFixRemoves();
+                .finds(on("node1", "node2")).everyFixRemoves();
     }
 
     @Test
     void oneDeviceWithOneValue() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("vc", "fence_vmware_rest", "node1", "node2")
                 .param("vc", "pcmk_delay_base", "5s"))
-                .finds("Fencing node1 and fencing node2 wait equally long.").everyFixRemoves();
+                .finds(on("node1", "node2")).everyFixRemoves();
     }
 
     @Test
@@ -36,7 +38,7 @@ class Fen29DelaysDifferTest {
             levels.level(node, 1, "fence-" + node).level(node, 2, "pdu");
         }
         RuleVerdict.of(rule, levels.param("fence-node1", "pcmk_delay_base", "5s")).findsNothing();
-        RuleVerdict.of(rule, levels.param("fence-node2", "pcmk_delay_base", "5s")).finds("Fencing node1 and fencing node2 wait equally long.");
+        RuleVerdict.of(rule, levels.param("fence-node2", "pcmk_delay_base", "5s")).finds(on("node1", "node2"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.delays;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -16,14 +18,14 @@ class Fen30PriorityDelayEffectiveTest {
     @Test
     void noPriorities() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().property("priority-fencing-delay", "15s"))
-                .finds("priority-fencing-delay is set and no resource has a priority.").everyFixRemoves();
+                .finds(on().ofCase("no-priority").at("priority-fencing-delay")).everyFixRemoves();
     }
 
     @Test
     void tooShort() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach()
                 .property("priority-fencing-delay", "15s").resourceDefault("priority", "1").param("fence-node1", "pcmk_delay_max", "10s"))
-                .finds("priority-fencing-delay is 15s, less than twice the longest delay of a device, 10s.").everyFixRemoves();
+                .finds(on().ofCase("short").at("priority-fencing-delay").stating("15s", "10s")).everyFixRemoves();
     }
 
     @Test

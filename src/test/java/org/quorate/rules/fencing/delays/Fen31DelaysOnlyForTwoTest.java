@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.delays;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,13 +13,13 @@ class Fen31DelaysOnlyForTwoTest {
     @Test
     void threeNodes() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).fenceEach().param("fence-node1", "pcmk_delay_max", "15s"))
-                .finds("fence-node1 waits before it fences, although votes decide who may.").about("fence-node1").everyFixRemoves();
+                .finds(on("fence-node1").at("pcmk_delay_max")).about("fence-node1").everyFixRemoves();
     }
 
     @Test
     void aQuorumDevice() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).qdevice("ffsplit").fenceEach().param("fence-node1", "pcmk_delay_base", "5s"))
-                .finds("fence-node1 waits before it fences, although votes decide who may.").everyFixRemoves();
+                .finds(on("fence-node1").at("pcmk_delay_base")).everyFixRemoves();
     }
 
     @Test

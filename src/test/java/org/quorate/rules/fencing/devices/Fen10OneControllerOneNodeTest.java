@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.model.Network;
@@ -12,7 +14,7 @@ class Fen10OneControllerOneNodeTest {
     @Test
     void oneAddressForTwo() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().param("fence-node2", "ip", "10.8.0.1"))
-                .finds("fence-node1 and fence-node2 use the controller at 10.8.0.1 for different nodes.")
+                .finds(on("fence-node1", "fence-node2").stating("10.8.0.1"))
                 .about("fence-node1", "fence-node2");
     }
 
@@ -21,7 +23,7 @@ class Fen10OneControllerOneNodeTest {
         RuleVerdict.of(rule, Designs.cluster().hosts(2).network("m", Network.Purpose.MANAGEMENT).switches("s", "m").controller("host2",
                 "10.8.0.2", "m", "s")
                 .fenceEach().param("fence-node2", "ip", "10.8.0.1"))
-                .finds("fence-node1 and fence-node2 use the controller at 10.8.0.1 for different nodes.").everyFixRemoves();
+                .finds(on("fence-node1", "fence-node2", "host2", "host1").stating("10.8.0.1")).everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Fen11OneOutletOneNodeTest {
     @Test
     void oneOutletForTwo() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("pdu", "fence_apc_snmp").param("pdu", "pcmk_host_map", "node1:1;node2:1"))
-                .finds("node1 and node2 are mapped to port 1 of pdu.").about("pdu");
+                .finds(on("pdu").ofCase("port").at("pcmk_host_map").stating("node1", "node2", "1")).about("pdu");
     }
 
     @Test
@@ -19,7 +21,7 @@ class Fen11OneOutletOneNodeTest {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("p1", "fence_apc_snmp").param("p1", "ip", "10.8.1.1")
                 .param("p1", "pcmk_host_map", "node1:1,2")
                 .fence("p2", "fence_apc_snmp").param("p2", "ip", "10.8.1.1").param("p2", "pcmk_host_map", "node2:2"))
-                .finds("node1 and node2 are mapped to port 2 of 10.8.1.1.").about("p1", "p2");
+                .finds(on("p1", "p2").ofCase("port").at("pcmk_host_map").stating("node1", "node2", "2", "10.8.1.1")).about("p1", "p2");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -14,14 +15,14 @@ class Fen12HostMapSyntaxTest {
     @Test
     void commaForSemicolon() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("pdu", "fence_apc_snmp").param("pdu", "pcmk_host_map", "node1:1,node2:2"))
-                .finds("The pcmk_host_map of pdu is not of the form node:port;node:port, but node1:1,node2:2.").about("pdu")
+                .finds(on("pdu").ofCase("map-syntax").at("pcmk_host_map").stating("node:port;node:port", "node1:1,node2:2")).about("pdu")
                 .everyFixRemoves();
     }
 
     @Test
     void noPort() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("pdu", "fence_apc_snmp").param("pdu", "pcmk_host_map", "node1;node2:2"))
-                .finds("The pcmk_host_map of pdu is not of the form node:port;node:port, but node1;node2:2.");
+                .finds(on("pdu").ofCase("map-syntax").at("pcmk_host_map").stating("node:port;node:port", "node1;node2:2"));
     }
 
     @Test
@@ -43,7 +44,7 @@ class Fen12HostMapSyntaxTest {
     @Test
     void quotationMarks() {
         Designs designs = mapped("pcmk_host_map", "\"node1:1;node2:2\"");
-        RuleVerdict.of(rule, designs).finds("The pcmk_host_map of vc has quotation marks in it, which become part of the names.").everyFixRemoves();
+        RuleVerdict.of(rule, designs).finds(on("vc").ofCase("quoted").at("pcmk_host_map")).everyFixRemoves();
         assertThat(repaired(designs, "pcmk_host_map")).isEqualTo("node1:1;node2:2");
         assertThat(repaired(mapped("pcmk_host_list", "\"node1 node2\""), "pcmk_host_list")).isEqualTo("node1 node2");
     }
@@ -52,7 +53,7 @@ class Fen12HostMapSyntaxTest {
     @Test
     void aLineBreak() {
         Designs designs = mapped("pcmk_host_map", "node1:1;\nnode2:2");
-        RuleVerdict.of(rule, designs).finds("The pcmk_host_map of vc has a line break in it, which separates nothing.").everyFixRemoves();
+        RuleVerdict.of(rule, designs).finds(on("vc").ofCase("line-break").at("pcmk_host_map")).everyFixRemoves();
         assertThat(repaired(designs, "pcmk_host_map")).isEqualTo("node1:1;node2:2");
         assertThat(repaired(mapped("pcmk_host_list", "node1\nnode2"), "pcmk_host_list")).isEqualTo("node1,node2");
         assertThat(designs.facts().fencing().covering("node1")).isNotEmpty();
@@ -62,6 +63,8 @@ class Fen12HostMapSyntaxTest {
     @Test
     void aCommaBeforeABlankBelongsToThePort() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("f", "fence_virsh").param("f", "pcmk_host_map", "node1:a, node2:b"))
-                .finds("The pcmk_host_map of f is not of the form node:port;node:port, but node1:a, node2:b.").everyFixRemoves();
+                .finds(
+                        on("f").ofCase("map-syntax").at("pcmk_host_map").stating("node:port;node:port", "node1:a", "node2:b"))
+                .everyFixRemoves();
     }
 }

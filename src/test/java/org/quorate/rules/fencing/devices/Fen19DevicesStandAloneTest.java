@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
@@ -30,14 +32,14 @@ class Fen19DevicesStandAloneTest {
     @Test
     void afterAnotherResource() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().resource("A").order("A", "fence-node1"))
-                .finds("The constraint ord-A-fence-node1 ties fence device fence-node1 to another resource.").as(Severity.ERROR)
+                .finds(on("fence-node1", "ord-A-fence-node1").as(Severity.ERROR))
                 .everyFixRemoves();
     }
 
     @Test
     void withAnotherResource() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().resource("A").colocation("fence-node1", "A", "INFINITY"))
-                .finds("The constraint col-fence-node1-A ties fence device fence-node1 to another resource.").as(Severity.ERROR)
+                .finds(on("fence-node1", "col-fence-node1-A").as(Severity.ERROR))
                 .everyFixRemoves();
     }
 

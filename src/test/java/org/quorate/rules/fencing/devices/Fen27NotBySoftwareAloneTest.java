@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,13 +13,13 @@ class Fen27NotBySoftwareAloneTest {
     @Test
     void bySsh() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("f1", "external/ssh", "node1"))
-                .finds("Every way to fence node1 needs its own operating system.").about("node1");
+                .finds(on("node1")).about("node1");
     }
 
     @Test
     void kdumpAlone() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("k", "fence_kdump", "node1"))
-                .finds("Every way to fence node1 needs its own operating system.");
+                .finds(on("node1"));
     }
 
     @Test

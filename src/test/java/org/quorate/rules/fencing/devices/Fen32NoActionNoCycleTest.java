@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,13 +13,15 @@ class Fen32NoActionNoCycleTest {
     @Test
     void aFixedAction() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).fenceEach().param("fence-node1", "action", "off"))
-                .finds("fence-node1 fixes the action to off.").because("A node that is to be rebooted stays off.").about("fence-node1").everyFixRemoves();
+                .finds(
+                        on("fence-node1").at("action"))
+                .because("A node that is to be rebooted stays off.").about("fence-node1").everyFixRemoves();
     }
 
     @Test
     void cycle() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).fenceEach().param("fence-node1", "method", "cycle"))
-                .finds("fence-node1 has method=cycle.")
+                .finds(on("fence-node1").at("method").stating("method=cycle"))
                 .because("The agent can report success before the power is off, and services start elsewhere while the node still writes.",
                         "Many controllers refuse to cycle a machine that is off, which then cannot be fenced.")
                 .everyFixRemoves();

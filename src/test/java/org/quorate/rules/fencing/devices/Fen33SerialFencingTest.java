@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Fen33SerialFencingTest {
     @Test
     void fourNodes() {
         RuleVerdict.of(rule, Designs.cluster().nodes(4).fence("vc", "fence_vmware_rest", "node1", "node2", "node3", "node4"))
-                .finds("vc fences 4 nodes, one at a time.").about("vc").everyFixRemoves();
+                .finds(on("vc").at("pcmk_action_limit").stating("4")).about("vc").everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Fen35FabricNeedsUnfencingTest {
     @Test
     void plain() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("s", "fence_scsi", "node1", "node2"))
-                .finds("s cuts nodes off from storage and does not provide unfencing.").about("s").everyFixRemoves();
+                .finds(on("s").at("provides")).about("s").everyFixRemoves();
     }
 
     @Test

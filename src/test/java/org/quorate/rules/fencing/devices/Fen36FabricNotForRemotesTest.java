@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Fen36FabricNotForRemotesTest {
     @Test
     void aRemoteNodeIsNamed() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").fence("s", "fence_scsi", "node1", "r1"))
-                .finds("s names the remote node r1, which cannot unfence itself.").about("s", "r1").everyFixRemoves();
+                .finds(on("s", "r1")).about("s", "r1").everyFixRemoves();
     }
 
     @Test

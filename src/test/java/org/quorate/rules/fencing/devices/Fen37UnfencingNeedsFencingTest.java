@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -12,7 +14,7 @@ class Fen37UnfencingNeedsFencingTest {
     void disabled() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("s", "fence_scsi", "node1").meta("s", "provides", "unfencing")
                 .property("stonith-enabled", "false"))
-                .finds("s relies on unfencing, and fencing is disabled.").about("s").everyFixRemoves();
+                .finds(on("s").stating("unfencing")).about("s").everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.model.Network;
@@ -12,14 +14,14 @@ class Fen50ReachesItsTargetTest {
     @Test
     void theControllerOfAnotherHost() {
         RuleVerdict.of(rule, hosts().fence("f1", "fence_ipmilan", "node1").param("f1", "ip", "10.0.9.2"))
-                .finds("f1 does not switch off node1, which it is to fence.").about("f1", "node1").everyFixRemoves();
+                .finds(on("f1", "node1").at("ip")).about("f1", "node1").everyFixRemoves();
     }
 
     @Test
     void anAddressOfNobodyWhereTheNodeHasItsOwn() {
         RuleVerdict.of(rule, hosts().fence("f1", "fence_ipmilan", "node1").param("f1", "ip", "10.0.9.1")
                 .fence("f2", "fence_ipmilan", "node1").param("f2", "ip", "10.0.9.7"))
-                .finds("f2 does not switch off node1, which it is to fence.").everyFixRemoves();
+                .finds(on("f2", "node1").at("ip")).everyFixRemoves();
     }
 
     @Test

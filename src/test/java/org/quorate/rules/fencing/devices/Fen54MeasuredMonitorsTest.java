@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -35,21 +37,21 @@ class Fen54MeasuredMonitorsTest {
     @Test
     void tooLittleTime() {
         RuleVerdict.of(rule, device("fence_ipmilan").operation("f1", "monitor", "60s", "timeout", "5s"))
-                .finds("The monitor of f1 has 5s (advised: 20s).").everyFixRemoves();
+                .finds(on("f1").ofCase("short-timeout").at("op").stating("monitor", "5s", "20s")).everyFixRemoves();
     }
 
     @Test
     void oneOfSeveralDisks() {
         Designs designs = device("external/sbd").operation("f1", "monitor", "15s", "timeout", "20s");
         RuleVerdict.of(rule, designs.sbd("/dev/sda", "/dev/sdb", "/dev/sdc"))
-                .finds("The monitor of f1 fails when one of its 3 disks does.").everyFixRemoves();
+                .finds(on("f1").ofCase("several-disks").at("op").stating("monitor", "3")).everyFixRemoves();
         RuleVerdict.of(rule, device("fence_sbd").operation("f1", "monitor", "60s").sbd("/dev/sda")).findsNothing();
     }
 
     @Test
     void cloudsTakeLonger() {
         RuleVerdict.of(rule, device("fence_azure_arm").operation("f1", "monitor", "3600s"))
-                .finds("The monitor of f1 has 20s (advised: 120s).").everyFixRemoves();
+                .finds(on("f1").ofCase("short-timeout").at("op").stating("monitor", "20s", "120s")).everyFixRemoves();
     }
 
     @Test
@@ -57,7 +59,7 @@ class Fen54MeasuredMonitorsTest {
         Designs hurried = device("fence_ipmilan").operation("f1", "monitor", "60s", "timeout", "5s");
         RuleVerdict.of(rule, hurried.param("f1", "pcmk_monitor_timeout", "60s")).findsNothing();
         RuleVerdict.of(rule, device("fence_ipmilan").operation("f1", "monitor", "60s").param("f1", "pcmk_monitor_timeout", "5s"))
-                .finds("The monitor of f1 has 5s (advised: 20s).").everyFixRemoves();
+                .finds(on("f1").ofCase("short-timeout").at("op").stating("monitor", "5s", "20s")).everyFixRemoves();
     }
 
     @Test
@@ -67,7 +69,7 @@ class Fen54MeasuredMonitorsTest {
                 .of(rule,
                         silent.cluster(
                                 cluster -> cluster.withOperationDefaults(NvSet.with(List.of(), "timeout", Optional.of(Value.of("5s"))))))
-                .finds("The monitor of f1 has 5s (advised: 20s).").everyFixRemoves();
+                .finds(on("f1").ofCase("short-timeout").at("op").stating("monitor", "5s", "20s")).everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -14,7 +16,7 @@ class Fen55TimeToFenceTest {
 
     @Test
     void theDefaultIsTooShort() {
-        RuleVerdict.of(rule, azure()).finds("Fencing by f is given up after 60s, and Azure asks for 900s.")
+        RuleVerdict.of(rule, azure()).finds(on("f").ofCase("cloud").at("stonith-timeout").stating("60s", "900s"))
                 .because("stonith-timeout ends it.",
                         "A machine that the cloud is still switching off counts as not fenced, and nothing is recovered.")
                 .everyFixRemoves();
@@ -34,6 +36,6 @@ class Fen55TimeToFenceTest {
     @Test
     void aFewSecondsAreTooFewForAnyMachine() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("f", "fence_ipmilan", "node1").property("stonith-timeout", "5s"))
-                .finds("Fencing by f is given up after 5s, and switching a machine off and on may take 20s or more.").everyFixRemoves();
+                .finds(on("f").ofCase("power-cycle").at("stonith-timeout").stating("5s", "20s")).everyFixRemoves();
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,7 @@ class Fen58AgentsAcceptTheirValuesTest {
     @Test
     void aDelayBeyondTheTimeout() {
         RuleVerdict.of(rule, device().param("f", "delay", "90"))
-                .finds("f waits 90s (delay), and is given up after 60s (stonith-timeout): it fences nobody.");
+                .finds(on("f").ofCase("long-wait").at("delay").stating("90s", "60s"));
         RuleVerdict.of(rule, device().param("f", "delay", "90").property("stonith-timeout", "150")).findsNothing();
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +17,7 @@ class Fen59DevicesAnswerTest {
     @Test
     void theNodeIsNotItsController() {
         RuleVerdict.of(rule, device("fence_ilo4").param("f", "ip", "node1"))
-                .finds("f asks node1, which is the node node1 and no management controller.");
+                .finds(on("f").ofCase("own-address").stating("node1"));
         RuleVerdict.of(rule, device("fence_ilo4").param("f", "ip", "node1-bmc")).findsNothing();
     }
 
@@ -30,7 +31,7 @@ class Fen59DevicesAnswerTest {
     @Test
     void reservationsOnDrbd() {
         RuleVerdict.of(rule, device("fence_scsi").param("f", "devices", "/dev/drbd0"))
-                .finds("f reserves a DRBD device, which knows no SCSI reservations.");
+                .finds(on("f").ofCase("drbd").at("devices"));
     }
 
     private static Designs device(String agent) {

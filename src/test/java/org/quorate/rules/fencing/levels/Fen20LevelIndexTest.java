@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.levels;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,13 +13,13 @@ class Fen20LevelIndexTest {
     @Test
     void tooHigh() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().level("node1", 1, "fence-node1").level("node1", 10, "fence-node1"))
-                .finds("The fencing level fl-node1-10 has the index 10.").about("fl-node1-10").everyFixRemoves();
+                .finds(on("fl-node1-10").at("index").stating("10")).about("fl-node1-10").everyFixRemoves();
     }
 
     @Test
     void tooLow() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().level("node1", 0, "fence-node1"))
-                .finds("The fencing level fl-node1-0 has the index 0.").everyFixRemoves();
+                .finds(on("fl-node1-0").at("index").stating("0")).everyFixRemoves();
     }
 
     @Test

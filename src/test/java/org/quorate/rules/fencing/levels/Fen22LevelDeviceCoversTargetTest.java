@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.levels;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,14 +13,14 @@ class Fen22LevelDeviceCoversTargetTest {
     @Test
     void theOtherNodesDevice() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().level("node1", 1, "fence-node2"))
-                .finds("The fencing level fl-node1-1 fences node1 with fence-node2, which does not name it.")
+                .finds(on("fl-node1-1", "fence-node2").stating("node1"))
                 .about("fl-node1-1", "fence-node2").everyFixRemoves();
     }
 
     @Test
     void aManagementServerTakesAnotherName() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("vc", "fence_vmware_rest", "node2").level("node1", 1, "vc"))
-                .finds("The fencing level fl-node1-1 fences node1 with vc, which does not name it.").everyFixRemoves();
+                .finds(on("fl-node1-1", "vc").stating("node1")).everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.levels;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -15,19 +17,19 @@ class Fen24AllOutletsInOneLevelTest {
 
     @Test
     void aLevelForEachOutlet() {
-        RuleVerdict.of(rule, twoFeeds().level("node1", 1, "pa").level("node1", 2, "pb")).finds("Fencing node1 by pa leaves it powered.")
+        RuleVerdict.of(rule, twoFeeds().level("node1", 1, "pa").level("node1", 2, "pb")).finds(on("node1").stating("pa"))
                 .about("node1").everyFixRemoves();
     }
 
     @Test
     void anOutletOfAnotherNodeStandsInTheLevel() {
         RuleVerdict.of(rule, twoFeeds().pdu("pdu-c", "a").fence("pc", "fence_apc_snmp", "node2").unit("pc", "pdu-c").level("node1", 1, "pa", "pc"))
-                .finds("Fencing node1 by pa and pc leaves it powered.").everyFixRemoves();
+                .finds(on("node1").stating("pa", "pc")).everyFixRemoves();
     }
 
     @Test
     void noLevelsAtAll() {
-        RuleVerdict.of(rule, twoFeeds().fence("ipmi", "fence_ipmilan", "node1")).finds("Fencing node1 by pa leaves it powered.")
+        RuleVerdict.of(rule, twoFeeds().fence("ipmi", "fence_ipmilan", "node1")).finds(on("node1").stating("pa"))
                 .everyFixRemoves();
     }
 

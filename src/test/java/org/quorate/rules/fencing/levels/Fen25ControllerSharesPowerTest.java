@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.levels;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -15,7 +17,7 @@ class Fen25ControllerSharesPowerTest {
     @Test
     void oneFeed() {
         RuleVerdict.of(rule, room().supplies("host1", "pdu-a"))
-                .finds("Nothing can fence node1 when its power fails: its management controller fails with it.").about("node1");
+                .finds(on("node1")).about("node1");
     }
 
     @Test

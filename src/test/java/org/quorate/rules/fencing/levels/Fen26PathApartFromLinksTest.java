@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.levels;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
@@ -20,13 +22,13 @@ class Fen26PathApartFromLinksTest {
     @Test
     void oneSwitchForAll() {
         RuleVerdict.of(rule, room().controller("host1", "10.8.0.1", "cluster", "switch-a"))
-                .finds("What carries all cluster links of node1 carries every way to fence it.").about("node1").as(Severity.ERROR);
+                .finds(on("node1").as(Severity.ERROR).stating("cluster")).about("node1");
     }
 
     @Test
     void twoLinksOnOneSwitch() {
         RuleVerdict.of(rule, room().link(1, "second").controller("host1", "10.8.0.1", "cluster", "switch-a"))
-                .finds("What carries all cluster links of node1 carries every way to fence it.");
+                .finds(on("node1").stating("cluster"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.levels;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -15,7 +17,7 @@ class Fen56OrderOfDevicesTest {
 
     @Test
     void twoKinds() {
-        RuleVerdict.of(rule, both()).finds("Nothing says which of azure and sbd is the first to fence node1 and node2.")
+        RuleVerdict.of(rule, both()).finds(on("azure", "sbd", "node1", "node2"))
                 .about("azure", "sbd", "node1", "node2").everyFixRemoves();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.sbd;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,27 +23,27 @@ class Fen38DiskCountTest {
     @Test
     void two() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd("/dev/a", "/dev/b").fence("s", "fence_sbd"))
-                .finds("SBD has 2 disks: when one is lost, no node can be fenced by way of them.");
+                .finds(on().ofCase("two-disks").at("SBD_DEVICE").stating("2"));
     }
 
     @Test
     void disksThatNoDeviceUses() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).fenceEach().sbd("/dev/a", "/dev/b"))
-                .finds("SBD has 2 disks, which no fence device uses.");
+                .finds(on().ofCase("unused").at("SBD_DEVICE").stating("2"));
         RuleVerdict.of(rule, Designs.cluster().nodes(3).fenceEach().sbd("/dev/a"))
-                .finds("SBD has 1 disk, which no fence device uses.").as(Severity.INFO);
+                .finds(on().ofCase("unused").at("SBD_DEVICE").as(Severity.INFO).stating("1"));
     }
 
     @Test
     void four() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd("/dev/a", "/dev/b", "/dev/c", "/dev/d"))
-                .finds("SBD has 4 disks, and takes 3 at most.").as(Severity.ERROR);
+                .finds(on().ofCase("too-many").at("SBD_DEVICE").as(Severity.ERROR).stating("4", "3"));
     }
 
     @Test
     void noneForADeviceThatWritesToThem() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd().fence("s", "fence_sbd"))
-                .finds("A fence_sbd device is configured and SBD has no disk.").as(Severity.ERROR);
+                .finds(on().ofCase("no-disk").at("SBD_DEVICE").as(Severity.ERROR).stating("fence_sbd"));
     }
 
     @Test
@@ -57,7 +59,8 @@ class Fen38DiskCountTest {
         String cib = Files.readString(Path.of("src/test/resources/cases/sbd-external.xml"));
         Design design = Importer.read(List.of(new NamedText("cib.xml", cib)), true).design();
         RuleVerdict.of(rule, Assumption.SBD_WATCHDOG_TIMEOUT.of("5").apply(design)).lacks("Which disks sbd has is not known (SBD_DEVICE).");
-        RuleVerdict.of(rule, Assumption.SBD_DEVICE.of("").apply(design)).finds("A fence_sbd device is configured and SBD has no disk.");
+        RuleVerdict.of(rule, Assumption.SBD_DEVICE.of("").apply(design))
+                .finds(on().ofCase("no-disk").at("SBD_DEVICE").as(Severity.ERROR).stating("A", "fence_sbd"));
         RuleVerdict.of(rule, Assumption.SBD_DEVICE.of("/dev/sdb").apply(design)).findsNothing();
     }
 }

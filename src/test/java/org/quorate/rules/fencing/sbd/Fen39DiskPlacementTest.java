@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.sbd;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -32,7 +34,7 @@ class Fen39DiskPlacementTest {
                 .sbd("/dev/disk/by-id/a").with(new SharedStorage(Designs.id("array"), "array", Optional.empty(), Optional.empty(),
                 List.of(new SharedStorage.Lun("sbd", Optional.of("/dev/disk/by-id/a"), Optional.empty(), List.of(Designs.id("host1")))),
                         List.of(), List.of())))
-                .finds("The SBD disk /dev/disk/by-id/a is not seen by node2.").about("node2");
+                .finds(on("node2").stating("/dev/disk/by-id/a")).about("node2");
     }
 
     @Test

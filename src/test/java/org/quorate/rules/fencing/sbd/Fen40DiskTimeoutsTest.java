@@ -1,6 +1,7 @@
 package org.quorate.rules.fencing.sbd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,12 +20,12 @@ class Fen40DiskTimeoutsTest {
 
     @Test
     void messagesAreNotWaitedFor() {
-        RuleVerdict.of(rule, with(15, 20)).finds("The SBD disks have msgwait 20 s, less than twice watchdog 15 s.").everyFixRemoves();
+        RuleVerdict.of(rule, with(15, 20)).finds(on().at("msgwait").stating("20", "15")).everyFixRemoves();
     }
 
     @Test
     void requestsAreNotWaitedFor() {
-        RuleVerdict.of(rule, with(60, 120)).finds("stonith-timeout is 60s, less than 1.2 times the msgwait of 120 s.").everyFixRemoves();
+        RuleVerdict.of(rule, with(60, 120)).finds(on().at("stonith-timeout").stating("60s", "1.2", "120")).everyFixRemoves();
     }
 
     @Test
@@ -41,18 +42,18 @@ class Fen40DiskTimeoutsTest {
     @Test
     void aDeviceWithATimeoutOfItsOwn() {
         RuleVerdict.of(rule, with(30, 60).property("stonith-timeout", "120").fence("s", "fence_sbd").param("s", "pcmk_reboot_timeout", "40"))
-                .finds("s has pcmk_reboot_timeout 40s, less than 1.2 times the msgwait of 60 s.").about("s").everyFixRemoves();
+                .finds(on("s").at("pcmk_reboot_timeout").stating("40s", "1.2", "60")).about("s").everyFixRemoves();
         RuleVerdict.of(rule, with(30, 60).fence("s", "fence_sbd").param("s", "pcmk_reboot_timeout", "90")).findsNothing();
     }
 
     @Test
     void anAgentThatGivesUpByItself() {
-        RuleVerdict.of(rule, agent("2.0.3-5.el8")).finds("s has power_timeout 20s, not longer than the msgwait of 60 s.").about("s")
+        RuleVerdict.of(rule, agent("2.0.3-5.el8")).finds(on("s").at("power_timeout").stating("20s", "60")).about("s")
                 .everyFixRemoves();
         RuleVerdict.of(rule, agent("2.0.3-5.el8").param("s", "power_timeout", "62")).findsNothing();
         RuleVerdict.of(rule, agent("2.1.5")).findsNothing();
         RuleVerdict.of(rule, agent("2.1.5").param("s", "disable_timeout", "false"))
-                .finds("s has power_timeout 20s, not longer than the msgwait of 60 s.");
+                .finds(on("s").at("power_timeout").stating("20s", "60"));
     }
 
     private static Designs agent(String pacemaker) {

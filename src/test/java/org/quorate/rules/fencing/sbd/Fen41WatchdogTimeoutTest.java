@@ -1,6 +1,7 @@
 package org.quorate.rules.fencing.sbd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -15,20 +16,20 @@ class Fen41WatchdogTimeoutTest {
     @Test
     void theDefaultOfTheWatchdog() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd().property("stonith-watchdog-timeout", "5s"))
-                .finds("stonith-watchdog-timeout is 5s, not longer than the watchdog's 5s.").everyFixRemoves();
+                .finds(on().ofCase("too-short").at("stonith-watchdog-timeout").stating("5s")).everyFixRemoves();
     }
 
     @Test
     void aLongerWatchdog() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd().sbdOption("SBD_WATCHDOG_TIMEOUT", "35")
                 .property("stonith-watchdog-timeout", "10"))
-                .finds("stonith-watchdog-timeout is 10s, not longer than the watchdog's 35s.").everyFixRemoves();
+                .finds(on().ofCase("too-short").at("stonith-watchdog-timeout").stating("10s", "35s")).everyFixRemoves();
     }
 
     @Test
     void besideDisks() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd("/dev/sdb").property("stonith-watchdog-timeout", "30s"))
-                .finds("stonith-watchdog-timeout is set, and SBD has disks.").as(Severity.WARNING).everyFixRemoves();
+                .finds(on().ofCase("disks").at("stonith-watchdog-timeout").as(Severity.WARNING)).everyFixRemoves();
         RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd("/dev/sdb").property("stonith-watchdog-timeout", "0")).findsNothing();
     }
 
@@ -37,7 +38,7 @@ class Fen41WatchdogTimeoutTest {
         Designs found = Designs.cluster().nodes(3).property("have-watchdog", "false");
 
         RuleVerdict.of(rule, found.property("stonith-watchdog-timeout", "10s"))
-                .finds("stonith-watchdog-timeout is 10s, and sbd does not run.").everyFixRemoves();
+                .finds(on().ofCase("no-sbd").at("stonith-watchdog-timeout").stating("10s")).everyFixRemoves();
         RuleVerdict.of(rule, found.property("stonith-watchdog-timeout", "0")).findsNothing();
         RuleVerdict.of(rule, found.property("stonith-watchdog-timeout", "-1")).findsNothing();
         RuleVerdict.of(rule, Designs.cluster().nodes(3).property("stonith-watchdog-timeout", "10s")).findsNothing();
@@ -46,7 +47,7 @@ class Fen41WatchdogTimeoutTest {
     @Test
     void twice() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd().property("stonith-watchdog-timeout", "9s"))
-                .finds("stonith-watchdog-timeout is 9s, less than twice the watchdog's 5s.").as(Severity.WARNING);
+                .finds(on().ofCase("short").at("stonith-watchdog-timeout").as(Severity.WARNING).stating("9s", "5s"));
         RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd().property("stonith-watchdog-timeout", "10s")).findsNothing();
         RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd().property("stonith-watchdog-timeout", "-1")).findsNothing();
     }

@@ -1,6 +1,7 @@
 package org.quorate.rules.fencing.sbd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -14,7 +15,7 @@ class Fen42WatchdogWithTwoNodesTest {
     @Test
     void twoNodes() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).sbd().property("stonith-watchdog-timeout", "10"))
-                .finds("node1 and node2 have nothing but their watchdogs, and no quorum device.").about("node1", "node2");
+                .finds(on("node1", "node2").ofCase("watchdogs-only")).about("node1", "node2");
     }
 
     @Test
@@ -25,7 +26,7 @@ class Fen42WatchdogWithTwoNodesTest {
     @Test
     void powerFencingBesides() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().sbd().property("stonith-watchdog-timeout", "10"))
-                .finds("When one of node1 and node2 fails, sbd resets the other: there is no disk and no quorum device.");
+                .finds(on("node1", "node2").ofCase("beside-devices"));
         assertThat(QuorumTable.of(Designs.cluster().nodes(2).fenceEach().sbd().facts()).allowance())
                 .isEqualTo("no cluster node may fail, since sbd resets the last of two");
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().sbd("/dev/sdb")).findsNothing();

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.sbd;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Fen43WatchdogWithEvenNodesTest {
     @Test
     void fourNodes() {
         RuleVerdict.of(rule, Designs.cluster().nodes(4).sbd().property("stonith-watchdog-timeout", "10"))
-                .finds("4 cluster nodes rely on their watchdogs, and nothing breaks a tie.").everyFixRemoves();
+                .finds(on().at("auto_tie_breaker").stating("4")).everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.sbd;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +19,7 @@ class Fen44WatchdogOutlastsQdeviceTest {
     @Test
     void theDefaults() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).qdevice("ffsplit").sbd().property("stonith-watchdog-timeout", "10"))
-                .finds("The watchdog timeout 5s is not longer than the quorum device's sync timeout 30s.").about("qdevice")
+                .finds(on("qdevice").ofCase("no-start").stating("5s", "30s")).about("qdevice")
                 .everyFixRemoves();
     }
 

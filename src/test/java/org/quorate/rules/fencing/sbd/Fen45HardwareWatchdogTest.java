@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.sbd;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -14,7 +16,7 @@ class Fen45HardwareWatchdogTest {
     void softdog() {
         RuleVerdict.of(rule, Designs.cluster().hosts(2).sbd()
                 .change(Host.class, "host1", host -> host.withWatchdog(Optional.of("softdog"))))
-                .finds("host1 has softdog as its watchdog.").about("host1");
+                .finds(on("host1").at("watchdog")).about("host1");
     }
 
     @Test

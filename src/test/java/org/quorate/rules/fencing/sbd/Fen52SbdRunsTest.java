@@ -1,6 +1,7 @@
 package org.quorate.rules.fencing.sbd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -16,7 +17,7 @@ class Fen52SbdRunsTest {
 
     @Test
     void nobodyReadsTheMessages() {
-        RuleVerdict.of(rule, found("false")).finds("s fences by way of SBD disks, and sbd does not run.").about("s");
+        RuleVerdict.of(rule, found("false")).finds(on("s").ofCase("not-running")).about("s");
         assertThat(found("false").facts().fencingMatrix().byDevice()).noneMatch(row -> row.verdict().isPossible());
     }
 
@@ -30,7 +31,7 @@ class Fen52SbdRunsTest {
     @Test
     void aDesignThatForgetsSbd() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).property("stonith-watchdog-timeout", "10s"))
-                .finds("stonith-watchdog-timeout is set, and the design has no sbd.").everyFixRemoves();
+                .finds(on().ofCase("not-configured").at("stonith-watchdog-timeout")).everyFixRemoves();
         RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd().property("stonith-watchdog-timeout", "10s")).findsNothing();
     }
 }

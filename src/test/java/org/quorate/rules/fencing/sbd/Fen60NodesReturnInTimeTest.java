@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.sbd;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -29,7 +31,7 @@ class Fen60NodesReturnInTimeTest {
     @Test
     void aSlotThatSomebodyHasToClear() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd("/dev/a").sbdOption("SBD_STARTMODE", "clean"))
-                .finds("A fenced node stays out of the cluster until somebody clears its slot: SBD_STARTMODE is clean.");
+                .finds(on().ofCase("start-mode").at("SBD_STARTMODE").as(Severity.INFO));
     }
 
     private static Designs slow() {

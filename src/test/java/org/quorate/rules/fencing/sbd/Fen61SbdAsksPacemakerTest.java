@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.sbd;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -13,6 +15,6 @@ class Fen61SbdAsksPacemakerTest {
         Designs design = Designs.cluster().nodes(3).sbd("/dev/a");
         RuleVerdict.of(rule, design).findsNothing();
         RuleVerdict.of(rule, design.sbdOption("SBD_PACEMAKER", "no"))
-                .finds("All nodes reset themselves when they lose the SBD disks: SBD_PACEMAKER is no.");
+                .finds(on().at("SBD_PACEMAKER"));
     }
 }

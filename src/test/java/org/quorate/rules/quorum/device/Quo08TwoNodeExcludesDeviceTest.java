@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum.device;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Quo08TwoNodeExcludesDeviceTest {
     @Test
     void corosyncWouldNotStart() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).quorum("two_node", "1").qdevice("ffsplit", "votes", "1"))
-                .finds("two_node is set beside the quorum device qdevice.").about("qdevice").everyFixRemoves();
+                .finds(on("qdevice").at("two_node")).about("qdevice").everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum.device;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -12,9 +14,7 @@ class Quo09DeviceExcludesOptionsTest {
     void eachOfTheOptions() {
         RuleVerdict.of(rule, Designs.cluster().nodes(4).qdevice("ffsplit", "votes", "1")
                         .quorum("auto_tie_breaker", "1").quorum("last_man_standing", "1").quorum("allow_downscale", "1"))
-                .finds("last_man_standing is set beside the quorum device qdevice.",
-                        "auto_tie_breaker is set beside the quorum device qdevice.",
-                        "allow_downscale is set beside the quorum device qdevice.")
+                .finds(on("qdevice").at("last_man_standing"), on("qdevice").at("auto_tie_breaker"), on("qdevice").at("allow_downscale"))
                 .everyFixRemoves();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum.device;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -19,7 +21,7 @@ class Quo10FfsplitVotesTest {
     @Test
     void everyNodeNeedsOneVote() {
         RuleVerdict.of(rule, Designs.cluster().nodes(4).votes("node3", 2).qdevice("ffsplit", "votes", "1"))
-                .finds("The quorum device qdevice uses ffsplit, and node3 has 2 votes.").about("qdevice", "node3").everyFixRemoves();
+                .finds(on("qdevice", "node3").at("algorithm").stating("2")).about("qdevice", "node3").everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum.device;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Quo11FfsplitForEvenNumbersTest {
     @Test
     void threeNodes() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).qdevice("ffsplit", "votes", "1"))
-                .finds("The quorum device qdevice uses ffsplit with 3 cluster nodes.").everyFixRemoves();
+                .finds(on("qdevice").at("algorithm").stating("3")).everyFixRemoves();
     }
 
     @Test

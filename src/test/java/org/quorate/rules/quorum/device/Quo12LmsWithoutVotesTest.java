@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum.device;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Quo12LmsWithoutVotesTest {
     @Test
     void votesAreWrittenDown() {
         RuleVerdict.of(rule, Designs.cluster().nodes(4).qdevice("lms", "votes", "1"))
-                .finds("The quorum device qdevice uses lms with 1 votes written down.").everyFixRemoves();
+                .finds(on("qdevice").at("votes").stating("1")).everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum.device;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Quo13UnevenVotesNeedDeviceVotesTest {
     @Test
     void corosyncCannotDeriveThem() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).votes("node1", 2).qdevice("lms"))
-                .finds("The quorum device qdevice has no votes written down, and cluster nodes have other than one vote.").everyFixRemoves();
+                .finds(on("qdevice")).everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum.device;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -14,22 +16,22 @@ class Quo20PlaceOfArbiterTest {
     @Test
     void onAClusterNode() {
         RuleVerdict.of(rule, at(Designs.cluster().hosts(2), "host1"))
-                .finds("The qnetd host of qdevice is node1, which belongs to this cluster.").about("qdevice");
+                .finds(on("qdevice").at("host").stating("node1")).about("qdevice");
         RuleVerdict.of(rule, Designs.cluster().node("qnetd.example").node("b").qdevice("ffsplit"))
-                .finds("The qnetd host of qdevice is qnetd.example, which belongs to this cluster.");
+                .finds(on("qdevice").at("host").stating("qnetd.example"));
     }
 
     @Test
     void inAVirtualMachineOfTheCluster() {
         RuleVerdict.of(rule, at(Designs.cluster().hosts(2).opaque("vm1"), "vm1-machine"))
-                .finds("The qnetd host of qdevice is vm1, which belongs to this cluster.");
+                .finds(on("qdevice").at("host").stating("vm1"));
     }
 
     @Test
     void inTheRackOfAVoter() {
         RuleVerdict.of(rule, at(Designs.cluster().rack("A").rack("C").hosts(2).place("host2", "A").host("arbiter").place("arbiter", "A"),
                 "arbiter"))
-                .finds("The qnetd host of qdevice shares rack A with node2.").about("qdevice", "A").as(Severity.WARNING);
+                .finds(on("qdevice", "A").as(Severity.WARNING).stating("node2")).about("qdevice", "A");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.connections;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Rem07ConnectionNotInGroupTest {
     @Test
     void inAGroup() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("A").remote("r1").group("G", "A", "r1"))
-                .finds("The connection of remote node r1 stands in the group G.").about("r1", "G").everyFixRemoves();
+                .finds(on("r1", "G")).about("r1", "G").everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.connections;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Rem08ConnectionNotClonedTest {
     @Test
     void inAClone() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").clone("C", "r1"))
-                .finds("The connection of remote node r1 stands in the clone C.").about("r1", "C").everyFixRemoves();
+                .finds(on("r1", "C")).about("r1", "C").everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.connections;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Rem14ConnectionsOnClusterNodesTest {
     @Test
     void sentToARemoteNode() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").remote("r2").location("r2", "r1", "INFINITY"))
-                .finds("loc-r2-r1 sends the connection of r2 to remote node r1.").about("r2", "loc-r2-r1").everyFixRemoves();
+                .finds(on("r2", "loc-r2-r1").stating("r1")).about("r2", "loc-r2-r1").everyFixRemoves();
     }
 
     @Test

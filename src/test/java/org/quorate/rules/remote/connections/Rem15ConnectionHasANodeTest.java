@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.connections;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,14 +13,14 @@ class Rem15ConnectionHasANodeTest {
     @Test
     void nothingAdmitsIt() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").property("symmetric-cluster", "false"))
-                .finds("No cluster node may hold the connection of remote node r1.").about("r1").everyFixRemoves();
+                .finds(on("r1")).about("r1").everyFixRemoves();
     }
 
     @Test
     void bannedEverywhere() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").location("r1", "node1", "-INFINITY")
                 .location("r1", "node2", "-INFINITY"))
-                .finds("No cluster node may hold the connection of remote node r1.").everyFixRemoves();
+                .finds(on("r1")).everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.connections;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -15,7 +17,7 @@ class Rem27RemotesAreNearTest {
 
     @Test
     void farAway() {
-        RuleVerdict.of(rule, sites(40)).finds("Remote node r1 is 40 ms away from every cluster node.").about("r1", "north-south");
+        RuleVerdict.of(rule, sites(40)).finds(on("r1", "north-south").stating("40")).about("r1", "north-south");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.quorate.rules.remote.connections;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -16,7 +17,7 @@ class Rem29NotARemoteInsideAVmTest {
     void aConnectionIntoAManagedVm() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).opaque("vm1").resource("web1", "ocf:pacemaker:remote")
                 .param("web1", "server", "10.5.0.1").machine("web1", "vm1-machine"))
-                .finds("Remote node web1 runs in the VM of vm1, which the cluster manages.").about("web1", "vm1").everyFixRemoves();
+                .finds(on("web1", "vm1")).about("web1", "vm1").everyFixRemoves();
     }
 
     @Test

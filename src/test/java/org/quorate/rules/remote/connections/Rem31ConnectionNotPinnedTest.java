@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.connections;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Rem31ConnectionNotPinnedTest {
     @Test
     void onOneNode() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").location("r1", "node2", "-INFINITY"))
-                .finds("The connection of remote node r1 may run on node1 only.").about("r1");
+                .finds(on("r1").stating("node1")).about("r1");
     }
 
     @Test

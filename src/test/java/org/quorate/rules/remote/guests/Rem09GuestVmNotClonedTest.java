@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.guests;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,13 +13,13 @@ class Rem09GuestVmNotClonedTest {
     @Test
     void cloned() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").clone("C", "vm1"))
-                .finds("The VM vm1 of guest node g1 stands in the clone C.").about("vm1", "C").everyFixRemoves();
+                .finds(on("vm1", "C").stating("g1")).about("vm1", "C").everyFixRemoves();
     }
 
     @Test
     void inAClonedGroup() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").group("G", "vm1").clone("C", "G"))
-                .finds("The VM vm1 of guest node g1 stands in the clone C.").everyFixRemoves();
+                .finds(on("vm1", "C").stating("g1")).everyFixRemoves();
     }
 
     @Test

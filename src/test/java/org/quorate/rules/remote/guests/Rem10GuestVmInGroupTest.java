@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.guests;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Rem10GuestVmInGroupTest {
     @Test
     void aMemberAfterTheVm() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").resource("A").group("G", "vm1", "A"))
-                .finds("A runs in the group G after the VM of guest node g1: on the cluster node, not in the guest.").about("vm1", "G");
+                .finds(on("vm1", "G").stating("g1")).about("vm1", "G");
     }
 
     @Test

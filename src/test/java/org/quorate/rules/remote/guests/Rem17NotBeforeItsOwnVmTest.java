@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.guests;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Rem17NotBeforeItsOwnVmTest {
     @Test
     void beforeItsVm() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").resource("A").confine("A", "g1").order("A", "vm1"))
-                .finds("ord-A-vm1 starts A before vm1, the VM that it runs in.").about("ord-A-vm1", "vm1").everyFixRemoves();
+                .finds(on("ord-A-vm1", "vm1").stating("A")).about("ord-A-vm1", "vm1").everyFixRemoves();
     }
 
     @Test

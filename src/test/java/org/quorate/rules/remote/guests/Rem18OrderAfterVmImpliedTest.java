@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.guests;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Rem18OrderAfterVmImpliedTest {
     @Test
     void implied() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").resource("A").confine("A", "g1").order("vm1", "A"))
-                .finds("ord-vm1-A is implied: A runs in the VM vm1.").about("ord-vm1-A", "vm1").everyFixRemoves();
+                .finds(on("ord-vm1-A", "vm1").stating("A")).about("ord-vm1-A", "vm1").everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.guests;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -12,7 +14,7 @@ class Rem19NotColocatedWithItsVmTest {
     void withItsVm() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").resource("A").location("A", "g1", "INFINITY")
                 .colocation("A", "vm1", "INFINITY"))
-                .finds("col-A-vm1 ties A to the host of vm1, and it is meant for guest node g1.").about("col-A-vm1", "vm1")
+                .finds(on("col-A-vm1", "vm1").stating("A", "g1")).about("col-A-vm1", "vm1")
                 .everyFixRemoves();
     }
 
@@ -20,7 +22,7 @@ class Rem19NotColocatedWithItsVmTest {
     void theOtherWayRound() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").resource("A").location("A", "g1", "INFINITY")
                 .colocation("vm1", "A", "INFINITY"))
-                .finds("col-vm1-A ties A to the host of vm1, and it is meant for guest node g1.").everyFixRemoves();
+                .finds(on("col-vm1-A", "vm1").stating("A", "g1")).everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.guests;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -16,7 +18,7 @@ class Rem20NoCycleThroughGuestsTest {
     @Test
     void acrossGuests() {
         RuleVerdict.of(rule, twoGuests().order("A", "vm2").order("B", "vm1"))
-                .finds("Each of these waits for the one before it: vm1, A, vm2, B.").about("vm1", "A", "vm2", "B").everyFixRemoves();
+                .finds(on("vm1", "A", "vm2", "B")).about("vm1", "A", "vm2", "B").everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.guests;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -12,7 +14,7 @@ class Rem24GuestCanStartTest {
     void disabled() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").meta("vm1", "target-role", "Stopped").resource("A")
                 .confine("A", "g1"))
-                .finds("The VM vm1 is disabled, and A is meant for its guest node g1.").about("vm1").everyFixRemoves();
+                .finds(on("vm1").at("target-role").stating("A", "g1")).about("vm1").everyFixRemoves();
     }
 
     @Test

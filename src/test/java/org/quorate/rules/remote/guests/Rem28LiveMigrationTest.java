@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.guests;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -14,7 +16,7 @@ class Rem28LiveMigrationTest {
     @Test
     void notAllowed() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).liveMigration().guest("vm1", "g1"))
-                .finds("Live migration is asked for, and vm1 does not allow it.").about("vm1").everyFixRemoves();
+                .finds(on("vm1").at("allow-migrate")).about("vm1").everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.guests;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +24,7 @@ class Rem30BundlesTest {
     @Test
     void theUsualPortOnARemoteNode() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").resource("web").with(bundle(Map.of("ip-range-start", "192.0.2.1"), Optional.of("web"))))
-                .finds("A replica of httpd may run on the remote node r1, where port 3121 is taken.").about("httpd", "r1").everyFixRemoves();
+                .finds(on("httpd", "r1").at("control-port").stating("3121")).about("httpd", "r1").everyFixRemoves();
     }
 
     @Test

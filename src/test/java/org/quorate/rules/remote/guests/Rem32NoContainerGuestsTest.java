@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.guests;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Rem32NoContainerGuestsTest {
     @Test
     void lxc() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").param("vm1", "hypervisor", "lxc:///"))
-                .finds("Guest node g1 is a container.").about("vm1");
+                .finds(on("vm1").at("hypervisor").stating("g1")).about("vm1");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.quorate.rules.remote.names;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -17,7 +18,7 @@ class Rem01GuestNotItsVmTest {
     @Test
     void sameName() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "vm1"))
-                .finds("Guest node vm1 and the resource of its VM have the same name.").about("vm1").everyFixRemoves();
+                .finds(on("vm1").at("remote-node")).about("vm1").everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.names;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -10,14 +12,14 @@ class Rem02GuestNotAResourceTest {
 
     @Test
     void nameOfAService() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "A").resource("A")).finds("Guest node A has the name of a resource.")
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "A").resource("A")).finds(on("vm1", "A").at("remote-node"))
                 .about("vm1", "A").everyFixRemoves();
     }
 
     @Test
     void nameOfAGroup() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("x").group("G", "x").guest("vm1", "G"))
-                .finds("Guest node G has the name of a resource.").everyFixRemoves();
+                .finds(on("vm1", "G").at("remote-node")).everyFixRemoves();
     }
 
     @Test

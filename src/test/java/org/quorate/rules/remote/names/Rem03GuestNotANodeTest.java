@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.names;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -10,7 +12,7 @@ class Rem03GuestNotANodeTest {
 
     @Test
     void inOtherCase() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "NODE1")).finds("Guest node NODE1 has the name of cluster node node1.")
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "NODE1")).finds(on("vm1", "node1").at("remote-node").stating("NODE1"))
                 .about("vm1", "node1").everyFixRemoves();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.names;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,13 +13,13 @@ class Rem04RemoteNameIsFreeTest {
     @Test
     void nameOfAClusterNode() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("Node2", "ocf:pacemaker:remote"))
-                .finds("Remote node Node2 has the name of a cluster node or of another resource.").about("Node2").everyFixRemoves();
+                .finds(on("Node2")).about("Node2").everyFixRemoves();
     }
 
     @Test
     void nameOfAnotherResource() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("A").resource("A", "ocf:pacemaker:remote"))
-                .finds("Remote node A has the name of a cluster node or of another resource.").about("A-2");
+                .finds(on("A-2").stating("A")).about("A-2");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.names;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,19 +13,20 @@ class Rem05NamesUniqueTest {
     @Test
     void twoGuests() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").guest("vm2", "G1"))
-                .finds("2 guest or remote nodes have the name g1.").about("vm1", "vm2").everyFixRemoves();
+                .finds(on("vm1", "vm2").at("remote-node").stating("2", "g1")).about("vm1", "vm2").everyFixRemoves();
     }
 
     @Test
     void aGuestAndARemoteNode() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").guest("vm1", "r1")).finds("2 guest or remote nodes have the name r1.")
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").guest("vm1", "r1"))
+                .finds(on("r1", "vm1").at("remote-node").stating("2"))
                 .everyFixRemoves();
     }
 
     @Test
     void aServiceOnARemoteNodeBecomesNoGuestNode() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").guest("vm1", "g1").guest("backup", "g1").confine("backup", "r1"))
-                .finds("2 guest or remote nodes have the name g1.").offersNothing();
+                .finds(on("vm1", "backup").at("remote-node").stating("2", "g1")).offersNothing();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.spread;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Rem13OpaqueVmOnRemotesTest {
     @Test
     void insideAGuest() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").opaque("vm2").location("vm2", "g1", "100"))
-                .finds("The VM vm2 may run inside guest node g1, a VM itself.").about("vm2", "vm1");
+                .finds(on("vm2", "vm1").stating("g1")).about("vm2", "vm1");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.spread;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -12,7 +14,7 @@ class Rem16OptInGuestsTest {
     void aConstraintForTheConnection() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).property("symmetric-cluster", "false").guest("vm1", "g1")
                 .location("vm1", "node1", "0").location("g1", "node1", "0"))
-                .finds("loc-g1-node1 admits the connection of guest node g1, which is allowed everywhere.").everyFixRemoves();
+                .finds(on("loc-g1-node1", "vm1").stating("g1")).everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.spread;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Rem21PreferenceIsNotConfinementTest {
     @Test
     void aPreference() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").guest("vm2", "g2").resource("A").location("A", "g1", "INFINITY")
-                .location("A", "g2", "100")).finds("A prefers g1, g2 and may start on node1 and 1 more.").about("A").everyFixRemoves();
+                .location("A", "g2", "100")).finds(on("A").stating("g1", "g2", "node1", "1")).about("A").everyFixRemoves();
     }
 
     @Test
@@ -42,6 +44,6 @@ class Rem21PreferenceIsNotConfinementTest {
     @Test
     void onlyTheNodesOfWhatItFollowsAreNamed() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").resource("A").resource("B").location("B", "node1", "-INFINITY")
-                .location("A", "g1", "100").colocation("A", "B", "INFINITY")).finds("A prefers g1 and may start on node2.");
+                .location("A", "g1", "100").colocation("A", "B", "INFINITY")).finds(on("A").stating("g1", "node2"));
     }
 }

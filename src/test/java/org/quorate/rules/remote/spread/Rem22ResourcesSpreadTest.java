@@ -1,6 +1,7 @@
 package org.quorate.rules.remote.spread;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -17,7 +18,7 @@ class Rem22ResourcesSpreadTest {
     @Test
     void noRemedyWhileAGuestNodeIsTakenForAClusterNode() {
         RuleVerdict.of(new Rem22ResourcesSpread(), Designs.cluster().nodes(2).guest("vm1", "node1").resource("web"))
-                .finds("web may start on any remote or guest node: nothing says where it runs.").offersNothing();
+                .finds(on("web")).offersNothing();
     }
 
     private final Rem22ResourcesSpread rule = new Rem22ResourcesSpread();
@@ -25,7 +26,7 @@ class Rem22ResourcesSpreadTest {
     @Test
     void nothingSaysWhere() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").resource("A"))
-                .finds("A may start on any remote or guest node: nothing says where it runs.").about("A").everyFixRemoves();
+                .finds(on("A")).about("A").everyFixRemoves();
     }
 
     @Test
@@ -56,7 +57,7 @@ class Rem22ResourcesSpreadTest {
     @Test
     void aPreferenceForAClusterNodeIsANote() {
         Designs prefers = Designs.cluster().nodes(2).remote("r1").resource("A").location("A", "node1", "100");
-        RuleVerdict.of(rule, prefers).finds("A may start on any remote or guest node: it only prefers cluster nodes.").everyFixRemoves();
+        RuleVerdict.of(rule, prefers).finds(on("A").as(Severity.INFO)).everyFixRemoves();
         assertThat(rule.check(prefers.facts()).flatMap(problem -> problem.severity().stream())).containsExactly(Severity.INFO);
         RuleVerdict.of(rule, prefers.location("A", "r1", "50")).findsNothing();
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").resource("A").confine("A", "node1")).findsNothing();

@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.spread;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Rem23ClonesSpreadTest {
     @Test
     void everywhere() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").resource("dlm").clone("C", "dlm"))
-                .finds("The clone C runs on every remote and guest node too.").about("C").everyFixRemoves();
+                .finds(on("C")).about("C").everyFixRemoves();
     }
 
     @Test
