@@ -128,8 +128,6 @@
           <parameters>true</parameters>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-requires-automatic</arg>
-            <!-- strings are joined by plain code, which is quicker until it is compiled -->
-            <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -188,7 +186,12 @@
             <id>libraries</id>
             <phase>prepare-package</phase>
             <goals><goal>copy-dependencies</goal></goals>
-            <configuration><includeScope>runtime</includeScope><outputDirectory>${project.build.directory}/lib</outputDirectory></configuration>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <!-- a file that is already there may differ from Maven Central's -->
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
           </execution>
         </executions>
       </plugin>

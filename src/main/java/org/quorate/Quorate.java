@@ -20,8 +20,9 @@ public final class Quorate {
     public static void main(String[] arguments) throws ReflectiveOperationException {
         if (Commands.isCommand(List.of(arguments))) {
             UncaughtDefects.haltProgram();
-            // no command leaves anything to do at the end, and System.exit would search all jars for a logger
-            Runtime.getRuntime().halt(Commands.onStandardStreams().run(arguments));
+            // pictures and PDF files use Java 2D, which must not look for a display
+            System.setProperty("java.awt.headless", "true");
+            System.exit(Commands.onStandardStreams().run(arguments));
         }
         UncaughtDefects defects = UncaughtDefects.keepRunning();
         try {

@@ -40,7 +40,6 @@ public final class DesignerApplication extends Application {
                 WindowDialogs::new);
         List<Path> files = getParameters().getRaw().stream().map(Path::of).toList();
         DesignerWindow window = new DesignerWindow(stage, program);
-        WarmUp.of(window.work());
         if (files.isEmpty()) {
             window.welcome();
             window.show();

@@ -80,12 +80,6 @@ final class CheckCommand implements Callable<Integer> {
         this.files = files;
     }
 
-    /// As if these were named, and no option.
-    CheckCommand of(List<String> names) {
-        inputs = names;
-        return this;
-    }
-
     @Override
     public Integer call() throws Refusal, IOException, UnusableFileException {
         if (!watch) {

@@ -64,7 +64,7 @@ public final class Commands {
         return argument.chars().allMatch(Character::isLetter);
     }
 
-    /// The words behind `quorate`. The launcher script knows the same; a test compares them.
+    /// The words behind `quorate`.
     static Set<String> names() {
         Set<String> names = new LinkedHashSet<>(onStandardStreams().subcommands().keySet());
         names.add("help");
@@ -94,22 +94,10 @@ public final class Commands {
             streams.out().print(AssumeOption.help());
             return ExitCode.FINE;
         }
-        if (isPlainCheck(arguments)) {
-            try {
-                return new CheckCommand(streams, new DesignFiles(streams)).of(List.of(arguments).subList(1, arguments.length)).call();
-            } catch (Exception failed) {
-                return ended(failed, streams);
-            }
-        }
         Map<String, Supplier<Object>> all = subcommands();
         Optional<String> first = Arrays.stream(arguments).findFirst();
         Set<String> wanted = first.equals(Optional.of("--version")) ? Set.of() : first.filter(all::containsKey).map(Set::of).orElse(all.keySet());
         return commandLine(wanted).execute(arguments);
-    }
-
-    /// `check` and names of files. Reading which options there are would take an eighth of its time.
-    private static boolean isPlainCheck(String... arguments) {
-        return arguments.length > 1 && arguments[0].equals("check") && Arrays.stream(arguments).noneMatch(each -> each.startsWith("-") || each.startsWith("@"));
     }
 
     private Map<String, Supplier<Object>> subcommands() {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /// Runs the commands that people wait for once each, so that the launcher can keep what they load in a cache for later starts.
@@ -14,9 +15,10 @@ final class Rehearsal {
 
     /// @param designs paths, at least one; the first has a host node1
     public static void main(String[] designs) throws IOException {
-        run(Commands.onStandardStreams(), List.of(designs));
-        // as each command ends
-        System.exit(0);
+        System.setProperty("java.awt.headless", "true");
+        int worst = Collections.max(run(Commands.onStandardStreams(), List.of(designs)));
+        // findings are expected
+        System.exit(worst < ExitCode.UNUSABLE ? ExitCode.FINE : worst);
     }
 
     /// @return the exit codes

@@ -21,6 +21,10 @@ public final class WindowFailure {
             if (cause instanceof UnusableRulesException jar) {
                 return Commands.ended(jar, Streams.standard());
             }
+            if (message.contains("DISPLAY") && System.getenv().getOrDefault("DISPLAY", "").isEmpty()) {
+                err.println("quorate: there is no display for the window; run it in a desktop session, or use a subcommand (quorate --help).");
+                return ExitCode.UNUSABLE;
+            }
             if (message.contains("DISPLAY")) {
                 err.println("quorate: the display that DISPLAY names cannot be opened; run the window in a desktop session or by ssh -X,"
                         + " or use a subcommand (quorate --help).");

@@ -38,8 +38,7 @@ public final class Rules {
 
     /// The rules of this program, and those of the [RuleProvider]s on the class path.
     public static Rules standard() {
-        // the launcher knows when there is none, and looking opens each jar
-        return "none".equals(System.getProperty("quorate.providers")) ? own() : standard(Rules.class.getClassLoader());
+        return standard(Rules.class.getClassLoader());
     }
 
     static Rules standard(ClassLoader providers) {

@@ -32,7 +32,6 @@ public final class EditBenchmark extends WindowBenchmark {
     private final List<Long> times = new ArrayList<>();
     private Stage stage;
     private DesignerWindow window;
-    private WarmUp warmUp;
     private long began;
 
     /// JavaFX starts from a class that is no application itself when it is on the class path.
@@ -50,7 +49,6 @@ public final class EditBenchmark extends WindowBenchmark {
     public void start(Stage shown) throws IOException {
         stage = shown;
         window = open(stage, Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of()));
-        warmUp = WarmUp.of(window.work());
         window.work().check().listen(() -> {
             if (began != 0 && !window.work().check().isStale()) {
                 Painted.then(stage.getScene(), this::seen);
@@ -61,8 +59,7 @@ public final class EditBenchmark extends WindowBenchmark {
 
     private void editAtRest() {
         PauseTransition pause = new PauseTransition(BETWEEN);
-        pause.setOnFinished(_ -> Platform.runLater(
-                warmUp.isRunning() || window.isBusy() || window.isOpening() ? this::editAtRest : this::edit));
+        pause.setOnFinished(_ -> Platform.runLater(window.isBusy() || window.isOpening() ? this::editAtRest : this::edit));
         pause.play();
     }
 

@@ -42,17 +42,11 @@ public final class CheckBenchmark {
         }
         double check = median(() -> checker.check(design));
         double placement = median(() -> Placement.estimate(Facts.of(design.topology())));
-        double command = median(() -> process("./quorate", "check", "samples/scale-out-16-64-64.yaml"));
-        double small = median(() -> process("./quorate", "check", "samples/three-node-remotes-guests.yaml"));
-        double version = median(() -> process("./quorate", "--version"));
         double verify = median(() -> process("/usr/sbin/crm_verify", "-x", cib.toString()));
         double simulate = median(() -> process("/usr/sbin/crm_simulate", "-R", "-x", cib.toString()));
         Files.delete(cib);
         line("check, warm, 16/64/64", check, verify, "crm_verify");
         line("placement, warm, 16/64/64", placement, simulate, "crm_simulate -R");
-        line("quorate check, cold start, 16/64/64", command, verify, "crm_verify");
-        line("quorate check, cold start, three nodes", small, verify, "crm_verify on 16/64/64");
-        line("quorate --version, cold start", version, verify, "crm_verify on 16/64/64");
         for (int primitives : List.of(100, 1_000, 10_000)) {
             growth(checker, 0, primitives);
         }

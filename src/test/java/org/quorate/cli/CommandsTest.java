@@ -12,9 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.RealTool;
@@ -60,25 +57,15 @@ class CommandsTest {
     }
 
     @Test
-    void theLauncherKnowsTheSameSubcommands() throws IOException {
+    void everyNameIsASubcommand() {
         assertThat(new Commands(Streams.standard()).commandLine(Commands.names()).getSubcommands().keySet()).containsExactlyInAnyOrderElementsOf(Commands.names());
-        Matcher words = Pattern.compile("^        ([a-z|]+)\\|-\\?\\*\\)", Pattern.MULTILINE).matcher(Files.readString(Path.of("quorate")));
-        assertThat(words.find()).isTrue();
-        assertThat(new TreeSet<>(List.of(words.group(1).split("\\|")))).isEqualTo(new TreeSet<>(Commands.names()));
     }
 
     @Test
     void theLaunchersRehearsalRunsEachCommandToItsEnd() throws IOException {
-        assertThat(Files.readString(Path.of("quorate"))).contains(Rehearsal.class.getName() + " ");
+        assertThat(Files.readString(Path.of("packaging/source-tree.bash"))).contains(Rehearsal.class.getName() + " ");
         Streams streams = new Streams(new ByteArrayInputStream(new byte[0]), new PrintStream(new ByteArrayOutputStream()), new PrintStream(new ByteArrayOutputStream()), false);
         assertThat(Rehearsal.run(new Commands(streams), List.of("samples/three-node-remotes-guests.yaml", "samples/review-me"))).containsExactly(0, 1, 0, 0, 0, 0, 0);
-    }
-
-    @Test
-    void aCheckWithoutOptionsHasTheirDefaults() {
-        for (String design : List.of("samples/review-me", "samples/stretched-two-site.yaml", "samples/nothing.yaml")) {
-            assertThat(run("check", design)).isEqualTo(run("check", "--", design));
-        }
     }
 
     @Test

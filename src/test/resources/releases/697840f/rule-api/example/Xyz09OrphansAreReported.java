@@ -1,0 +1,20 @@
+package example;
+
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.rules.Problem;
+import org.quorate.rules.Rule;
+
+/// Offers no automatic fix, so the advice is the item of its page whose quoted words are in the message.
+final class Xyz09OrphansAreReported implements Rule {
+
+    @Override
+    public String id() {
+        return "XYZ-09";
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        return facts.topology().cluster().property("stop-orphan-resources").stream().map(_ -> Problem.of("An orphan has no owner."));
+    }
+}
