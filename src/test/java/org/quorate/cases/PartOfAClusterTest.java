@@ -3,6 +3,7 @@ package org.quorate.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.cli.Answer;
 
@@ -85,6 +86,7 @@ class PartOfAClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void commandsThatBuildAFaultDoNotPass() {
         assertThat(Answer.typing(NODES + DEVICE, "check", "-").code()).isOne();
         assertThat(Answer.typing("crm configure primitive disks stonith:fence_scsi params devices=/dev/sdb", "check", "-").code()).isOne();

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +26,7 @@ import org.quorate.finding.UnusableFileException;
 
 /// Holds the program against each release. A release's folder has designs that it wrote, and `calls.txt`: calls, and below each what a
 /// script could rely on in the release's answer. More may be answered now, and nothing less.
+@Tag("slow")
 class ReleasedTest {
 
     private static final Path RELEASES = Path.of("src/test/resources/releases");

@@ -10,6 +10,7 @@ import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
@@ -25,6 +26,8 @@ import org.quorate.model.edit.Edit;
 import org.quorate.template.Templates;
 
 /// Whichever differences are taken back, the design can be saved and opened.
+@org.junit.jupiter.api.Tag("slow")
+@Tag("slow")
 class RestorationLawTest {
 
     private static final List<String> SHAPES = List.of("three-node-remotes-guests", "two-node-qdevice", "stretched-two-site");

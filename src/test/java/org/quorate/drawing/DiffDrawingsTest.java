@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.RandomShop;
 import org.quorate.export.change.Differences;
@@ -56,6 +57,7 @@ class DiffDrawingsTest {
 
     /// Whatever two designs have in common, they can be drawn over each other at every zoom, and nothing lies over its neighbour.
     @Test
+    @Tag("slow")
     void anyTwoDesignsCanBeLaidOver() {
         for (int seed = 1; seed <= 25; seed++) {
             check("seed " + seed, RandomShop.of(seed), RandomShop.of(seed + 1000));

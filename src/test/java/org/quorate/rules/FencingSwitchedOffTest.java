@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.model.Design;
 
@@ -19,6 +20,7 @@ class FencingSwitchedOffTest {
     }
 
     @Test
+    @Tag("slow")
     void noFindingSpeaksOfFencing() {
         assertThat(LongStream.range(0, 200).boxed().flatMap(FencingSwitchedOffTest::sentences).distinct())
                 .contains("Fencing is disabled for the whole cluster.")

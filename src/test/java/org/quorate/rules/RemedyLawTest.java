@@ -32,6 +32,8 @@ import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.template.Templates;
 
 /// Whatever a remedy is applied to, it never makes it worse.
+@org.junit.jupiter.api.Tag("slow")
+@Tag("slow")
 class RemedyLawTest {
 
     /// files, and a folder with the two files of one cluster
