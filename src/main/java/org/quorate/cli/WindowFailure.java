@@ -22,7 +22,8 @@ public final class WindowFailure {
                 return Commands.ended(jar, Streams.standard());
             }
             if (message.contains("DISPLAY") && System.getenv().getOrDefault("DISPLAY", "").isEmpty()) {
-                err.println("quorate: there is no display for the window; run it in a desktop session, or use a subcommand (quorate --help).");
+                err.println(
+                        "quorate: there is no display for the window; run it in a desktop session, or use a subcommand (quorate --help).");
                 return ExitCode.UNUSABLE;
             }
             if (message.contains("DISPLAY")) {

@@ -15,6 +15,6 @@ final class Xyz09OrphansAreReported implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.topology().cluster().property("stop-orphan-resources").stream().map(_ -> Problem.of("An orphan has no owner."));
+        return Stream.of(Problem.of("An orphan has no owner."));
     }
 }
