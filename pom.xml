@@ -26,7 +26,7 @@
     <quorate.tools>optional</quorate.tools>
     <!-- the largest designs, a real cluster, a real display: .ci/run and .ci/full ask for these -->
     <quorate.excludedGroups>full,realcluster,xvfb,corpus</quorate.excludedGroups>
-    <quorate.forks>2</quorate.forks>
+    <quorate.forks>1</quorate.forks>
     <!-- "mvn test" runs the quick tier; "mvn verify" then runs all tests. See also the profiles. -->
     <quick.tools>none</quick.tools>
     <quick.excludedGroups>slow,${quorate.excludedGroups}</quick.excludedGroups>
@@ -198,8 +198,14 @@
     </plugins>
   </build>
 
-  <!-- Tests selected with -Dtest or -Dgroups run whatever their tier, and in one fork: they may share a display or a cluster. -->
   <profiles>
+    <!-- With several forks, Surefire loads the test classes into Maven's own JVM. -->
+    <profile>
+      <id>two-forks</id>
+      <activation><jdk>[25,)</jdk></activation>
+      <properties><quorate.forks>2</quorate.forks></properties>
+    </profile>
+    <!-- Tests selected with -Dtest or -Dgroups run whatever their tier, and in one fork: they may share a display or a cluster. -->
     <profile>
       <id>tests-by-name</id>
       <activation><property><name>test</name></property></activation>
