@@ -66,7 +66,9 @@ final class Consequences {
         boolean up = !connection.nodes().isEmpty() && !container.nodes().isEmpty();
         if (!up) {
             forget(node.index());
-            nodes[node.index()] = new NodeState(false, false, false, false, false, false, false, node.listed(), false, false, Map.of());
+            // The state entry of a node that was once connected remains. With fencing, the scheduler reads it and so knows the node's name.
+            boolean known = node.listed() || (before.known() && problem.options.fencing());
+            nodes[node.index()] = new NodeState(false, false, false, false, false, false, false, known, false, false, Map.of());
             return;
         }
         boolean guest = item.container != null;

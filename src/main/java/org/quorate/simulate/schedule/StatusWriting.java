@@ -46,7 +46,7 @@ public final class StatusWriting {
         List<XmlElement> children = new ArrayList<>();
         for (SchedulerNode node : problem.nodes) {
             NodeState now = state.node(node.index());
-            if (node.isRemote() ? state.hasRun() && isConnected(node) : !now.unseen() && node.usable()) {
+            if (node.isRemote() ? state.hasRun() && (isConnected(node) || (now.known() && !node.listed())) : !now.unseen() && node.usable()) {
                 children.add(node(node, now));
             }
         }
@@ -70,7 +70,7 @@ public final class StatusWriting {
         attributes.put("uname", node.name());
         if (node.isRemote()) {
             attributes.put("remote_node", "true");
-            attributes.put("in_ccm", "true");
+            attributes.put("in_ccm", String.valueOf(isConnected(node)));
         } else {
             attributes.put("in_ccm", String.valueOf(now.online()));
             attributes.put("crmd", now.online() ? "online" : "offline");
