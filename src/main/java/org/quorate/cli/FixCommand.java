@@ -66,6 +66,9 @@ final class FixCommand implements Callable<Integer> {
     @Mixin
     private final ProfileOption profiling = new ProfileOption();
 
+    @Mixin
+    private final AssumeOption assuming = new AssumeOption();
+
     FixCommand(Streams streams, DesignFiles files) {
         this.streams = streams;
         this.files = files;
@@ -83,23 +86,21 @@ final class FixCommand implements Callable<Integer> {
         for (String rule : only) {
             checker.rules().page(rule).orElseThrow(() -> new Refusal("there is no rule " + rule + "; 'quorate rules' lists them"));
         }
+        Design assumed = assuming.in(design.design());
         if (accept.isPresent()) {
-            return accept(design, checker, accept.get());
+            return accept(design, assumed, checker, accept.get());
         }
         if (!by.isEmpty() || until.isPresent()) {
             throw new Refusal("--by and --until say who accepts a finding and until when; add --accept REASON");
         }
         Fixer fixer = new Fixer(checker);
-        Fixer.Fixed fixed = ask ? fixer.fix(design.design(), only, new AskingDecision(streams)) : fixer.fix(design.design(), only);
+        Fixer.Fixed fixed = ask ? fixer.fix(assumed, only, new AskingDecision(streams)) : fixer.fix(assumed, only);
         CheckResult left = checker.check(fixed.design());
         fixed.applied().forEach(this::tell);
         if (fixed.applied().isEmpty()) {
             streams.notes().println(fixed.open().isEmpty() && !ask && (!only.isEmpty() || left.findings().stream()
                     .allMatch(finding -> finding.fixes().isEmpty())) ? "Nothing to fix: no finding offers a remedy." : "Nothing was fixed.");
-        }
-        if (fixed.applied().isEmpty() && AssumeNothingElse.none(design.design()) != design.design()) {
-            streams.notes().println("Most rules do not judge, since parts of the cluster are not known. Import them; if there are none, "
-                    + "empty 'unknown' under 'cluster' in the design.");
+            explainSkippedRules(assumed);
         }
         fixed.open().forEach(finding -> streams.notes().println(Terminal.line("%s is for you to decide, with --ask: %s"
                 .formatted(finding.rule(), finding.fixes().stream().map(Fix::label).collect(Collectors.joining("; or: "))))));
@@ -113,7 +114,7 @@ final class FixCommand implements Callable<Integer> {
         return ExitCode.FINE;
     }
 
-    private int accept(DesignFiles.Named design, Checker checker, String reason) throws Refusal, IOException {
+    private int accept(DesignFiles.Named design, Design assumed, Checker checker, String reason) throws Refusal, IOException {
         if (only.isEmpty() || ask || reason.isBlank()) {
             throw new Refusal("--accept needs a reason and the rules whose findings are accepted: quorate fix %s NET-07 --accept 'The cloud asks for it.'"
                     .formatted(input));
@@ -121,21 +122,29 @@ final class FixCommand implements Callable<Integer> {
         if (until.filter(day -> !day.isAfter(LocalDate.now())).isPresent()) {
             throw new Refusal("--until is the day on which the findings come back; name one after today");
         }
-        List<Finding> meant = checker.check(design.design()).findings().stream()
+        List<Finding> meant = checker.check(assumed).findings().stream()
                 .filter(finding -> only.stream().anyMatch(finding.rule()::equalsIgnoreCase)).toList();
-        Design accepted = design.design();
+        Design accepted = assumed;
         for (Finding finding : meant) {
             accepted = Waiving.of(Waiving.waivers(finding, reason, by, until)).apply(accepted);
             streams.notes().println(Terminal.line("%s accepted: %s".formatted(finding.rule(), finding.message())));
         }
         if (meant.isEmpty()) {
             streams.notes().println(Terminal.line("Nothing was accepted: there is no finding of %s.".formatted(String.join(", ", only))));
+            explainSkippedRules(assumed);
         }
         if (!dryRun) {
             write(design, accepted);
         }
         tellWhatIsLeft(checker.check(accepted));
         return ExitCode.FINE;
+    }
+
+    private void explainSkippedRules(Design design) {
+        if (AssumeNothingElse.none(design) != design) {
+            streams.notes().println("Most rules were skipped because parts of the cluster are not known. Import these parts, "
+                    + "or add --assume rest=none if the cluster has nothing else.");
+        }
     }
 
     private void tellWhatIsLeft(CheckResult result) {

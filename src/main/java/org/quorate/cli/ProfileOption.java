@@ -27,6 +27,12 @@ final class ProfileOption {
         return new Profiles(standard, Optional.ofNullable(profile), Places.ofUser().profile()).checker(design, Optional.of(Path.of(file)));
     }
 
+    /// The same, but a prediction continues without a broken profile that was not given with the option. `check` reports that profile.
+    Checker checkerForPrediction(Design design, String file) throws IOException, UnusableFileException {
+        return profile != null ? checker(Rules.standard(), design, file)
+                : new Profiles(Rules.standard(), Optional.empty(), Places.ofUser().profile()).usable(design, Optional.of(Path.of(file)));
+    }
+
     /// The rules that count for every design.
     Rules rules() throws IOException, UnusableFileException {
         return checker(Rules.standard(), Design.EMPTY, "").rules();

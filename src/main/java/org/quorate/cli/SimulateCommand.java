@@ -2,7 +2,6 @@ package org.quorate.cli;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +21,7 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Scenario;
-import org.quorate.profile.Places;
-import org.quorate.profile.Profiles;
+import org.quorate.rules.Checker;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.whatif.Engine;
@@ -83,6 +81,9 @@ final class SimulateCommand implements Callable<Integer> {
     private final AssumeOption assuming = new AssumeOption();
 
     @Mixin
+    private final ProfileOption profile = new ProfileOption();
+
+    @Mixin
     private final PartlyOption partly = new PartlyOption();
 
     SimulateCommand(Streams streams, DesignFiles files) {
@@ -99,7 +100,8 @@ final class SimulateCommand implements Callable<Integer> {
         } finally {
             log.print("prediction", format == Format.json ? streams.err() : streams.out());
         }
-        Design design = Profiles.withAgents(assuming.in(named.design()), Path.of(named.name()), Places.ofUser().profile());
+        Checker checker = profile.checkerForPrediction(named.design(), named.name());
+        Design design = checker.described(assuming.in(named.design()));
         Optional<Scenario> played = scenario == null ? Optional.empty() : Optional.of(named(design, scenario));
         if (played.isPresent() && (!failures.isEmpty() || !events.isEmpty() || !later.isEmpty())) {
             throw new Refusal("--scenario says itself what happens; leave out --fail, --do and --then");
@@ -108,7 +110,7 @@ final class SimulateCommand implements Callable<Integer> {
             throw new Refusal("--rolling says itself what happens; leave out --fail, --do, --then and --scenario");
         }
         Facts told = Facts.of(design.topology());
-        CompletableFuture<List<Finding>> doubts = Caveats.seek(design, told, named.name());
+        CompletableFuture<List<Finding>> doubts = Caveats.seek(checker, design, told);
         Scenario wanted = played.orElseGet(this::improvised);
         Facts facts = LooseDisks.in(told, wanted.steps().stream().flatMap(List::stream).toList());
         WhatIf whatIf = beginning.of(facts, design.info(), engine(), named);

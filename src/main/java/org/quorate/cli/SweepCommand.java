@@ -1,7 +1,6 @@
 package org.quorate.cli;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -13,8 +12,7 @@ import org.quorate.cli.output.SweepReport;
 import org.quorate.finding.Finding;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
-import org.quorate.profile.Places;
-import org.quorate.profile.Profiles;
+import org.quorate.rules.Checker;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult;
@@ -56,6 +54,9 @@ final class SweepCommand implements Callable<Integer> {
     @Mixin
     private final AssumeOption assuming = new AssumeOption();
 
+    @Mixin
+    private final ProfileOption profile = new ProfileOption();
+
     SweepCommand(Streams streams, DesignFiles files) {
         this.streams = streams;
         this.files = files;
@@ -67,9 +68,10 @@ final class SweepCommand implements Callable<Integer> {
             throw new Refusal("--order is 1, 2 or 3, and not " + order);
         }
         DesignFiles.Named named = beginning.reading(files).readOne(inputs);
-        Design design = Profiles.withAgents(assuming.in(named.design()), Path.of(named.name()), Places.ofUser().profile());
+        Checker checker = profile.checkerForPrediction(named.design(), named.name());
+        Design design = checker.described(assuming.in(named.design()));
         Facts facts = Facts.of(design.topology());
-        CompletableFuture<List<Finding>> doubts = Caveats.seek(design, facts, named.name());
+        CompletableFuture<List<Finding>> doubts = Caveats.seek(checker, design, facts);
         WhatIf whatIf = beginning.of(facts, design.info(), Engine.BUILT_IN, named);
         SweepResult result;
         try (ProgressLine progress = new ProgressLine(streams, "trying failures")) {

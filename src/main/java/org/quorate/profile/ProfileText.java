@@ -84,13 +84,6 @@ final class ProfileText {
         return new Profile(severities, List.copyOf(written.get().rules()), written.get().agents());
     }
 
-    /// Reads only the agents, which needs no rules. Empty if the profile has a mistake in its form or its agents.
-    static Map<String, String> agents(String text) {
-        Problems problems = new Problems();
-        return YamlReader.read(text, problems).flatMap(document -> read(document.root(), new Reading(problems)))
-                .filter(_ -> !problems.areFatal()).map(Written::agents).orElse(Map.of());
-    }
-
     private static Optional<Written> read(Node root, Rules standard, Problems problems) {
         Reading reading = new Reading(problems);
         Set<String> known = new HashSet<>(standard.ids());

@@ -53,7 +53,7 @@ public record Profiles(Rules standard, Optional<Path> given, Path own) {
     /// @throws IOException           if the profile cannot be read; the message is a sentence for users
     /// @throws UnusableFileException if it has mistakes
     public Checker checker(Design design, Optional<Path> file) throws IOException, UnusableFileException {
-        Optional<Path> named = given.or(() -> find(design, file, own));
+        Optional<Path> named = given.or(() -> find(design, file));
         if (named.isEmpty()) {
             return new Checker(standard);
         }
@@ -61,18 +61,7 @@ public record Profiles(Rules standard, Optional<Path> given, Path own) {
         return new Checker(standard.with(profile.rules()), profile.severities(), LocalDate::now).withAgents(profile.agents());
     }
 
-    /// Adds the agents of a design's profile to the design, for a prediction. A profile that cannot be used adds none; `check` reports it.
-    public static Design withAgents(Design design, Path file, Path own) {
-        try {
-            Optional<Path> named = find(design, Optional.of(file), own);
-            return named.isEmpty() ? design
-                    : design.withTopology(design.topology().withOwnAgents(ProfileText.agents(DesignFile.readText(named.get()))));
-        } catch (IOException | UnusableFileException unusable) {
-            return design;
-        }
-    }
-
-    private static Optional<Path> find(Design design, Optional<Path> file, Path own) {
+    private Optional<Path> find(Design design, Optional<Path> file) {
         return design.settings().profile().map(name -> file.map(beside -> beside.resolveSibling(name)).orElse(Path.of(name)))
                 .or(() -> Optional.of(own).filter(Files::exists));
     }

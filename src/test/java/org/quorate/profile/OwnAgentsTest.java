@@ -44,6 +44,17 @@ class OwnAgentsTest {
     }
 
     @Test
+    void predictionsTakeTheProfileOption() throws IOException {
+        String design = Files.writeString(folder.resolve("shop.yaml"), DESIGN).toString();
+        String other =
+                Files.writeString(folder.resolve("other.yaml"), "quorate: 3\nagents:\n  fence_shop: cuts power chassis; targets machines\n")
+                        .toString();
+
+        assertThat(Answer.to("simulate", design, "--fail", "node2", "--profile", other).lines("unfenced")).hasSize(1);
+        assertThat(Answer.to("sweep", design, "--profile", folder.resolve("absent.yaml").toString()).code()).isEqualTo(2);
+    }
+
+    @Test
     void aFullAgentNameAndPlaceholdersNeedNoQuotes() throws UnusableFileException {
         assertThat(ProfileText.parse("p", "quorate: 3\nagents:\n  ocf:shop:vip: owns address {ip}\n", Rules.standard()).agents())
                 .isEqualTo(Map.of("ocf:shop:vip", "owns address {ip}"));

@@ -3,7 +3,6 @@ package org.quorate.cli.output;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -11,8 +10,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Gap;
 import org.quorate.finding.Finding;
 import org.quorate.model.Design;
-import org.quorate.profile.Places;
-import org.quorate.profile.Profiles;
+import org.quorate.rules.Checker;
 import org.quorate.rules.Doubts;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.whatif.Outcome;
@@ -35,13 +33,8 @@ public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> 
     }
 
     /// Looks for the doubts while the prediction is made, by the rules that `check` would go by.
-    ///
-    /// @param file of the design
-    public static CompletableFuture<List<Finding>> seek(Design design, Facts facts, String file) {
-        return CompletableFuture.supplyAsync(() -> {
-            Profiles profiles = new Profiles(Rules.standard(), Optional.empty(), Places.ofUser().profile());
-            return Doubts.of(profiles.usable(design, Optional.of(Path.of(file))), profiles.standard(), design, facts);
-        });
+    public static CompletableFuture<List<Finding>> seek(Checker checker, Design design, Facts facts) {
+        return CompletableFuture.supplyAsync(() -> Doubts.of(checker, Rules.standard(), design, facts));
     }
 
     /// Writes a prediction for people between what is to be read before and after it.
