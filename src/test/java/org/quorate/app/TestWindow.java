@@ -120,6 +120,8 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
     /// Ends what goes on in the window, and hides it.
     void leave() {
         Frames.after(window::leave);
+        background.shutdown();
+        writer.shutdown();
     }
 
     /// Writes what the window shows.

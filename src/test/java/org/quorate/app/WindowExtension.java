@@ -4,15 +4,17 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/// Gives tests the real designer window as a parameter of type [TestWindow]. It is opened once in a run, and each test finds
-/// it with an empty design. A test fails when an exception reached the JavaFX thread; what the window showed when a test
-/// failed is in `target/failed-windows`.
-public final class WindowExtension implements ParameterResolver, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+/// Gives tests the real designer window as a parameter of type [TestWindow]. Each test class has its own, so the order of
+/// classes does not matter, and each test finds it with an empty design. A test fails when an exception reached the JavaFX thread; what
+/// the window showed when a test failed is in `target/failed-windows`.
+public final class WindowExtension
+        implements ParameterResolver, BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
 
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(WindowExtension.class);
     private static final Path PICTURES = Path.of("target", "failed-windows");
@@ -27,6 +29,11 @@ public final class WindowExtension implements ParameterResolver, BeforeEachCallb
     @Override
     public TestWindow resolveParameter(ParameterContext parameter, ExtensionContext context) {
         return window(context);
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        window(context);
     }
 
     @Override
@@ -57,8 +64,6 @@ public final class WindowExtension implements ParameterResolver, BeforeEachCallb
     }
 
     private static TestWindow window(ExtensionContext context) {
-        // with several forks, Surefire gives each test class its own root context
-        return context.getStore(ExtensionContext.StoreScope.LAUNCHER_SESSION, NAMESPACE)
-                .getOrComputeIfAbsent(TestWindow.class, _ -> TestWindow.create(), TestWindow.class);
+        return context.getStore(NAMESPACE).getOrComputeIfAbsent(TestWindow.class, _ -> TestWindow.create(), TestWindow.class);
     }
 }
