@@ -65,7 +65,12 @@ final class DifferenceTable {
         for (int column = 0; column < columns.size(); column++) {
             for (int row = 0; row < ids.size(); row++) {
                 TextField field = fields.get(column).get(row);
-                field.setText(text(column, row));
+                String stored = text(column, row);
+                // A refresh must not discard what the user is typing.
+                if (!field.isFocused() || !stored.equals(field.getUserData())) {
+                    field.setText(stored);
+                }
+                field.setUserData(stored);
             }
         }
     }

@@ -94,6 +94,20 @@ class SeveralObjectsTest {
     }
 
     @Test
+    void aRefreshKeepsWhatIsBeingTyped() {
+        select("fence1", "fence2");
+        TextField ip = window.lookup(".differences .text-field").queryAs(TextField.class);
+        Frames.after(() -> {
+            ip.requestFocus();
+            ip.setText("10.0.0.7");
+        });
+
+        window.commit(Edit.put("Add a group", List.of(group("g3", "d"))));
+
+        assertThat(ip.getText()).isEqualTo("10.0.0.7");
+    }
+
+    @Test
     void anOptionOfOperationsThatDifferIsAddedToEach() {
         select("fence1", "fence2");
         press("#field-operationSet", "Add operation");
