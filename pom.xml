@@ -22,13 +22,13 @@
     <junit.version>5.14.4</junit.version>
     <!-- JavaFX's own headless platform; for Xvfb: -Dglass="-Dprism.order=sw" -->
     <glass>-Dglass.platform=Headless -Dprism.order=sw</glass>
-    <!-- A test that needs a real tool: "optional" skips it if the tool is missing, "required" fails it, "none" always skips it. -->
+    <!-- A test that needs a real tool: "optional" skips it if the tool is missing, "required" fails it. -->
     <quorate.tools>optional</quorate.tools>
     <!-- the largest designs, a real cluster, a real display: .ci/run and .ci/full ask for these -->
     <quorate.excludedGroups>full,realcluster,xvfb,corpus</quorate.excludedGroups>
     <quorate.forks>1</quorate.forks>
     <!-- "mvn test" runs the quick tier; "mvn verify" then runs all tests. See also the profiles. -->
-    <quick.tools>none</quick.tools>
+    <quick.skipTools>true</quick.skipTools>
     <quick.excludedGroups>slow,${quorate.excludedGroups}</quick.excludedGroups>
     <quick.excludes>org/quorate/app/**</quick.excludes>
     <quick.skip>${skipTests}</quick.skip>
@@ -136,7 +136,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <argLine>${glass} -Xmx2g -XX:+UseSerialGC -Djqwik.database=target/jqwik-database-${surefire.forkNumber} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+          <argLine>${glass} -Xmx2g -XX:+UseSerialGC -Dquorate.tools=${quorate.tools} -Djqwik.database=target/jqwik-database-${surefire.forkNumber} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
           <forkCount>${quorate.forks}</forkCount>
           <runOrder>alphabetical</runOrder>
         </configuration>
@@ -147,7 +147,7 @@
               <skipTests>${quick.skip}</skipTests>
               <excludedGroups>${quick.excludedGroups}</excludedGroups>
               <excludes><exclude>**/*$*</exclude><exclude>${quick.excludes}</exclude></excludes>
-              <systemPropertyVariables><quorate.tools>${quick.tools}</quorate.tools></systemPropertyVariables>
+              <systemPropertyVariables><quorate.skipTools>${quick.skipTools}</quorate.skipTools></systemPropertyVariables>
             </configuration>
           </execution>
           <execution>
@@ -156,7 +156,6 @@
             <goals><goal>test</goal></goals>
             <configuration>
               <excludedGroups>${quorate.excludedGroups}</excludedGroups>
-              <systemPropertyVariables><quorate.tools>${quorate.tools}</quorate.tools></systemPropertyVariables>
             </configuration>
           </execution>
         </executions>
@@ -210,7 +209,7 @@
       <id>tests-by-name</id>
       <activation><property><name>test</name></property></activation>
       <properties>
-        <quick.tools>${quorate.tools}</quick.tools>
+        <quick.skipTools>false</quick.skipTools>
         <quick.excludedGroups>${quorate.excludedGroups}</quick.excludedGroups>
         <quick.excludes/>
         <quorate.forks>1</quorate.forks>
@@ -220,7 +219,7 @@
       <id>tests-by-tag</id>
       <activation><property><name>groups</name></property></activation>
       <properties>
-        <quick.tools>${quorate.tools}</quick.tools>
+        <quick.skipTools>false</quick.skipTools>
         <quick.excludedGroups>${quorate.excludedGroups}</quick.excludedGroups>
         <quick.excludes/>
         <quorate.forks>1</quorate.forks>
