@@ -53,6 +53,8 @@ class PcsEffectsTest {
             +a; resource ban a n2; constraint rule add cli-ban-a-on-n2 defined x; resource clear a | +a
             +a; resource move-with-constraint a n2; constraint rule add cli-prefer-a defined x; resource clear a | \
                     +a; resource move-with-constraint a n2; constraint rule add cli-prefer-a defined x
+            +a; resource create a-on-b ocf:pacemaker:Dummy; resource ban a-on-b n1; resource clear a | \
+                    +a; resource create a-on-b ocf:pacemaker:Dummy; resource ban a-on-b n1
             +a; resource move a; constraint remove cli-prefer-a                   | +a
             +a; resource ban a; resource ban a n1 lifetime=PT1H; resource clear a | +a
             +a --master; resource move a-master n1 --master | +a --master; resource move-with-constraint a-master n1 --promoted

@@ -114,7 +114,9 @@ final class Moves {
     /// Returns the node for which crm_resource deletes a constraint. A move that was edited into another rule has none.
     private Optional<String> clearedWith(Element location) {
         if (location.id().startsWith(banId(""))) {
-            return Optional.of(location.id().substring(banId("").length()));
+            // The ban of a resource named "a-on-b" has the same prefix as a ban of "a".
+            return Optional.of(location.id().substring(banId("").length()))
+                    .filter(named -> location.has("node", named) || location.has("rsc", resource));
         }
         if (!location.has("id", "cli-prefer-" + resource)) {
             return Optional.empty();
