@@ -67,7 +67,7 @@ final class CommandBindings {
         Scene scene = parts.stage().getScene();
         Typing.end(scene);
         if ((command == Command.SAVE || command == Command.SAVE_AS) && Typing.isRefused(scene)) {
-            notices.say("What stands in the red field is not in the design, so it is not saved.");
+            notices.say("The value in the red field is invalid and is not saved.");
         }
         return !EDITING.contains(command.menu()) || !area.canvas().cancelGesture();
     }
