@@ -5,10 +5,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentBehaviour;
-import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
-import org.quorate.model.AgentName;
 import org.quorate.model.Bundle;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;
@@ -27,14 +25,6 @@ public final class AgentNeeds {
     public static final String NOTIFY = "notify";
 
     private AgentNeeds() {
-    }
-
-    /// Whether an agent refuses to start while fencing is disabled.
-    ///
-    /// @param agent      the type, without standard and provider
-    /// @param parameters what the resource's parameters are set to
-    public static boolean isFencing(String agent, Function<String, Optional<String>> parameters) {
-        return AgentDescriptions.bundled().describe(AgentName.ocf("pacemaker", agent)).of("", parameters).is(AgentTrait.NEEDS_FENCING);
     }
 
     /// Whether a resource does not start for want of notifications: outside of a clone, and in one that has none. What a bundle hands on
@@ -87,11 +77,6 @@ public final class AgentNeeds {
     public static boolean listsNoNode(Facts facts, Primitive primitive) {
         List<String> replicas = replicas(facts.agent(primitive));
         return !replicas.isEmpty() && strangeReplicas(facts, primitive).equals(replicas);
-    }
-
-    /// The names in the `node_list` of PostgreSQL; none for other agents.
-    public static List<String> replicas(Primitive primitive) {
-        return replicas(AgentDescriptions.bundled().of(primitive));
     }
 
     /// The nodes that an agent can promote; none if it has no such list.

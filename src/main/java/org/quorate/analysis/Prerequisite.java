@@ -20,11 +20,6 @@ public record Prerequisite(Primitive user, String what, Primitive bringer, Strin
 
     private static final List<Asset> KINDS = List.of(Asset.PATH, Asset.TARGET, Asset.ADDRESS);
 
-    /// For a bringer with a built-in agent.
-    public Prerequisite(Primitive user, String what, Primitive bringer) {
-        this(user, what, bringer, brought(AgentDescriptions.bundled().of(bringer)).findFirst().orElse(what));
-    }
-
     /// In the order of the users.
     public static Stream<Prerequisite> all(Topology topology) {
         AgentDescriptions agents = AgentDescriptions.of(topology);
@@ -41,11 +36,7 @@ public record Prerequisite(Primitive user, String what, Primitive bringer, Strin
         });
     }
 
-    /// Whether a resource with a built-in agent brings anything of the kind.
-    public static boolean isBringer(Primitive primitive) {
-        return isBringer(AgentDescriptions.bundled().of(primitive));
-    }
-
+    /// Whether a resource provides a path, a target or an address.
     public static boolean isBringer(AgentBehaviour agent) {
         return brought(agent).findAny().isPresent();
     }

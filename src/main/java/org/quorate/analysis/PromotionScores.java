@@ -1,12 +1,8 @@
 package org.quorate.analysis;
 
 import java.util.Optional;
-import java.util.function.Function;
 import org.quorate.agents.AgentBehaviour;
-import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.Verb;
-import org.quorate.model.AgentName;
-import org.quorate.model.Primitive;
 
 /// How an agent steers the promotion of its instances while all replicas are up to date.
 ///
@@ -18,15 +14,6 @@ public record PromotionScores(String promoted, String replica, Optional<String> 
 
     /// Those of `ocf:pacemaker:Stateful`, which stand for the agents that are not known.
     public static final PromotionScores PLAIN = new PromotionScores("10", "5", Optional.empty(), Optional.empty());
-
-    public static PromotionScores of(Primitive primitive) {
-        return of(AgentDescriptions.bundled().of(primitive));
-    }
-
-    /// @param agent the type, without standard and provider
-    public static PromotionScores of(String agent, Function<String, Optional<String>> parameters) {
-        return of(AgentDescriptions.bundled().describe(AgentName.ocf("heartbeat", agent)).of("", parameters));
-    }
 
     public static PromotionScores of(AgentBehaviour agent) {
         return new PromotionScores(agent.value(Verb.SCORE, "promoted").orElse(PLAIN.promoted),

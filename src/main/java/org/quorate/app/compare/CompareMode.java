@@ -367,7 +367,6 @@ public final class CompareMode implements Mode {
     }
 
     /// Shows the canvas again.
-    @Override
     public void leave() {
         if (on) {
             on = false;

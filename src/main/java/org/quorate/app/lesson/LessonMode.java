@@ -359,7 +359,6 @@ public final class LessonMode implements Mode {
     }
 
     /// Ends the lesson; it goes on from here another time.
-    @Override
     public void leave() {
         if (window.mayDropCut().getAsBoolean()) {
             close();

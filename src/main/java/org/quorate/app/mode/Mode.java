@@ -27,6 +27,4 @@ public interface Mode {
     default Optional<String> documentName() {
         return Optional.empty();
     }
-
-    void leave();
 }

@@ -197,7 +197,6 @@ public final class WhatIfMode implements Mode {
         open.accept(panel);
     }
 
-    @Override
     public void leave() {
         set(false);
         actions.refresh();
