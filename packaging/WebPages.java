@@ -32,7 +32,7 @@ final class WebPages {
             th, td { border-bottom: 1px solid #8886; padding: .3em 1em .3em 0; vertical-align: top }
             th:not([align]) { text-align: left }
             </style>
-            <nav><a href="%s">The manual of Quorate</a></nav>
+            <nav><a href="%s">Quorate manual</a></nav>
             %s</html>
             """;
 
@@ -43,7 +43,7 @@ final class WebPages {
         Path folder = Path.of(arguments[0]);
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.filter(each -> each.toString().endsWith(".md")).toList()) {
-                Path front = file.getParent().relativize(folder.resolve("index.html"));
+                Path front = file.getParent().relativize(folder.resolve("docs/index.html"));
                 Files.writeString(Path.of(renamed(file.toString())), page(Files.readString(file), front));
                 Files.delete(file);
             }

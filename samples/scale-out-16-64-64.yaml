@@ -1,11 +1,11 @@
-# yaml-language-server: $schema=../src/main/resources/schema/quorate-design-2.schema.json
+# yaml-language-server: $schema=../src/main/resources/schema/quorate-design-3.schema.json
 
 quorate: 1
 
 design:
   title: "16 cluster nodes, 64 guest nodes, 64 services"
   revision: 1
-  notes: "The deployment that Pacemaker's documentation names as tested: web servers run in any guest that is free, each database in the guest that has its data."
+  notes: The deployment size that Pacemaker's documentation describes as tested. Web servers run on any free guest node. Each database runs on the guest node that has its data.
 
 intentions:
   survive: 4
@@ -2216,35 +2216,35 @@ cluster:
     - {level: fl-node16-2, node: node16, index: 2, devices: [fence-pdu-d1, fence-pdu-d2]}
     - {level: fl-node16-3, node: node16, index: 3, devices: [watchdog]}
 scenarios:
-  - scenario: A host dies
-    description: "Its guests start on other hosts, and their services in them."
+  - scenario: A host fails
+    description: The host's guest nodes and their services restart on other hosts.
     steps: [[host:node01]]
     expect: {quorate: true, runs: {vm-guest01: any, db64: any}, fenced: [node01]}
   - scenario: A rack loses its power
-    description: "Hosts, management controllers and PDUs are dark together: only the watchdogs are left to fence with, one node after the other."
+    description: "Hosts, BMCs and PDUs lose power together. Only watchdog fencing still works, one node at a time."
     steps: [[pdu-a1, pdu-a2]]
     expect: {quorate: true, runs: {vm-guest01: any, db64: any}, fenced: [node01, node02, node03, node04]}
   - scenario: A power feed fails
-    description: "Every host has a second one: nothing happens, but the next failure finds no reserve."
+    description: "Every host keeps running on its second power feed, but has no power redundancy left."
     steps: [[feed-a]]
     expect: {quorate: true, runs: {vm-guest01: any, db64: any}}
-  - scenario: A host is on standby when another dies
-    description: "Guests move away before the service, and those of the dead host find what is left."
+  - scenario: A host fails while another is in standby
+    description: Guest nodes move off the standby host before maintenance. The guest nodes of the failed host must fit in the remaining capacity.
     steps: [[standby:node01], [host:node02]]
     expect: {quorate: true, runs: {vm-guest01: any, db64: any}, fenced: [node02]}
-  - scenario: A guest's machine crashes
-    description: "Nobody is fenced: starting the virtual machine again is what recovers a guest node."
+  - scenario: A guest node's VM crashes
+    description: No host is fenced. The cluster recovers a guest node by restarting its VM.
     steps: [[crash:vm-guest01]]
     expect: {quorate: true, runs: {vm-guest01: any, db64: any}}
   - scenario: The shared storage fails
-    description: "Every guest has its disk there: one part whose failure takes all services."
+    description: Every VM has its disk on the shared storage. This single failure stops all services.
     steps: [[san-1]]
     expect: {quorate: true, stopped: [vm-guest01, db64]}
-  - scenario: "A management controller dies, then its host"
-    description: "Only its fence device's monitor tells of the first failure, nothing moves. At the second, fencing goes on to level 2 and cuts the power."
+  - scenario: "A BMC fails, then its host"
+    description: "Only the fence device's monitor detects the BMC failure, and no service moves. When the host fails, fencing level 2 powers it off through the PDUs."
     steps: [[host:node01/bmc], [host:node01]]
     expect: {quorate: true, runs: {vm-guest01: any, db64: any}, fenced: [node01]}
   - scenario: "A cluster switch fails, then the other"
-    description: The second ring carries on alone. Without it every node is by itself and has no quorum.
+    description: "Corosync continues on the second link. When that link also fails, every node is isolated and loses quorum."
     steps: [[sw-1], [sw-2]]
     expect: {quorate: false, stopped: [vm-guest01, db64]}

@@ -1,11 +1,11 @@
-# yaml-language-server: $schema=../src/main/resources/schema/quorate-design-2.schema.json
+# yaml-language-server: $schema=../src/main/resources/schema/quorate-design-3.schema.json
 
 quorate: 1
 
 design:
-  title: A cluster over two sites
+  title: A cluster across two sites
   revision: 1
-  notes: "Either site can fail: the quorum device at the third site tells the other to go on."
+  notes: The cluster survives the failure of either site. The quorum device at the third site gives its vote to the surviving site.
 
 intentions:
   survive: 1
@@ -340,31 +340,31 @@ cluster:
     - {level: fl-node4-2, node: node4, index: 2, devices: [fence-pdu-s21, fence-pdu-s22]}
     - {level: fl-node4-3, node: node4, index: 3, devices: [watchdog]}
 scenarios:
-  - scenario: A site burns
-    description: The other half has the quorum device's vote and goes on. Only watchdogs can fence what is beyond reach.
+  - scenario: A site fails
+    description: The other site keeps quorum with the quorum device's vote. Only watchdog fencing works for the unreachable nodes.
     steps: [[north]]
     expect: {quorate: true, runs: {ip-web1: any, web1: any}, fenced: [node1, node2]}
-  - scenario: The sites lose sight of each other
-    description: "Both halves live. The quorum device takes the side of the lowest node id; the other side stops by itself, and its watchdogs make sure of it."
+  - scenario: The link between the sites fails
+    description: "Both sites are up. The quorum device votes for the partition with the lowest node ID. The other partition loses quorum, and its watchdogs reset its nodes."
     steps: [[north-south]]
     expect: {quorate: true, runs: {ip-web1: any, web1: any}, fenced: [node3, node4]}
-  - scenario: "The third site is gone, then a site burns"
-    description: Without the quorum device half of the votes is not enough.
+  - scenario: "The third site fails, then another site"
+    description: "Without the quorum device, half of the nodes do not have enough votes for quorum."
     steps: [[east], [north]]
     expect: {quorate: false, stopped: [ip-web1, web1]}
-  - scenario: The third site and another burn at once
-    description: "The order does not matter here: who holds the vote is decided anew at each change."
+  - scenario: The third site and another site fail together
+    description: The order of the failures does not matter here. The quorum device assigns its vote again after each membership change.
     steps: [[east, north]]
     expect: {quorate: false, stopped: [ip-web1, web1]}
-  - scenario: "A node is shut down for service, then a site burns"
-    description: Maintenance at the surviving site leaves it one vote short.
+  - scenario: "A node is shut down for maintenance, then the other site fails"
+    description: "With one node shut down, the surviving site is one vote short of quorum."
     steps: [[shutdown:node3], [north]]
     expect: {quorate: false, stopped: [ip-web1, web1]}
-  - scenario: "The third site is gone, then the sites lose sight of each other"
-    description: "Both halves live, and neither has more than half of the votes: everything stops."
+  - scenario: "The third site fails, then the link between the sites"
+    description: "Both sites are up, but neither has more than half of the votes. All services stop."
     steps: [[east], [north-south]]
     expect: {quorate: false, stopped: [ip-web1, web1]}
-  - scenario: A node dies and comes back
-    description: One vote less for a while; its site and the quorum device make up for it.
+  - scenario: A node fails and rejoins
+    description: The cluster has one vote less until the node rejoins. The other nodes and the quorum device keep quorum.
     steps: [[host:node3], [return:host:node3]]
     expect: {quorate: true, runs: {ip-web1: any, web1: any}}

@@ -1,11 +1,11 @@
-# yaml-language-server: $schema=../src/main/resources/schema/quorate-design-2.schema.json
+# yaml-language-server: $schema=../src/main/resources/schema/quorate-design-3.schema.json
 
 quorate: 1
 
 design:
   title: Three nodes with remote and guest nodes
   revision: 1
-  notes: "Services run in guest nodes, backups on remote nodes; the cluster nodes carry the guests."
+  notes: "Services run on guest nodes, and backups on remote nodes. The cluster nodes run the VMs of the guest nodes."
 
 intentions:
   survive: 1
@@ -385,35 +385,35 @@ cluster:
     - {level: fl-remote2-2, node: remote2, index: 2, devices: [fence-pdu-b1, fence-pdu-b2]}
     - {level: fl-remote2-3, node: remote2, index: 3, devices: [watchdog]}
 scenarios:
-  - scenario: A cluster node dies
-    description: "It is fenced; its guests start on other nodes, and their services with them."
+  - scenario: A cluster node fails
+    description: The node is fenced. Its guest nodes and their services restart on other nodes.
     steps: [[host:node1]]
     expect: {quorate: true, runs: {vm-guest1: any, web-1: any}, fenced: [node1]}
-  - scenario: A node dies and comes back
-    description: "It votes again and may run guests; what moved stays, since moving back has a cost."
+  - scenario: A node fails and rejoins
+    description: The node votes again and can run guest nodes. Stickiness keeps the moved resources on their new nodes.
     steps: [[host:node1], [return:host:node1]]
     expect: {quorate: true, runs: {vm-guest1: any, web-1: any}}
-  - scenario: A node is on standby when another dies
-    description: "Standby keeps the vote: quorum holds, but one node less is there for guests."
+  - scenario: A node fails while another is in standby
+    description: "A node in standby keeps its vote, so the cluster keeps quorum. It cannot take over guest nodes."
     steps: [[standby:node2], [host:node1]]
     expect: {quorate: true, runs: {vm-guest1: any, web-1: any}, fenced: [node1]}
-  - scenario: A guest's machine crashes
-    description: "Nobody is fenced: starting the virtual machine again is what recovers a guest node."
+  - scenario: A guest node's VM crashes
+    description: No host is fenced. The cluster recovers a guest node by restarting its VM.
     steps: [[crash:vm-guest1]]
     expect: {quorate: true, runs: {vm-guest1: any, web-1: any}}
   - scenario: A power feed fails
-    description: "Each host has a second one: nothing happens, but the next failure finds no reserve."
+    description: "Every host keeps running on its second power feed, but has no power redundancy left."
     steps: [[feed-a]]
     expect: {quorate: true, runs: {vm-guest1: any, web-1: any}}
   - scenario: "A cluster switch fails, then the other"
-    description: "One ring carries on alone. Without the second, every node is by itself and has no quorum."
+    description: "Corosync continues on the second link. When that link also fails, every node is isolated and loses quorum."
     steps: [[sw-1], [sw-2]]
     expect: {quorate: false, stopped: [vm-guest1, web-1]}
   - scenario: A rack loses its power
-    description: "The management controllers are dark with their hosts: fencing goes down to the watchdog, and the backup has nowhere else to run."
+    description: "The BMCs lose power with their hosts, so fencing falls back to the watchdog. The backup service in that rack has no other eligible node."
     steps: [[pdu-b1, pdu-b2]]
     expect: {quorate: true, runs: {vm-guest1: any, web-1: any}, stopped: [backup-2], fenced: [node2, remote2]}
-  - scenario: A remote node dies
-    description: "It has no vote: quorum is as before. Like a cluster node it has to be fenced."
+  - scenario: A remote node fails
+    description: "A remote node has no vote, so quorum is unchanged. It must be fenced like a cluster node."
     steps: [[host:remote1]]
     expect: {quorate: true, runs: {vm-guest1: any, web-1: any}, stopped: [backup-1], fenced: [remote1]}

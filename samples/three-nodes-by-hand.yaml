@@ -1,10 +1,10 @@
-# yaml-language-server: $schema=../src/main/resources/schema/quorate-design-2.schema.json
+# yaml-language-server: $schema=../src/main/resources/schema/quorate-design-3.schema.json
 
 quorate: 2
 
 design:
   title: Three nodes in short forms
-  notes: What several have in common is written once; docs/design-file.md explains the short forms.
+  notes: Values that several objects share are specified once. See docs/design-file.md for the short forms.
 
 intentions:
   survive: 1
@@ -31,7 +31,7 @@ topology:
       controller: {address: "10.0.9.{n+10}"}
       supplies: [{source: "pdu-a{n}", outlet: 1}, {source: "pdu-b{n}", outlet: 1}]
       ports: [{network: ring0, address: "10.0.0.{n+10}"}, {network: ring1, address: "10.0.1.{n+10}"}]
-    - name: backup # the tape library hangs on it
+    - name: backup # the tape library is connected to this host
       place: rack1
       controller: {address: 10.0.9.14}
       supplies: [{source: pdu-a1, outlet: 2}, {source: pdu-b1, outlet: 2}]

@@ -16,7 +16,7 @@ Recommends: gtk3, mesa-libGL, libXtst, shared-mime-info
 %define clamp_mtime_to_source_date_epoch 1
 
 %description
-Draw machines, power, networks, fencing and services on a canvas. Quorate
+Draw hosts, power, networks, fencing and services on a canvas. Quorate
 checks the design while you draw, shows what each failure would do, and exports
 the script that builds the cluster. The same engine runs as a command, which
 needs no display.
@@ -38,4 +38,4 @@ cp -a %{quorate_root}/. %{buildroot}/
 
 %changelog
 * %{quorate_date} %{packager} - %{quorate_version}-1
-- What an upgrade changes stands in manual/docs/upgrades.html.
+- See manual/docs/upgrades.html for the changes.

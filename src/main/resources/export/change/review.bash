@@ -17,6 +17,6 @@ standing() { crm_simulate -x "$1" | sed -n 's/^ *\* //p'; }
 foresee() { s=$(crm_simulate -R -x "$1" | sed -n '/^Transition Summary:/,$ s/^ *\*/  >/p'); echo "${s:-  nothing}"; }
 
 show_changes() {
-    echo "The push changes these values, whoever has set them. Hidden values may be secrets; before.xml and new.xml have them:"
+    echo "The push changes these values, even if set manually. Hidden ones may be secrets; see before.xml and new.xml:"
     awk -f <(changes_program) <(configuration before.xml) <(configuration new.xml)
 }

@@ -1,7 +1,7 @@
 quorate: 1
 
 design:
-  title: "Three nodes, a patient ring"
+  title: "Three nodes, a long token timeout"
   pacemaker: "2.1"
 
 intentions:

@@ -4,9 +4,9 @@
 #
 #   SECRET_BMC=... bash THIS-FILE setup | build [CIB] | push
 #
-#   setup   forms the cluster on fresh hosts, once. Then put /etc/pacemaker/authkey into the images of the guests
-#   build   builds new.xml from the present configuration, or from a file; changes nothing in the cluster
-#   push    puts new.xml in place, in one step. Look at it before:  pcs -f new.xml config
+#   setup   creates the cluster on new hosts; run it once. Then copy /etc/pacemaker/authkey into the guest images
+#   build   builds new.xml from the current configuration or from a file; changes nothing in the cluster
+#   push    applies new.xml in one step. Review it first:  pcs -f new.xml config
 #
 # While build runs, 'ps' on this node shows the passwords.
 
@@ -41,7 +41,7 @@ build() {
     new stonith create fence-node2 fence_ipmilan pcmk_host_list=node2 ip=10.8.0.2 username=admin password="$SECRET_BMC"
     new resource op remove fence-node2 monitor
 
-    # Virtual machines that are guest nodes
+    # Guest node VMs
     new resource create --no-default-ops vm1 ocf:heartbeat:VirtualDomain config=/etc/libvirt/qemu/vm1.xml
     new resource op remove vm1 monitor
     new cluster node add-guest guest1 vm1 remote-addr=guest1
@@ -58,10 +58,10 @@ build() {
 }
 
 push() {
-    declare -f build | cksum | cmp -s - built || { echo "Not pushed: this script's build is not in new.xml." >&2; exit 1; }
+    declare -f build | cksum | cmp -s - built || { echo "Not pushed: run this script's build first." >&2; exit 1; }
     former=$(mktemp "former-$(date +%Y%m%dT%H%M%S)-XXXX.xml"); pcs cluster cib "$former"
-    echo "The way back, also for what others change after this: pcs cluster cib-push $former --config"
-    echo "That shows no plan. Disable new resources before it, or they get only the default time to stop."
+    echo "To roll back (also undoes later changes by others): pcs cluster cib-push $former --config"
+    echo "That command shows no plan. Disable new resources first, or they get only the default stop timeout."
     pcs cluster cib-push new.xml diff-against=before.xml --wait=600
 }
 

@@ -1,16 +1,17 @@
 #!/usr/bin/env bash
 #
-# The cluster small, for pcs 0.11. --help explains; --plan changes nothing.
+# The cluster small, for pcs 0.11. See --help; --plan changes nothing.
 # Without a terminal, a first build and a plan that only adds are applied without asking.
 #
-# A review ends at the line of dashes. The last N lines are the runner, which is the same for every design.
-# Review it once, and recognise it by its checksum:  tail -n N THIS-FILE | sha256sum
+# To review this script, read up to the line of dashes. The last N lines are the runner, the same for every design.
+# Review the runner once, then compare its checksum:  tail -n N THIS-FILE | sha256sum
 #   SUM
 #
-# Besides the software and files of their services, the machines need before the setup:
+# Before the setup, install the software and files of the services, and prepare the following:
 #   - node1 and node2: pacemaker corosync pcs resource-agents fence-agents; ports 2224/tcp 5405/udp
 #   - remote1: pacemaker-remote pcs resource-agents; ports 2224/tcp 3121/tcp
 #   - guest1: pacemaker-remote pcs resource-agents; ports 2224/tcp 3121/tcp
+# The script reads these secrets from the environment, or asks for them: SECRET_BMC.
 #
 # Errors in the design:
 #   - FEN-01: node1 has no fence device.
@@ -55,7 +56,7 @@ configuration() {
     new cluster node add-remote --no-default-ops remote1 10.9.0.10
     new resource op remove remote1 monitor
 
-    heading 'Virtual machines that are guest nodes'
+    heading 'Guest node VMs'
     new resource create --no-default-ops vm1 ocf:heartbeat:VirtualDomain config=/etc/libvirt/qemu/vm1.xml
     new resource op remove vm1 monitor
     new cluster node add-guest guest1 vm1 remote-addr=guest1

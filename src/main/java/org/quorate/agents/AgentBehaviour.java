@@ -1,14 +1,18 @@
 package org.quorate.agents;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The behaviour of one resource or fence device: its agent's description with its own parameters filled in.
 ///
-/// A value whose parameter is not set, or not known, is left out.
+/// A value whose parameter is not set, or not known, is left out. So is a statement whose condition is not known,
+/// and no later statement counts in its place.
 public final class AgentBehaviour {
 
     private final AgentDescription description;
@@ -19,19 +23,29 @@ public final class AgentBehaviour {
         this.values = values;
     }
 
-    /// Whether a statement gives the trait, or other statements imply it.
+    /// Whether a statement is known to give the trait, or other statements imply it.
     public boolean is(AgentTrait trait) {
+        return has(trait, each -> each.applies(values));
+    }
+
+    /// Whether it has the trait, or that depends on an unknown parameter. Use it where the lack of a trait leads to a finding.
+    public boolean mayBe(AgentTrait trait) {
+        return has(trait, each -> each.mayApply(values));
+    }
+
+    private boolean has(AgentTrait trait, Predicate<AgentStatement> counts) {
         for (AgentStatement statement : description.giving(trait)) {
-            if (statement.applies(values)) {
+            if (counts.test(statement)) {
                 return true;
             }
         }
         return switch (trait) {
-            case ADDRESS -> claims(Asset.ADDRESS);
-            case STORAGE -> claims(Asset.DEVICE) || claims(Asset.POOL);
-            case EXCLUSIVE -> claims(Asset.ADDRESS) || claims(Asset.DEVICE) || claims(Asset.POOL) || is(AgentTrait.MACHINE);
-            case INDEPENDENT -> is(AgentTrait.MACHINE);
-            case PER_NODE -> is(AgentTrait.NEEDED_EVERYWHERE);
+            case ADDRESS -> claims(Asset.ADDRESS, counts);
+            case STORAGE -> claims(Asset.DEVICE, counts) || claims(Asset.POOL, counts);
+            case EXCLUSIVE -> claims(Asset.ADDRESS, counts) || claims(Asset.DEVICE, counts) || claims(Asset.POOL, counts)
+                    || has(AgentTrait.MACHINE, counts);
+            case INDEPENDENT -> has(AgentTrait.MACHINE, counts);
+            case PER_NODE -> has(AgentTrait.NEEDED_EVERYWHERE, counts);
             case WATCHER -> value(Verb.RUNS).filter(AgentDescriptions::isWatchingProgram).isPresent();
             default -> false;
         };
@@ -39,7 +53,20 @@ public final class AgentBehaviour {
 
     /// Whether it owns an object of a kind, whether or not the object's name is known.
     public boolean claims(Asset kind) {
-        return !description.all(Verb.OWNS).isEmpty() && about(Verb.OWNS, Verb.word(kind)).findAny().isPresent();
+        return claims(kind, each -> each.applies(values));
+    }
+
+    private boolean claims(Asset kind, Predicate<AgentStatement> counts) {
+        return !description.all(Verb.OWNS).isEmpty() && about(Verb.OWNS, Verb.word(kind)).anyMatch(counts);
+    }
+
+    /// Evaluates every condition, also those that no question has needed yet.
+    ///
+    /// @throws CostlyPatternException if a pattern exceeds its budget
+    public void tryConditions() {
+        description.all().flatMap(each -> each.conditions().stream()).forEach(condition -> {
+            var _ = condition.holds(values) || condition.fails(values);
+        });
     }
 
     /// The objects that no other resource may have.
@@ -60,26 +87,35 @@ public final class AgentBehaviour {
 
     private Stream<String> assets(Verb verb, Asset kind) {
         return description.all(verb).isEmpty() ? Stream.empty()
-                : about(verb, Verb.word(kind)).flatMap(each -> rest(each).stream()).map(name -> name.strip().replaceFirst("/+$", ""))
+                : about(verb, Verb.word(kind)).filter(each -> each.applies(values)).flatMap(each -> rest(each).stream())
+                        .map(name -> name.strip().replaceFirst("/+$", ""))
                         .filter(name -> !name.isEmpty());
     }
 
     /// The node attributes that it sets while all is well, with their values.
     public Map<String, String> attributes() {
         Map<String, String> attributes = new LinkedHashMap<>();
-        applying(Verb.SETS).forEach(each -> values.fill(each.words().subList(0, 1))
-                .ifPresent(name -> rest(each).ifPresent(value -> attributes.putIfAbsent(name, value))));
+        Set<String> unknown = new HashSet<>();
+        for (AgentStatement each : description.all(Verb.SETS)) {
+            values.fill(each.words().subList(0, 1)).filter(name -> each.mayApply(values) && !unknown.contains(name)).ifPresent(name -> {
+                if (each.applies(values)) {
+                    rest(each).ifPresent(value -> attributes.putIfAbsent(name, value));
+                } else {
+                    unknown.add(name);
+                }
+            });
+        }
         return attributes;
     }
 
     /// The text of the first statement with a verb.
     public Optional<String> value(Verb verb) {
-        return applying(verb).flatMap(each -> values.fill(each.words()).stream()).findFirst();
+        return leading(description.all(verb).stream()).flatMap(each -> values.fill(each.words()).stream()).findFirst();
     }
 
     /// The rest of the first statement that begins with a verb and a word: `150` of `score promoted 150`.
     public Optional<String> value(Verb verb, String word) {
-        return about(verb, word).flatMap(each -> rest(each).stream()).findFirst();
+        return leading(about(verb, word)).flatMap(each -> rest(each).stream()).findFirst();
     }
 
     /// The words of all statements with a verb, as they are written.
@@ -87,12 +123,24 @@ public final class AgentBehaviour {
         return applying(verb).flatMap(each -> each.words().stream()).toList();
     }
 
+    /// The description of the ports that a fence agent accepts, if this port is not one of them.
+    public Optional<String> plugInsteadOf(String port) {
+        return leading(description.all(Verb.PLUG).stream()).findFirst()
+                .filter(each -> !AgentPattern.of(each.words().getFirst()).matches(port, values.agent()))
+                .map(each -> String.join(" ", each.words().subList(1, each.words().size())));
+    }
+
     private Optional<String> rest(AgentStatement statement) {
         return values.fill(statement.words().subList(1, statement.words().size()));
     }
 
     private Stream<AgentStatement> about(Verb verb, String word) {
-        return applying(verb).filter(each -> each.words().getFirst().equals(word));
+        return description.all(verb).stream().filter(each -> each.words().getFirst().equals(word));
+    }
+
+    /// The statements that apply, up to the first one of which that is not known.
+    private Stream<AgentStatement> leading(Stream<AgentStatement> statements) {
+        return statements.filter(each -> each.mayApply(values)).takeWhile(each -> each.applies(values));
     }
 
     private Stream<AgentStatement> applying(Verb verb) {

@@ -5,17 +5,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.quorate.model.NvSet;
+import java.util.stream.Stream;
+import org.quorate.model.AgentName;
 import org.quorate.model.Primitive;
 
 /// The catalogue's statements about one agent, before a resource's parameters are filled in.
 public final class AgentDescription {
 
+    private final AgentName agent;
     private final Map<Verb, List<AgentStatement>> statements;
     private final Map<AgentTrait, List<AgentStatement>> traits = new EnumMap<>(AgentTrait.class);
 
-    AgentDescription(List<AgentStatement> all) {
+    AgentDescription(AgentName agent, List<AgentStatement> all) {
+        this.agent = agent;
         statements = all.stream().collect(Collectors.groupingBy(AgentStatement::verb));
         for (AgentTrait trait : AgentTrait.values()) {
             String word = Verb.word(trait);
@@ -25,18 +29,30 @@ public final class AgentDescription {
 
     /// Applies the description to a resource.
     public AgentBehaviour of(Primitive primitive) {
-        return new AgentBehaviour(this, new ResourceValues(primitive.name(), primitive::parameter,
-                name -> primitive.parameter(name).isEmpty() && NvSet.names(primitive.instanceAttributes(), name)));
+        Function<String, Optional<String>> known = name -> primitive.parameter(name).filter(AgentDescription::isVisible);
+        return new AgentBehaviour(this, new ResourceValues(agent, primitive.name(), known, name -> known.apply(name).isPresent() ? List.of()
+                : primitive.instanceAttributes().stream().flatMap(set -> set.pairs().stream()).filter(pair -> pair.name().equals(name))
+                        .map(pair -> pair.text().filter(AgentDescription::isVisible)).toList()));
+    }
+
+    private static boolean isVisible(String text) {
+        return !SecretParameters.isKeptOutside(text);
     }
 
     /// Applies the description to a resource that is given by its id and its parameters.
     public AgentBehaviour of(String id, Function<String, Optional<String>> parameters) {
-        return new AgentBehaviour(this, new ResourceValues(id, parameters, _ -> false));
+        return of(id, parameters, _ -> false);
+    }
+
+    /// The same where some texts are placeholders for secrets.
+    public AgentBehaviour of(String id, Function<String, Optional<String>> parameters, Predicate<String> isSecret) {
+        return new AgentBehaviour(this, new ResourceValues(agent, id, name -> parameters.apply(name).filter(isSecret.negate()),
+                name -> parameters.apply(name).filter(isSecret).isPresent() ? List.of(Optional.empty()) : List.of()));
     }
 
     /// Applies the description to a resource without parameters.
     public AgentBehaviour byDefault() {
-        return new AgentBehaviour(this, ResourceValues.NONE);
+        return of("", _ -> Optional.empty());
     }
 
     /// The words by which people mean this agent before others that have them in their names or texts.
@@ -44,8 +60,19 @@ public final class AgentDescription {
         return byDefault().value(Verb.CALLED).map(words -> List.of(words.split(", ", -1))).orElse(List.of());
     }
 
+    /// The parameter that names an object which the agent owns, whatever the conditions of the statement.
+    public Optional<String> parameterOwning(Asset kind) {
+        return all(Verb.OWNS).stream().map(AgentStatement::words).filter(words -> words.getFirst().equals(Verb.word(kind)))
+                .map(words -> words.get(1)).filter(word -> word.matches("\\{[\\w-]+}")).map(word -> word.substring(1, word.length() - 1))
+                .findFirst();
+    }
+
     List<AgentStatement> all(Verb verb) {
         return statements.getOrDefault(verb, List.of());
+    }
+
+    Stream<AgentStatement> all() {
+        return statements.values().stream().flatMap(List::stream);
     }
 
     List<AgentStatement> giving(AgentTrait trait) {

@@ -29,13 +29,13 @@ public final class AgentDescriptions {
 
     /// @param name    a type, a full agent name, `/PATTERN/` for programs or `stonith:/PATTERN/` for fence agents
     /// @param pattern of the last two forms
-    private record Line(String name, Optional<Pattern> pattern, List<AgentStatement> statements) {
+    private record Line(String name, Optional<AgentPattern> pattern, List<AgentStatement> statements) {
 
         static Stream<Line> parse(String names, String text) {
             List<AgentStatement> statements = AgentStatement.parseAll(text);
             return Stream.of(names.split(", ", -1)).map(String::strip).map(name -> new Line(name,
                     name.endsWith("/") && name.indexOf('/') < name.length() - 1
-                            ? Optional.of(AgentStatement.pattern(name.substring(name.indexOf('/') + 1, name.length() - 1)))
+                            ? Optional.of(AgentPattern.of(name.substring(name.indexOf('/') + 1, name.length() - 1)))
                             : Optional.empty(),
                     statements));
         }
@@ -44,7 +44,7 @@ public final class AgentDescriptions {
         boolean describes(AgentName agent, String fullName, String program) {
             boolean isFence = agent.standard().equals(STONITH);
             if (pattern.isPresent()) {
-                return name.startsWith(STONITH) == isFence && pattern.get().matcher(isFence ? agent.type() : program).matches();
+                return name.startsWith(STONITH) == isFence && pattern.get().matches(isFence ? agent.type() : program, agent);
             }
             return name.equals(fullName) || (name.equals(agent.type()) && (isFence || agent.standard().equals("ocf")));
         }
@@ -96,7 +96,7 @@ public final class AgentDescriptions {
 
     /// An agent that the catalogue does not have gets a description without statements.
     public AgentDescription describe(AgentName agent) {
-        return descriptions.computeIfAbsent(agent, _ -> new AgentDescription(statements(agent)));
+        return descriptions.computeIfAbsent(agent, _ -> new AgentDescription(agent, statements(agent)));
     }
 
     private List<AgentStatement> statements(AgentName agent) {

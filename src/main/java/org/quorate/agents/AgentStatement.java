@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import org.quorate.model.CibBoolean;
 
 /// One fact about an agent: a verb, its words, and the conditions under which it applies.
@@ -15,11 +14,26 @@ record AgentStatement(Verb verb, List<String> words, List<Condition> conditions)
     private static final Pattern SPACES = Pattern.compile("\\s+");
 
     /// `if NAME=PATTERN`, `if NAME` for a Boolean, or the same with `unless`.
-    record Condition(boolean expected, String parameter, Optional<Pattern> pattern) {
+    record Condition(boolean expected, String parameter, Optional<AgentPattern> pattern) {
 
+        /// Whether it holds for each value that the parameter can have.
         boolean holds(ResourceValues values) {
-            return expected == values.value(parameter)
-                    .filter(value -> pattern.map(form -> form.matcher(value).matches()).orElseGet(() -> CibBoolean.isTrue(value)))
+            return isAlways(expected, values);
+        }
+
+        /// Whether it fails for each value that the parameter can have. With a secret, it neither holds nor fails.
+        boolean fails(ResourceValues values) {
+            return isAlways(!expected, values);
+        }
+
+        private boolean isAlways(boolean outcome, ResourceValues values) {
+            return matches(values.value(parameter), values) == outcome && values.hidden().apply(parameter).stream()
+                    .allMatch(value -> value.isPresent() && matches(value, values) == outcome);
+        }
+
+        private boolean matches(Optional<String> value, ResourceValues values) {
+            return value.filter(text -> !text.isEmpty())
+                    .filter(text -> pattern.map(form -> form.matches(text, values.agent())).orElseGet(() -> CibBoolean.isTrue(text)))
                     .isPresent();
         }
     }
@@ -52,7 +66,7 @@ record AgentStatement(Verb verb, List<String> words, List<Condition> conditions)
             case IS -> words.forEach(word -> require(word, verb.choices()));
             case CUTS, CLOUD -> require(String.join(" ", words), verb.choices());
             case OWNS, PROVIDES, USES, SCORE -> require(words.getFirst(), verb.choices());
-            case PLUG -> pattern(words.getFirst());
+            case PLUG -> AgentPattern.of(words.getFirst());
             default -> {
             }
         }
@@ -69,7 +83,7 @@ record AgentStatement(Verb verb, List<String> words, List<Condition> conditions)
             }
             String[] sides = words.get(i + 1).split("=", 2);
             conditions.add(new Condition(words.get(i).equals("if"), sides[0],
-                    sides.length == 1 ? Optional.empty() : Optional.of(pattern(sides[1]))));
+                    sides.length == 1 ? Optional.empty() : Optional.of(AgentPattern.of(sides[1]))));
         }
         return List.copyOf(conditions);
     }
@@ -78,20 +92,23 @@ record AgentStatement(Verb verb, List<String> words, List<Condition> conditions)
         return word.equals("if") || word.equals("unless");
     }
 
-    static Pattern pattern(String text) {
-        try {
-            return Pattern.compile(text);
-        } catch (PatternSyntaxException wrong) {
-            throw new IllegalArgumentException("%s is not a regular expression: %s.".formatted(text, wrong.getDescription()), wrong);
-        }
-    }
-
     static void require(String word, List<String> choices) {
         if (!choices.contains(word)) {
             throw new IllegalArgumentException("\"%s\" is not valid here. Use one of: %s.".formatted(word, String.join(", ", choices)));
         }
     }
 
+    /// Whether it applies, or that is not known.
+    boolean mayApply(ResourceValues values) {
+        for (Condition condition : conditions) {
+            if (condition.fails(values)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Whether it is known to apply.
     boolean applies(ResourceValues values) {
         for (Condition condition : conditions) {
             if (!condition.holds(values)) {

@@ -19,8 +19,8 @@ public record CorosyncOption(String name, String takes, String absent, String ve
 
     /// All of it, for people.
     public String help() {
-        String only = version.isEmpty() ? "" : " Only in corosync " + version + ".";
-        return "%s Takes: %s.%s%s".formatted(meaning, takes, absent.isEmpty() ? "" : " Default: " + absent + ".", only);
+        String only = version.isEmpty() ? "" : " Only in Corosync " + version + ".";
+        return "%s Values: %s.%s%s".formatted(meaning, takes, absent.isEmpty() ? "" : " Default: " + absent + ".", only);
     }
 
     boolean isNamed(String text) {

@@ -102,14 +102,14 @@ final class MetadataXml {
                 describing = false;
                 end(xml.getLocalName());
             } else if (event == XMLStreamConstants.ENTITY_REFERENCE || event == XMLStreamConstants.DTD) {
-                throw new XMLStreamException("entities are not read");
+                throw new XMLStreamException("XML entities are not supported");
             }
         } while (depth > 0);
     }
 
     private void start(int depth) throws XMLStreamException {
         if (depth > DEEPEST || parameters.size() > MOST_PARAMETERS || actions.size() > MOST_PARAMETERS) {
-            throw new XMLStreamException("more than any agent has");
+            throw new XMLStreamException("the metadata exceeds the size limit");
         }
         switch (xml.getLocalName()) {
             case "resource-agent" -> text = shortened(attribute(xml, "shortdesc").orElse(""));

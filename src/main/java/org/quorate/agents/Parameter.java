@@ -66,6 +66,11 @@ public record Parameter(String name, ParameterType type, List<String> choices, O
         return new Parameter(name, type, choices, preset, true, unique, deprecated, obsoletes, releases, text);
     }
 
+    /// The same parameter where another one can take its place.
+    public Parameter asOptional() {
+        return new Parameter(name, type, choices, preset, false, unique, deprecated, obsoletes, releases, text);
+    }
+
     Parameter withText(String newText) {
         return new Parameter(name, type, choices, preset, required, unique, deprecated, obsoletes, releases, newText);
     }

@@ -3,17 +3,17 @@ package org.quorate.agents;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.model.AgentName;
 import org.quorate.model.Numbers;
 
-/// The id and parameters of one resource, which fill the placeholders of statements.
+/// The agent, id and parameters of one resource, which fill the placeholders of statements.
 ///
-/// @param isHidden whether a parameter is set to a value that is not known, such as a secret. Its default does not apply.
-record ResourceValues(String id, Function<String, Optional<String>> parameters, Predicate<String> isHidden) {
-
-    static final ResourceValues NONE = new ResourceValues("", _ -> Optional.empty(), _ -> false);
+/// @param hidden the values of a parameter that is set and has no single known value: an empty one for a secret, and those that
+///               depend on a rule. The default of such a parameter does not apply.
+record ResourceValues(AgentName agent, String id, Function<String, Optional<String>> parameters,
+        Function<String, List<Optional<String>>> hidden) {
 
     /// `{NAME=DEFAULT|FILTER}`
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([\\w-]+)(?:=([^|{}]*))?(?:\\|(\\w+))?}");
@@ -60,7 +60,7 @@ record ResourceValues(String id, Function<String, Optional<String>> parameters, 
             Optional<String> value = name.equals("id") ? Optional.of(id)
                     : value(name).flatMap(given -> filter.isPresent() ? filtered(given, filter.get()) : Optional.of(given))
                             .filter(given -> !isNumeric || Numbers.integer(given).isPresent())
-                            .or(() -> preset.filter(_ -> !isHidden.test(name)));
+                            .or(() -> preset.filter(_ -> hidden.apply(name).isEmpty()));
             if (value.isEmpty()) {
                 return value;
             }

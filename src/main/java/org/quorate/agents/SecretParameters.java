@@ -84,4 +84,9 @@ public final class SecretParameters {
     static boolean isOpen(String text) {
         return !text.startsWith("/") && !text.startsWith("$") && !text.startsWith("QUORATE-SECRET(") && !text.matches("[*x]{3,}");
     }
+
+    /// Whether a value is the marker that cibsecret leaves in the CIB.
+    public static boolean isKeptOutside(String text) {
+        return text.startsWith("lrm://");
+    }
 }

@@ -21,11 +21,11 @@ public final class AgentDemand {
     private static final String IPV6 = ".*:.*";
     private static final String MEMBERS = "wsrep_cluster_address";
     private static final String REPLICATING = "a?sync";
-    private static final String NO_INSTANCE = "The agent finds no such instance of SAP.";
+    private static final String NO_INSTANCE = "The agent cannot find the SAP instance.";
     private static final int LONGEST_LABEL = 15;
 
-    private static final AgentDemand ROLES = start("a promotable clone around it", AgentSetting::lacksRoles);
-    private static final AgentDemand GCOMM = form(MEMBERS, "(?s)\\s*gcomm://.*", "an address that begins with gcomm://");
+    private static final AgentDemand ROLES = start("a promotable clone", AgentSetting::lacksRoles);
+    private static final AgentDemand GCOMM = form(MEMBERS, "(?s)\\s*gcomm://.*", "an address that starts with gcomm://");
     private static final AgentDemand ISCSI = oneOf("implementation", "iet", "tgt", "lio", "lio-t", "scst");
     private static final AgentDemand ONE_A_NODE = start("clone-node-max=1", it -> it.cloneHas("clone-node-max", SEVERAL));
     private static final AgentDemand ONE_PROMOTED = start("promoted-max=1", it -> it.promoted() > 1);
@@ -79,31 +79,32 @@ public final class AgentDemand {
     private static List<AgentDemand> of(String agent) {
         return switch (agent) {
             case "IPaddr2" -> address();
-            case "IPsrcaddr" -> List.of(form("destination", ".*/.*", "a network with its length"));
+            case "IPsrcaddr" -> List.of(form("destination", ".*/.*", "a network with a prefix length"));
             case "Route" -> List.of(ONE_A_NODE, start("device or gateway", it -> it.lacks("device") && it.lacks("gateway")));
             case "portblock" -> List.of(oneOf("protocol", "tcp", "udp"), oneOf("action", "block", "unblock"),
                     start("action=unblock for tickle_dir and reset_local_on_unblock_stop",
                             it -> it.is("action", "block") && (it.has("tickle_dir") || it.isOn("reset_local_on_unblock_stop"))));
-            case "ethmonitor" -> List.of(form("interface", "[^:]*", "a name without a label"), number("multiplier"),
+            case "ethmonitor" -> List.of(form("interface", "[^:]*", "an interface name without a label"), number("multiplier"),
                     number("repeat_count"), number("repeat_interval"), number("pktcnt_timeout"), number("arping_timeout"));
-            case "ping" -> List.of(form("host_list", "[^,;]*", "names with spaces between them")
-                    .orElse("What a comma joins is taken for one name, which never answers."));
+            case "ping" -> List.of(form("host_list", "[^,;]*", "a space-separated list")
+                    .orElse("The agent treats comma-separated hosts as one host name, which never answers."));
             case "azure-lb" -> List.of(number("port"));
-            case "Filesystem" -> List.of(start("a cluster or network file system in a clone",
+            case "Filesystem" -> List.of(start("a cluster or network file system when cloned",
                     it -> it.isCloned() && it.is("fstype", "ext3|ext4|reiserfs|xfs|jfs") && it.isOff("force_clones")),
-                    value("device", "server:/path as device for NFS", it -> it.is("fstype", "nfs4?") && it.isOther("device", ".*:.*")));
+                    value("device", "device in the form server:/path for NFS", it -> it.is("fstype", "nfs4?") && it.isOther("device",
+                            ".*:.*")));
             case "drbd" -> List.of(ONE_A_NODE, form("drbd_resource", "[-%+./0-9:=@A-Z_a-z]+", "the name of a DRBD resource"),
-                    start("promoted-max=2 at most", it -> it.promoted() > 2));
-            case "LVM" -> List.of(start("exclusive=false in a clone", it -> it.isCloned() && it.isOn("exclusive")));
+                    start("a promoted-max of at most 2", it -> it.promoted() > 2));
+            case "LVM" -> List.of(start("exclusive=false when cloned", it -> it.isCloned() && it.isOn("exclusive")));
             case "LVM-activate" -> List.of(oneOf("vg_access_mode", "lvmlockd", "clvmd", "system_id", "tagging"),
                     oneOf("activation_mode", "exclusive", "shared"), form("vgname", "[^/]*", "a name without a path"));
-            case "Raid1" -> List.of(start("force_clones in a clone, which is safe for clustered arrays only",
+            case "Raid1" -> List.of(start("force_clones when cloned, which is safe only for clustered arrays",
                     it -> it.isCloned() && it.isOff("force_clones")));
-            case "mdraid" -> List.of(form("md_dev", "/dev/\\S+", "one path below /dev"));
-            case "nfsserver" -> List.of(start("to stand outside of a clone for nfs_shared_infodir",
+            case "mdraid" -> List.of(form("md_dev", "/dev/\\S+", "a single path under /dev"));
+            case "nfsserver" -> List.of(start("an uncloned resource when nfs_shared_infodir is set",
                     it -> it.isCloned() && it.has("nfs_shared_infodir")));
             case "exportfs" -> List.of(form("fsid", "[^,]*", "a value without a comma"),
-                    value("fsid", "a whole number as fsid for several directories",
+                    value("fsid", "an integer fsid when exporting several directories",
                             it -> it.is("directory", "/\\S*(\\s+/\\S*)+") && it.isOther("fsid", NUMBER)));
             case "iSCSITarget" -> List.of(ISCSI);
             case "iSCSILogicalUnit" -> List.of(ISCSI,
@@ -113,29 +114,29 @@ public final class AgentDemand {
             case "pgsqlms" -> List.of(ONE_PROMOTED);
             case "mariadb" -> List.of(ROLES);
             case "SAPHana", "SAPHanaController", "SAPHanaTopology" -> List.of(
-                    form("SID", SID, "three capitals or digits").orElse(NO_INSTANCE),
+                    form("SID", SID, "three upper-case letters or digits").orElse(NO_INSTANCE),
                     form("InstanceNumber", "\\d\\d", "two digits").orElse(NO_INSTANCE));
-            case "galera" -> List.of(ROLES.orElse("The database runs only where it is promoted."),
-                    GCOMM.orElse("The first node is promoted, and no other can join it.").promoting(1));
-            case "garbd" -> List.of(GCOMM, form(MEMBERS, "([^,]+:\\d+ *,?)+", "addresses that all have a port"));
+            case "galera" -> List.of(ROLES.orElse("The database runs only on promoted instances."),
+                    GCOMM.orElse("The first node is promoted, but no other node can join it.").promoting(1));
+            case "garbd" -> List.of(GCOMM, form(MEMBERS, "([^,]+:\\d+ *,?)+", "a list of addresses with ports"));
             case "conntrackd" -> List.of(ROLES, ONE_A_NODE, ONE_PROMOTED);
             case "SAPInstance" -> List.of(start("ERS_InstanceName in a promotable clone",
                     it -> it.isPromotable() && it.lacks("ERS_InstanceName")),
-                    form("InstanceName", SID + "_[A-Z][^_]*\\d\\d_.+", "the name of the profile, SID_INSTANCE_HOST,").orElse(NO_INSTANCE));
+                    form("InstanceName", SID + "_[A-Z][^_]*\\d\\d_.+", "a profile name (SID_INSTANCE_HOST)").orElse(NO_INSTANCE));
             case "VirtualDomain" -> List.of(number("migration_speed"), number("migration_downtime"),
-                    start("force_stop or snapshot, not both", it -> it.isOn("force_stop") && it.has("snapshot")),
-                    start("backingfile for stateless", it -> it.isOn("stateless") && it.lacks("backingfile")));
+                    start("either force_stop or snapshot, not both", it -> it.isOn("force_stop") && it.has("snapshot")),
+                    start("backingfile when stateless is set", it -> it.isOn("stateless") && it.lacks("backingfile")));
             default -> List.of();
         };
     }
 
     private static List<AgentDemand> address() {
         return List.of(number("arp_interval"), number("arp_count"),
-                value("ip", "the address alone as ip, and its length as cidr_netmask", it -> it.is("ip", ".+/\\d+")),
-                value("ip", "an address and not a name as ip", it -> it.is("ip", "[A-Za-z][A-Za-z0-9.-]*")),
-                value("cidr_netmask", "1 to 32 or a dotted mask as cidr_netmask",
+                value("ip", "ip to be a plain address, with the prefix length in cidr_netmask", it -> it.is("ip", ".+/\\d+")),
+                value("ip", "ip to be an IP address, not a host name", it -> it.is("ip", "[A-Za-z][A-Za-z0-9.-]*")),
+                value("cidr_netmask", "cidr_netmask to be 1 to 32 or a dotted mask",
                         it -> it.is("ip", IPV4) && it.isOther("cidr_netmask", " *(0*([1-9]|[12]\\d|3[0-2])|\\d+(\\.\\d+){3}) *")),
-                value("cidr_netmask", "1 to 128 as cidr_netmask",
+                value("cidr_netmask", "cidr_netmask to be 1 to 128",
                         it -> it.is("ip", IPV6) && it.isOther("cidr_netmask", " *(0*([1-9]\\d?|1[01]\\d|12[0-8])|\\d+(\\.\\d+){3}) *")),
                 start("nic for a link-local address", it -> it.is("ip", "(?i)fe80::.*") && it.lacks("nic")),
                 start("an IPv4 address for lvs_support", it -> it.is("ip", IPV6) && it.isOn("lvs_support")),
@@ -147,16 +148,16 @@ public final class AgentDemand {
 
     private static List<AgentDemand> postgres() {
         return List.of(oneOf("rep_mode", "none", "async", "sync", "slave"),
-                ONE_PROMOTED.orElse("PostgreSQL has one primary."),
-                start("master_ip to replicate", it -> it.is("rep_mode", REPLICATING + "|slave") && it.lacks("master_ip")),
-                start("node_list to replicate", it -> it.is("rep_mode", REPLICATING) && it.lacks("node_list")),
-                start("a promotable clone around it to replicate", it -> it.is("rep_mode", REPLICATING) && it.lacksRoles()),
-                start("to stand outside of a promotable clone for rep_mode=slave", it -> it.is("rep_mode", "slave") && it.isPromotable()),
+                ONE_PROMOTED.orElse("PostgreSQL supports only one primary."),
+                start("master_ip for replication", it -> it.is("rep_mode", REPLICATING + "|slave") && it.lacks("master_ip")),
+                start("node_list for replication", it -> it.is("rep_mode", REPLICATING) && it.lacks("node_list")),
+                start("a promotable clone for replication", it -> it.is("rep_mode", REPLICATING) && it.lacksRoles()),
+                start("a resource that is not promotable when rep_mode=slave", it -> it.is("rep_mode", "slave") && it.isPromotable()),
                 start("rep_mode=sync or async in a promotable clone",
                         it -> it.isPromotable() && (it.lacks("rep_mode") || it.is("rep_mode", "none")))
-                        .orElse("Each node runs a database of its own, and none can be promoted.").promoting(0),
-                start("monitor_user for monitor_password", it -> it.has("monitor_password") && it.lacks("monitor_user")),
-                form("replication_slot_name", "[a-z0-9_]+", "small letters, digits and underscores"));
+                        .orElse("Each node runs an independent database, and none can be promoted.").promoting(0),
+                start("monitor_user when monitor_password is set", it -> it.has("monitor_password") && it.lacks("monitor_user")),
+                form("replication_slot_name", "[a-z0-9_]+", "only lower-case letters, digits and underscores"));
     }
 
     private AgentDemand orElse(String consequence) {
@@ -172,7 +173,7 @@ public final class AgentDemand {
     }
 
     private static AgentDemand form(String parameter, String pattern, String words) {
-        return value(parameter, words + " as " + parameter, it -> it.isOther(parameter, pattern));
+        return value(parameter, parameter + " to be " + words, it -> it.isOther(parameter, pattern));
     }
 
     private static AgentDemand value(String parameter, String text, Predicate<AgentSetting> broken) {
@@ -180,7 +181,7 @@ public final class AgentDemand {
     }
 
     private static AgentDemand number(String parameter) {
-        return form(parameter, NUMBER, "a whole number");
+        return form(parameter, NUMBER, "an integer");
     }
 
     private static AgentDemand oneOf(String parameter, String... values) {

@@ -48,7 +48,7 @@ public final class AgentValues {
         Optional<String> expected = switch (parameter.type()) {
             case BOOLEAN ->
                     Optional.of("true or false").filter(_ -> !value.matches(FALSE) && !value.matches(isScript ? AgentSetting.TRUE : FLAG));
-            case INTEGER -> Optional.of("a whole number").filter(_ -> !primitive.isFenceDevice() && !value.matches("\\s*[+-]?\\d+\\s*"));
+            case INTEGER -> Optional.of("an integer").filter(_ -> !primitive.isFenceDevice() && !value.matches("\\s*[+-]?\\d+\\s*"));
             case SELECT -> Optional.of("one of " + String.join(", ", parameter.choices())).filter(_ -> !parameter.choices().isEmpty()
                     && parameter.choices().stream().noneMatch(value.strip()::equalsIgnoreCase) && !FenceValues.judges(parameter.name()));
             default -> Optional.empty();

@@ -130,7 +130,7 @@ public final class Capacity {
     /// Names the virtual machines whose demand is not known; empty: there is none.
     public Optional<String> unsizedText() {
         return Optional.of(unsized()).filter(vms -> !vms.isEmpty())
-                .map(vms -> "The size of %s is not known.".formatted(Names.listed(vms.stream().map(Primitive::name).toList(), 3)));
+                .map(vms -> "The size of %s is unknown.".formatted(Names.listed(vms.stream().map(Primitive::name).toList(), 3)));
     }
 
     /// The virtual machines and services that find no place on these nodes when each takes the first node with room, those of high

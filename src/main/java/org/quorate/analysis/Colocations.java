@@ -32,6 +32,8 @@ public final class Colocations {
     private final Map<String, String> leaders = new HashMap<>();
     /// with what each set of tied resources has to run, by their leaders
     private final Map<String, List<String>> followed = new HashMap<>();
+    /// the same for colocations of any positive score
+    private final Map<String, List<String>> preferred = new HashMap<>();
 
     private final Map<String, List<Bond>> bonds = new HashMap<>();
 
@@ -61,6 +63,9 @@ public final class Colocations {
                 .resource(), each.with()));
         all.stream().filter(each -> each.weight() >= Score.LIMIT && each.nodeAttribute().isEmpty())
                 .forEach(each -> colocations.followed.computeIfAbsent(colocations.unit(resources, each.resource()), _ -> new ArrayList<>())
+                        .add(colocations.unit(resources, each.with())));
+        all.stream().filter(each -> each.weight() > 0)
+                .forEach(each -> colocations.preferred.computeIfAbsent(colocations.unit(resources, each.resource()), _ -> new ArrayList<>())
                         .add(colocations.unit(resources, each.with())));
         all.stream().filter(each -> Math.abs(each.weight()) >= Score.LIMIT && each.nodeAttribute().isEmpty() && each.role().stream().allMatch("Started"::equalsIgnoreCase))
                 .filter(each -> each.weight() > 0 || each.withRole().stream().allMatch("Started"::equalsIgnoreCase))
@@ -104,10 +109,19 @@ public final class Colocations {
 
     /// Whether one outermost resource runs only where another does: directly or in a chain, which may go through instances of clones.
     public boolean follows(Resource resource, Resource with) {
+        return reaches(followed, resource, with);
+    }
+
+    /// The same as [#follows], but any positive score counts.
+    boolean prefers(Resource resource, Resource with) {
+        return reaches(preferred, resource, with);
+    }
+
+    private boolean reaches(Map<String, List<String>> next, Resource resource, Resource with) {
         Set<String> reached = new HashSet<>(Set.of(leader(resource.name())));
         Deque<String> open = new ArrayDeque<>(reached);
         while (!open.isEmpty()) {
-            followed.getOrDefault(open.remove(), List.of()).stream().filter(reached::add).forEach(open::add);
+            next.getOrDefault(open.remove(), List.of()).stream().filter(reached::add).forEach(open::add);
         }
         return reached.contains(leader(with.name()));
     }

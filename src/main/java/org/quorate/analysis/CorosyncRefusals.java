@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
 import org.quorate.model.Numbers;
-import org.quorate.text.Names;
 
 /// Options that corosync can read each by itself, and with which it does not start all the same.
 ///
@@ -45,14 +44,14 @@ public final class CorosyncRefusals {
 
     private Stream<Refusal> version() {
         return when(corosync.leavesOut("totem.version", "2") || OTHER_VERSION.matcher(corosync.layout()).find(),
-                "version", "totem does not say version: 2");
+                "version", "the totem section must contain version: 2");
     }
 
     private Stream<Refusal> names() {
         return facts.topology().all(ClusterNode.class).filter(_ -> facts.links().isKnet() && facts.links().count() > 1)
                 .filter(node -> Links.countOf(node) > 1 && corosync.leavesOut("name", node.name()))
                 .limit(1).map(node -> new Refusal("name",
-                        "with several links each node needs a name, and %s has none".formatted(node.name())));
+                        "%s has no name, which every node needs when there are several links".formatted(node.name())));
     }
 
     private Stream<Refusal> times() {
@@ -73,7 +72,7 @@ public final class CorosyncRefusals {
         return facts.topology().all(ClusterNode.class).flatMap(node -> node.addresses().stream()).filter(Addresses::isNumeric)
                 .filter(address -> version.equals(address.contains(":") ? "ipv4" : "ipv6")).limit(1)
                 .map(address -> new Refusal("ip_version",
-                        "ip_version is %s, and a node has the address %s".formatted(version, address)));
+                        "ip_version is %s, but a node has the address %s".formatted(version, address)));
     }
 
     /// Where no address is written, corosync makes one of the cluster's name.
@@ -84,7 +83,7 @@ public final class CorosyncRefusals {
                 && corosync.links().stream().map(Corosync.Link::options)
                         .noneMatch(options -> options.containsKey("mcastaddr") || "yes".equals(options.get("broadcast"))),
                 "mcastaddr",
-                "the transport udp needs a multicast address, and there is neither mcastaddr nor a cluster_name to make one of");
+                "the udp transport needs mcastaddr or cluster_name for its multicast address, but neither is set");
     }
 
     private Stream<Refusal> link(Corosync.Link link) {
@@ -93,22 +92,23 @@ public final class CorosyncRefusals {
         int place = corosync.links().indexOf(link);
         return Stream.of(
                 when(!isMulticast && Numbers.integer(link.options().get("ttl")).filter(ttl -> ttl != 1).isPresent(),
-                        "ttl", "link %d has a ttl, which only the transport udp takes".formatted(link.number())),
+                        "ttl", "link %d sets ttl, which only the udp transport supports".formatted(link.number())),
                 Stream.ofNullable(link.options().get("mcastaddr"))
                         .filter(address -> isMulticast && !"yes".equals(link.options().get("broadcast"))
                                 && Addresses.isIn(address, address.contains(":") ? "ff00::/8" : "224.0.0.0/4").equals(Optional.of(false)))
-                        .map(address -> new Refusal("mcastaddr", "mcastaddr %s is no multicast address".formatted(address))),
+                        .map(address -> new Refusal("mcastaddr", "mcastaddr %s is not a multicast address".formatted(address))),
                 when(facts.links().isKnet() && !corosync.layout().isEmpty() && place > 0 && !nodes.isEmpty()
                         && nodes.stream().allMatch(node -> node.addresses().size() > place && node.addresses().get(place).isEmpty()),
-                        "linknumber", "link %d has an interface section, and no node has an address on it".formatted(link.number())))
+                        "linknumber", "link %d has an interface section, but no node has an address on that link".formatted(link.number())))
                 .flatMap(each -> each);
     }
 
     private Stream<Refusal> logging() {
         return corosync.logging().entrySet().stream().flatMap(option -> Stream.ofNullable(LOGGING.get(option.getKey()))
                 .filter(words -> !words.contains(option.getValue()))
-                .map(words -> new Refusal(option.getKey(), "%s in logging is \"%s\", and none of %s".formatted(option.getKey(),
-                        option.getValue(), Names.listed(words, words.size())))));
+                .map(words -> new Refusal(option.getKey(), "%s in the logging section is \"%s\"; expected one of %s"
+                        .formatted(option.getKey(),
+                                option.getValue(), String.join(", ", words)))));
     }
 
     private Optional<Integer> number(String option) {

@@ -34,10 +34,10 @@ public record Encryption(boolean isSaid, String cipher, String hash) {
     public Optional<String> refusal(Links links) {
         if (!links.isKnet()) {
             return needsKey()
-                    ? Optional.of("%s has no encryption, and crypto options are set".formatted(links.transport()))
+                    ? Optional.of("%s does not support encryption, but crypto options are set".formatted(links.transport()))
                     : Optional.empty();
         }
-        return encrypts() && hash.equals(NONE) ? Optional.of("crypto_cipher is %s without a crypto_hash".formatted(cipher))
+        return encrypts() && hash.equals(NONE) ? Optional.of("crypto_cipher is %s, but no crypto_hash is set".formatted(cipher))
                 : Optional.empty();
     }
 }

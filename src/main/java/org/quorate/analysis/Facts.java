@@ -62,19 +62,19 @@ public final class Facts {
         agents = AgentDescriptions.of(topology);
         this.strays = List.copyOf(strays);
         origins = new Lazy<>(() -> Origins.of(topology));
-        sbd = new Lazy<>(() -> new SbdFacts(topology, origins()));
+        sbd = new Lazy<>(() -> new SbdFacts(topology, agents, origins()));
         gaps = new Lazy<>(() -> Gap.of(this));
         corosyncUnread = new Lazy<>(() -> CorosyncNumbers.unread(topology));
         pacemakerUnread = new Lazy<>(() -> PacemakerValues.unread(topology));
         resources = new Lazy<>(() -> Resources.of(topology, agents));
         nodes = new Lazy<>(() -> Nodes.of(topology));
-        toldAttributes = new Lazy<>(() -> ToldAttributes.of(topology, nodes()));
+        toldAttributes = new Lazy<>(() -> ToldAttributes.of(topology, agents, nodes()));
         attributeVariants = new Lazy<>(() -> PossibleAttributes.variants(this));
         remotes = new Lazy<>(() -> Remote.of(topology, nodes()));
         votes = new Lazy<>(() -> Votes.of(topology, sbd().breaksTies()));
         preferences = new Lazy<>(() -> Preferences.of(this));
         locations = new Lazy<>(() -> Locations.of(topology, resources(), preferences()));
-        fencing = new Lazy<>(() -> Fencing.of(topology, nodes(), sbd(), origins()));
+        fencing = new Lazy<>(() -> Fencing.of(topology, agents, nodes(), sbd(), origins()));
         fencePaths = new Lazy<>(() -> new FencePaths(topology, fencing(), fenceTimeouts(), locations()));
         guests = new Lazy<>(() -> new Guests(remotes(), resources(), locations()));
         fenceDelays = new Lazy<>(() -> new FenceDelays(topology, fencing(), nodes(), votes()));
@@ -90,7 +90,7 @@ public final class Facts {
         fenceAvailability = new Lazy<>(() -> new FenceAvailability(topology, sbd(), fencing(), fencePaths(), fencingMatrix()));
         probes = new Lazy<>(() -> Probes.of(resources(), nodes(), locations()));
         actions = new Lazy<>(() -> new Actions(topology.cluster().operationDefaults()));
-        platform = new Lazy<>(() -> Platform.of(topology));
+        platform = new Lazy<>(() -> Platform.of(topology, agents));
     }
 
     public static Facts of(Topology topology) {

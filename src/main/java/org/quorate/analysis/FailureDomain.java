@@ -3,6 +3,7 @@ package org.quorate.analysis;
 import java.util.Set;
 import org.quorate.model.ElementId;
 import org.quorate.model.Term;
+import org.quorate.text.Titles;
 
 /// Something whose failure takes other things along.
 ///
@@ -26,9 +27,9 @@ public record FailureDomain(ElementId element, String name, Kind kind, Set<Eleme
         }
     }
 
-    /// `rack A1`
+    /// `rack A1`, but `rack-a`
     @Override
     public String toString() {
-        return kind.term() + " " + name;
+        return Titles.brief(kind.term() + " " + name);
     }
 }

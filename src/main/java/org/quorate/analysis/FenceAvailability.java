@@ -143,6 +143,16 @@ public final class FenceAvailability {
         return outlook(node, executors, outage, true, Map.of());
     }
 
+    /// Lists every fencing level or device of a node that would fail during an outage, also those behind one that works.
+    public List<Attempt> unusable(Node node, Collection<Node> executors, Outage outage) {
+        return tries(node).stream().flatMap(each -> trouble(each, node, executors, outage, true)
+                .map(failure -> new Attempt(each.step().level(), each.step().devices(), failure)).stream()).toList();
+    }
+
+    private static Optional<FenceFailure> trouble(Try step, Node target, Collection<Node> executors, Outage outage, boolean itself) {
+        return step.never().or(() -> step.uses().stream().flatMap(use -> trouble(use, target, executors, outage, itself).stream()).findFirst());
+    }
+
     private Outlook outlook(Node node, Collection<Node> executors, Outage outage, boolean itself, Map<String, String> running) {
         List<Attempt> failed = new ArrayList<>();
         if (!fencing.isEnabled()) {
@@ -152,7 +162,7 @@ public final class FenceAvailability {
             return new Outlook(true, Optional.empty(), List.of(), executors.stream().filter(other -> !other.equals(node)).findFirst(), List.of());
         }
         for (Try each : tries(node)) {
-            Optional<FenceFailure> trouble = each.never().or(() -> each.uses().stream().flatMap(use -> trouble(use, node, executors, outage, itself).stream()).findFirst());
+            Optional<FenceFailure> trouble = trouble(each, node, executors, outage, itself);
             if (trouble.isEmpty()) {
                 Optional<Node> executor = each.uses().stream().flatMap(use -> executor(use, node, executors, outage, itself, running).stream()).findFirst();
                 return new Outlook(true, each.step().level(), each.step().devices(), executor, failed);

@@ -24,20 +24,20 @@ public sealed interface FenceFailure {
     /// What is the matter.
     enum Kind {
         FENCING_DISABLED("fencing is disabled for the whole cluster"),
-        NOT_COVERED("no device covers %s"),
-        NO_SUCH_DEVICE("there is no fence device %s"),
+        NOT_COVERED("no fence device targets %s"),
+        NO_SUCH_DEVICE("fence device %s does not exist"),
         NO_ADDRESS("%s has no address"),
-        NO_EXECUTOR("nobody is left who reaches %s"),
+        NO_EXECUTOR("no remaining node can reach %s"),
         DEVICE_FAILED("%s has failed"),
         DEVICE_POWER("%s has no power from %s"),
-        UNIT_DEAD("%s, which %s works with, is dead"),
-        DEVICE_CUT_OFF("%s is cut off: %s is dead"),
-        CONTROLLER_DEAD("the management controller of %s is dead"),
-        PDU_DEAD("%s is dead and cannot confirm"),
-        HYPERVISOR_DEAD("the hypervisor %s is dead and cannot confirm"),
-        DISKS_LOST("most of the SBD disks are out of reach"),
-        NO_CRASH("%s hears %s only while it dumps its kernel after a crash"),
-        SYSTEM_DEAD("the system of %s does not answer");
+        UNIT_DEAD("%s, which %s depends on, is down"),
+        DEVICE_CUT_OFF("%s is unreachable because %s is down"),
+        CONTROLLER_DEAD("the BMC of %s is down"),
+        PDU_DEAD("%s is down"),
+        HYPERVISOR_DEAD("hypervisor %s is down"),
+        DISKS_LOST("most SBD disks are unreachable"),
+        NO_CRASH("%s works only while %s writes a kernel crash dump"),
+        SYSTEM_DEAD("the operating system of %s does not respond");
 
         private final String text;
 

@@ -16,6 +16,7 @@ import org.quorate.model.Pdu;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
+import org.quorate.text.Count;
 
 /// Whether a fence device can do its work on a node: its configuration, who executes it, what powers and connects it.
 ///
@@ -52,7 +53,7 @@ public final class FencePaths {
     Verdict verdict(String name, Node node) {
         return fencing.device(name).map(device -> verdict(device, node))
                 .orElseGet(() -> Fencing.WATCHDOG.equals(name) && fencing.isByWatchdog()
-                ? watchdog(node) : Verdict.of(Cause.NO_SUCH_DEVICE, "there is no fence device " + name));
+                ? watchdog(node) : Verdict.of(Cause.NO_SUCH_DEVICE, "fence device " + name + " does not exist"));
     }
 
     private Verdict verdict(FenceDevice device, Node node) {
@@ -61,7 +62,8 @@ public final class FencePaths {
 
     private static Verdict plug(FenceDevice device, Node node) {
         return FencePlug.missed(device, node.name()).filter(_ -> device.reach(node.name()) != FenceDevice.Reach.NO)
-                .map(plug -> Verdict.of(Cause.WRONG_PLUG, "%s finds %s only by %s".formatted(device.name(), node.name(), plug.words())))
+                .map(plug -> Verdict.of(Cause.WRONG_PLUG, "%s can identify %s only by %s"
+                        .formatted(device.name(), node.name(), plug.words())))
                 .orElse(Verdict.WORKS);
     }
 
@@ -72,7 +74,8 @@ public final class FencePaths {
         return device.key().filter(key -> fencing.devices().stream().filter(each -> each.key().equals(Optional.of(key)))
                         .flatMap(each -> each.targets().stream()).anyMatch(other -> !other.equalsIgnoreCase(node.name())))
                 .filter(_ -> device.reach(node.name()) == FenceDevice.Reach.YES)
-                .map(key -> Verdict.of(Cause.WRONG_VALUE, "%s cannot take the key %s from %s alone".formatted(device.name(), key, node.name())))
+                .map(key -> Verdict.of(Cause.WRONG_VALUE, "%s cannot remove key %s from %s without affecting other nodes"
+                        .formatted(device.name(), key, node.name())))
                 .orElse(Verdict.WORKS);
     }
 
@@ -90,9 +93,10 @@ public final class FencePaths {
         }
         return switch (device.reach(node.name())) {
             case YES -> Verdict.WORKS;
-            case NO -> Verdict.of(Cause.NOT_A_TARGET, device.name() + " does not name " + node.name() + " as a target");
-            case TAKEN_FOR -> isBehind(device, node) ? Verdict.WORKS : Verdict.of(Cause.OTHER_MACHINE, device.name() + " switches off the machine behind it, whichever node is asked for");
-            case UNKNOWN -> Verdict.of(Cause.TARGETS_UNKNOWN, "which nodes " + device.name() + " finds");
+            case NO -> Verdict.of(Cause.NOT_A_TARGET, device.name() + " does not target " + node.name());
+            case TAKEN_FOR -> isBehind(device, node) ? Verdict.WORKS
+                    : Verdict.of(Cause.OTHER_MACHINE, device.name() + " always powers off the same host, whichever node must be fenced");
+            case UNKNOWN -> Verdict.of(Cause.TARGETS_UNKNOWN, "the targets of " + device.name());
         };
     }
 
@@ -104,10 +108,10 @@ public final class FencePaths {
     private Verdict execution(FenceDevice device, Node node) {
         List<Node> executors = executors(device);
         if (executors.isEmpty()) {
-            return Verdict.of(Cause.NO_EXECUTOR, "no cluster node may execute " + device.name());
+            return Verdict.of(Cause.NO_EXECUTOR, device.name() + " has no eligible node");
         }
         return executors.stream().allMatch(node::equals)
-                ? Verdict.of(Cause.ONLY_TARGET_EXECUTES, "only " + node.name() + " itself may execute " + device.name()) : Verdict.WORKS;
+                ? Verdict.of(Cause.ONLY_TARGET_EXECUTES, device.name() + " can run only on its own target, " + node.name()) : Verdict.WORKS;
     }
 
     private Verdict byKind(FenceDevice device, Node node) {
@@ -118,13 +122,14 @@ public final class FencePaths {
                     .orElseGet(() -> notOnHost(device, node));
             case HYPERVISOR -> hypervisor(device, node);
             case FABRIC -> device.behaviour().is(AgentTrait.RESERVATION) && !node.isClusterNode()
-                    ? Verdict.of(Cause.FABRIC_ON_REMOTE, device.name() + " must switch " + node.name() + " on from " + node.name()
-                            + " itself, and remote nodes execute nothing")
+                    ? Verdict.of(Cause.FABRIC_ON_REMOTE, device.name() + " must unfence " + node.name()
+                            + " on the node itself, but remote nodes cannot execute fence agents")
                     : network(device, node);
-            case SBD -> fencing.lacksSbd() ? Verdict.of(Cause.NO_SBD, "no sbd runs on the cluster nodes") : Verdict.all(Stream.of(disks(node), slow(device), watchdog(node)));
+            case SBD -> fencing.lacksSbd() ? Verdict.of(Cause.NO_SBD, "sbd is not running on the cluster nodes")
+                    : Verdict.all(Stream.of(disks(node), slow(device), watchdog(node)));
             case WATCHDOG -> watchdog(node);
-            case KDUMP -> Verdict.of(Cause.NEEDS_SYSTEM, node.name() + " is dumping its kernel");
-            case SOFTWARE -> Verdict.of(Cause.NEEDS_SYSTEM, "the operating system of " + node.name() + " still answers");
+            case KDUMP -> Verdict.of(Cause.NEEDS_SYSTEM, node.name() + " is writing a kernel crash dump");
+            case SOFTWARE -> Verdict.of(Cause.NEEDS_SYSTEM, "the operating system of " + node.name() + " still responds");
             case PRETENCE -> Verdict.WORKS;
             case CHASSIS, OTHER -> network(device, node);
         };
@@ -136,9 +141,8 @@ public final class FencePaths {
 
     private Verdict notOnHost(FenceDevice device, Node node) {
         return topology.find(node.machine(), VirtualMachine.class).isPresent()
-                ? Verdict.of(Cause.WRONG_MACHINE, "something answers to " + device.name() + " for " + node.name()
-                        + ", which is a virtual machine")
-                : Verdict.of(Cause.POWER_UNKNOWN, "what " + node.name() + " runs on");
+                ? Verdict.of(Cause.WRONG_MACHINE, device.name() + " can control " + node.name() + ", which is a virtual machine")
+                : Verdict.of(Cause.POWER_UNKNOWN, "the host of " + node.name());
     }
 
     /// Whether a device switches off a node's own host, as far as addresses and outlets say.
@@ -156,8 +160,8 @@ public final class FencePaths {
         }
         String address = device.address().orElseThrow();
         return Verdict.of(Cause.OTHER_MACHINE, wiring.behind(device, node.name())
-                .map(other -> "%s is the management controller of %s".formatted(address, other.name()))
-                .orElseGet(() -> "the management controller of %s has the address %s, not %s".formatted(host.name(),
+                .map(other -> "%s is the BMC of %s".formatted(address, other.name()))
+                .orElseGet(() -> "the BMC of %s has the address %s, not %s".formatted(host.name(),
                         host.controller().flatMap(ManagementController::address).orElseThrow(), address)));
     }
 
@@ -166,38 +170,40 @@ public final class FencePaths {
         Set<ElementId> own = power.ofController(host);
         Set<ElementId> ofHost = power.of(host);
         if (own.isEmpty() || ofHost.isEmpty()) {
-            return Verdict.of(Cause.POWER_UNKNOWN, "what powers " + host.name() + " and its management controller");
+            return Verdict.of(Cause.POWER_UNKNOWN, "the power source of " + host.name() + " and its BMC");
         }
         Optional<ElementId> shared = power.soleSource(host).filter(own::contains).filter(_ -> own.size() == 1);
         return shared.map(source -> Verdict.of(Cause.CONTROLLER_POWER,
-                nameOf(source) + " has power: it alone feeds " + host.name() + " and its management controller")).orElse(Verdict.WORKS);
+                nameOf(source) + " has power (the only source for " + host.name() + " and its BMC)")).orElse(Verdict.WORKS);
     }
 
     private Verdict outlet(FenceDevice device, Node node, Host host) {
         Optional<Pdu> pdu = wiring.pdu(device);
         if (pdu.isEmpty() || !Power.isKnown(host)) {
-            return Verdict.of(Cause.POWER_UNKNOWN, pdu.isEmpty() ? "which PDU " + device.name() + " switches" : "what powers "
+            return Verdict.of(Cause.POWER_UNKNOWN, pdu.isEmpty() ? "the PDU that " + device.name() + " controls" : "the power source of "
                     + host.name());
         }
         if (wiring.cut(device, node, host).isEmpty()) {
             return Verdict.of(Cause.WRONG_OUTLET, wrongOutlet(device, node, host, pdu.get()));
         }
         return wiring.power().soleSource(host).map(source -> Verdict.of(Cause.UNIT_POWER,
-                nameOf(source) + " has power: it alone feeds " + host.name() + " and " + pdu.get().name())).orElse(Verdict.WORKS);
+                nameOf(source) + " has power (the only source for " + host.name() + " and " + pdu.get().name() + ")"))
+                        .orElse(Verdict.WORKS);
     }
 
     private static String wrongOutlet(FenceDevice device, Node node, Host host, Pdu pdu) {
         List<String> outlets = host.supplies().stream().filter(supply -> supply.source().equals(Optional.of(pdu.id())))
                 .flatMap(supply -> supply.outlet().stream()).toList();
         return outlets.isEmpty() ? pdu.name() + " feeds no power supply of " + host.name()
-                : device.name() + " switches outlet " + String.join(", ", device.ports(node.name())) + " for " + node.name() + ", and "
-                        + host.name() + " is on outlet " + String.join(", ", outlets) + " of " + pdu.name();
+                : device.name() + " switches outlet " + String.join(", ", device.ports(node.name())) + " for " + node.name() + ", but "
+                        + host.name() + " is connected to outlet " + String.join(", ", outlets) + " of " + pdu.name();
     }
 
     private Verdict hypervisor(FenceDevice device, Node node) {
         Optional<VirtualMachine> vm = topology.find(node.machine(), VirtualMachine.class);
         if (topology.find(node.machine(), Host.class).isPresent()) {
-            return Verdict.of(Cause.WRONG_MACHINE, node.name() + " is a virtual machine of the platform that " + device.name() + " asks");
+            return Verdict.of(Cause.WRONG_MACHINE,
+                    node.name() + " is a virtual machine on the platform that " + device.name() + " controls");
         }
         if (!device.behaviour().is(AgentTrait.ONE_HYPERVISOR)) {
             return network(device, node);
@@ -214,7 +220,7 @@ public final class FencePaths {
     private Verdict disks(Node node) {
         List<String> hidden = wiring.disksHiddenFrom(node);
         return hidden.isEmpty() ? Verdict.WORKS
-                : Verdict.of(Cause.DISK_OUT_OF_SIGHT, node.name() + " does not see the SBD disk " + String.join(", ", hidden));
+                : Verdict.of(Cause.DISK_OUT_OF_SIGHT, node.name() + " cannot access SBD disk " + String.join(", ", hidden));
     }
 
     private Verdict watchdog(Node node) {
@@ -224,23 +230,24 @@ public final class FencePaths {
         boolean virtual = topology.find(node.machine(), VirtualMachine.class).isPresent();
         boolean told = topology.cluster().sbd().filter(sbd -> sbd.options().containsKey("SBD_WATCHDOG_DEV")).isPresent();
         return virtual || told || topology.find(node.machine(), Host.class).flatMap(Host::watchdog).isPresent() ? Verdict.WORKS
-                : Verdict.of(Cause.WATCHDOG_UNKNOWN, "which watchdog " + node.name() + " has");
+                : Verdict.of(Cause.WATCHDOG_UNKNOWN, "the watchdog of " + node.name());
     }
 
     private Verdict network(FenceDevice device, Node node) {
         if (wiring.port(device, node).isEmpty()) {
-            return Verdict.of(Cause.NETWORK_UNKNOWN, "which network leads to " + device.name());
+            return Verdict.of(Cause.NETWORK_UNKNOWN, "the network of " + device.name());
         }
         List<String> shared = wiring.sharedWithAllLinks(device, node).stream().map(this::nameOf).toList();
         return shared.isEmpty() ? Verdict.WORKS
-                : Verdict.of(Cause.CLUSTER_NETWORK, String.join(" and ", shared) + " works, which carries all cluster links of "
-                        + node.name() + " too");
+                : Verdict.of(Cause.CLUSTER_NETWORK, String.join(" and ", shared) + Count.form(shared.size(), " is", " are")
+                        + " up (also used by all corosync links of " + node.name() + ")");
     }
 
     /// What the devices of one try do together: one of them has to switch something off, and outlets must take every supply of the host.
     Stream<Verdict> together(List<String> names, Node node) {
         if (fencing.isPretence(names)) {
-            return Stream.of(Verdict.of(Cause.PRETENCE, "%s is down already: %s reports success and switches nothing off".formatted(node.name(), String.join(" and ", names))));
+            return Stream.of(Verdict.of(Cause.PRETENCE, "%s is already down (%s reports success without fencing)"
+                    .formatted(node.name(), String.join(" and ", names))));
         }
         List<FenceDevice> devices = names.stream().flatMap(name -> fencing.device(name).stream()).toList();
         boolean outletsOnly = !devices.isEmpty() && devices.stream().allMatch(device -> device.agent() == FenceAgent.OUTLET);

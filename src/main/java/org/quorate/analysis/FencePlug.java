@@ -10,20 +10,16 @@ import org.quorate.model.Primitive;
 /// How an agent wants its target to be named, where a machine's name does not do.
 ///
 /// Source: fence-agents agents/pve, aws, aliyun, openstack and mpath (`--plug`); Pacemaker lib/fencing/st_actions.c (`make_args`)
-public record FencePlug(String pattern, String words) {
+public record FencePlug(String words) {
 
     /// each of them counts instead of the host map
     private static final List<String> FIXED = List.of("uuid", "key", "plug", "port");
 
-    private static Optional<FencePlug> of(AgentBehaviour agent) {
-        List<String> words = agent.words(Verb.PLUG);
-        return words.stream().findFirst().map(pattern -> new FencePlug(pattern, String.join(" ", words.subList(1, words.size()))));
-    }
-
     /// What the agent wants, if it is known to be handed something else for a node.
     public static Optional<FencePlug> missed(FenceDevice device, String node) {
-        return of(device.behaviour())
-                .filter(plug -> handed(device, node).stream().anyMatch(each -> !each.strip().matches(plug.pattern())));
+        AgentBehaviour agent = device.behaviour();
+        return agent.words(Verb.PLUG).isEmpty() ? Optional.empty()
+                : handed(device, node).stream().flatMap(port -> agent.plugInsteadOf(port.strip()).stream()).findFirst().map(FencePlug::new);
     }
 
     /// Empty: not known.

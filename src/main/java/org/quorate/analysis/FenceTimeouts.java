@@ -69,7 +69,7 @@ public final class FenceTimeouts {
 
     /// The same in words.
     String why(FenceDevice device, Limit limit) {
-        return "%s takes %s (msgwait), and is given up after %s (%s)".formatted(device.name(),
+        return "%s needs %s (msgwait) but times out after %s (%s)".formatted(device.name(),
                 Durations.seconds(sbd.messageWait().orElseThrow()),
                 Durations.seconds(limit.millis()), limit.option());
     }

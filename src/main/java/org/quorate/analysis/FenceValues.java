@@ -36,20 +36,22 @@ public final class FenceValues {
         Primitive primitive = device.primitive();
         Stream<Refusal> numbers = NUMBERS.stream()
                 .filter(name -> read(primitive, name).filter(value -> !value.matches("[+-]?[\\d.]+")).isPresent())
-                .map(name -> new Refusal(Kind.NOT_A_NUMBER, name, "%s needs a number without a unit as %s".formatted(device.name(), name)));
+                .map(name -> new Refusal(Kind.NOT_A_NUMBER, name, "%s needs a number without a unit for %s"
+                        .formatted(device.name(), name)));
         Stream<Refusal> words = WORDS.stream().filter(option -> read(primitive, option.getKey())
                 .filter(value -> option.getValue().stream().noneMatch(value::equalsIgnoreCase)).isPresent())
                 .map(option -> new Refusal(Kind.UNKNOWN_WORD, option.getKey(),
-                        "%s needs one of %s as %s".formatted(device.name(), String.join(", ", option.getValue()), option.getKey())));
+                        "%s has an invalid %s; expected one of %s".formatted(device.name(), option.getKey(),
+                                String.join(", ", option.getValue()))));
         FenceTimeouts.Limit limit = timeouts.ofPacemaker(device);
         Stream<Refusal> late = Stream.of("delay", "power_wait").flatMap(name -> read(primitive, name).flatMap(Numbers::integer)
                 .filter(delay -> delay * 1000L >= limit.millis() && primitive.parameter("pcmk_off_timeout").isEmpty())
-                .map(delay -> new Refusal(Kind.LONG_WAIT, name, "%s waits %ds (%s), and is given up after %s (%s)"
+                .map(delay -> new Refusal(Kind.LONG_WAIT, name, "%s waits %ds (%s) but times out after %s (%s)"
                         .formatted(device.name(), delay, name, Durations.seconds(limit.millis()), limit.option()))).stream());
         Stream<Refusal> urls =
                 Stream.of("ip", "ipaddr").filter(name -> read(primitive, name).filter(value -> value.contains("://")).isPresent())
                         .map(name -> new Refusal(Kind.URL, name,
-                                "%s needs an address or a name, and no URL, as %s".formatted(device.name(), name)));
+                                "%s has a URL in %s; expected an IP address or host name".formatted(device.name(), name)));
         return Stream.of(numbers, words, late, urls).flatMap(each -> each);
     }
 

@@ -57,8 +57,7 @@ public final class Fencing {
         this.known = known;
     }
 
-    static Fencing of(Topology topology, Nodes nodes, SbdFacts sbd, Origins origins) {
-        AgentDescriptions agents = AgentDescriptions.of(topology);
+    static Fencing of(Topology topology, AgentDescriptions agents, Nodes nodes, SbdFacts sbd, Origins origins) {
         return new Fencing(topology, nodes, sbd,
                 topology.fenceDevices().map(device -> FenceDevice.of(device, role(device, topology), agents.describe(device.agent()))).toList(),
                 origins.hasDevices(topology.cluster()));
@@ -100,8 +99,9 @@ public final class Fencing {
         if (!agent && !name) {
             return Optional.empty();
         }
-        String why = !sbd.waits() ? "stonith-watchdog-timeout is not set" : !agent ? "the agent of a device named %s has to be fence_watchdog".formatted(WATCHDOG)
-                : !name ? "a device of fence_watchdog has to be named " + WATCHDOG : "";
+        String why = !sbd.waits() ? "stonith-watchdog-timeout is not set" : !agent ? "a device named %s must use the agent fence_watchdog"
+                .formatted(WATCHDOG)
+                : !name ? "a fence_watchdog device must be named " + WATCHDOG : "";
         return why.isEmpty() ? Optional.empty() : Optional.of("Pacemaker ignores %s: %s".formatted(device.name(), why));
     }
 

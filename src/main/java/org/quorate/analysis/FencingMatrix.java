@@ -71,13 +71,15 @@ public record FencingMatrix(List<Row> rows) {
     public Optional<String> openOrder() {
         return Optional.of(byDevice().filter(row -> !row.unordered().isEmpty()).map(row -> row.node().name()).toList())
                 .filter(nodes -> !nodes.isEmpty())
-                .map(nodes -> "No levels order the devices of %s: Pacemaker may take any first, but a watchdog last.".formatted(Names.listed(nodes, 3)));
+                .map(nodes -> "The fence devices of %s have no levels. Pacemaker can try them in any order, with the watchdog last."
+                        .formatted(Names.listed(nodes, 3)));
     }
 
     /// Says which nodes no device covers for certain; empty: there is no such node.
     public Optional<String> unconfirmed(Predicate<Node> among) {
         List<ByDevice> open = byDevice().filter(row -> among.test(row.node()) && !row.unconfirmed().isEmpty()).toList();
-        return open.isEmpty() ? Optional.empty() : Optional.of("Whether %s can fence %s is not known. Set pcmk_host_list or pcmk_host_map.".formatted(
+        return open.isEmpty() ? Optional.empty()
+                : Optional.of("It is unknown whether %s can fence %s. Set pcmk_host_list or pcmk_host_map.".formatted(
                 Names.listed(open.stream().flatMap(row -> row.unconfirmed().stream()).distinct().toList(), 3),
                 Names.listed(open.stream().map(row -> row.node().name()).toList(), 3)));
     }
@@ -110,8 +112,8 @@ public record FencingMatrix(List<Row> rows) {
         @Override
         public Verdict verdict() {
             return enabled ? Verdict.any(ways.stream().map(Way::verdict),
-                    known ? Verdict.of(Verdict.Cause.NOT_COVERED, "no device covers " + node.name())
-                            : Verdict.of(Verdict.Cause.DEVICES_UNKNOWN, "what fences the nodes"))
+                    known ? Verdict.of(Verdict.Cause.NOT_COVERED, "no fence device targets " + node.name())
+                            : Verdict.of(Verdict.Cause.DEVICES_UNKNOWN, "the fence devices of the cluster"))
                     : Verdict.of(Verdict.Cause.FENCING_DISABLED, "fencing is disabled for the whole cluster");
         }
 
@@ -160,10 +162,10 @@ public record FencingMatrix(List<Row> rows) {
         @Override
         public Verdict verdict() {
             if (hosts.isEmpty()) {
-                return Verdict.of(Verdict.Cause.NO_HOST, "no cluster node may run " + vm);
+                return Verdict.of(Verdict.Cause.NO_HOST, vm + " has no eligible node");
             }
             return Verdict.all(hosts.stream().map(host -> host.verdict().isPossible() ? host.verdict()
-                    : Verdict.of(Verdict.Cause.HOST_NOT_FENCEABLE, host.node().name() + " may run " + vm + " and cannot be fenced")));
+                    : Verdict.of(Verdict.Cause.HOST_NOT_FENCEABLE, host.node().name() + " can run " + vm + " but cannot be fenced")));
         }
     }
 

@@ -3,39 +3,49 @@ package org.quorate.analysis;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.model.ClusterPart;
+import org.quorate.text.Names;
 
 /// What nobody says and every prediction has to take for something.
 ///
 /// @param option the name under which it can be said: `SBD_DEVICE`, `two_node`
 /// @param taken  what is taken for it: `working`, `3000 ms`
-public record Gap(String option, String taken) {
+/// @param text   both as a sentence for people, without a full stop; `option` and `taken` are values in JSON output
+public record Gap(String option, String taken, String text) {
 
-    /// `SBD_DEVICE is not known: taken as working`
-    public String text() {
-        return "%s is not known: taken as %s".formatted(option, taken);
+    /// The option for unknown fence devices. JSON output has this value.
+    public static final String FENCE_DEVICES = "what fences the nodes";
+
+    /// With a text such as `token is unknown: assuming 3000 ms`.
+    public Gap(String option, String taken) {
+        this(option, taken, "%s is unknown: assuming %s".formatted(option, taken));
     }
 
     static List<Gap> of(Facts facts) {
         List<Gap> gaps = new ArrayList<>();
         if (!facts.fencing().isKnown() && facts.fencing().isEnabled()) {
-            gaps.add(new Gap("what fences the nodes", "working"));
+            gaps.add(new Gap(FENCE_DEVICES, "working", "The fence devices are unknown: assuming that fencing works"));
         }
         List<String> parts = facts.topology().cluster().unknown().stream().filter(ClusterPart::steers)
                 .filter(part -> part != ClusterPart.FENCE_DEVICES).map(ClusterPart::words).toList();
         if (!parts.isEmpty()) {
-            gaps.add(new Gap("what else the cluster has of " + String.join(", ", parts), "nothing"));
+            gaps.add(new Gap("what else the cluster has of " + String.join(", ", parts), "nothing",
+                    "The input may not show all %s: assuming that there are no others".formatted(Names.listed(parts))));
         }
         if (facts.origins().lacksNodeList(facts.topology())) {
-            gaps.add(new Gap("which nodes the cluster has", "none; the CIB names them"));
+            gaps.add(new Gap("which nodes the cluster has", "none; the CIB names them",
+                    "The cluster nodes are unknown without the CIB: assuming that there are none"));
         }
         if (Release.isCorosync2Guessed(facts.topology())) {
-            gaps.add(new Gap("the version of corosync", "2, for which its options are written"));
+            gaps.add(new Gap("the version of corosync", "2, for which its options are written",
+                    "The corosync version is unknown: assuming version 2, based on the options in corosync.conf"));
         }
-        facts.unseen().forEach(node -> gaps.add(new Gap("whether %s, which the CIB lacks, is up".formatted(node.name()), "up")));
+        facts.unseen().forEach(node -> gaps.add(new Gap("whether %s, which the CIB lacks, is up".formatted(node.name()), "up",
+                "%s is not listed in the CIB: assuming that it is up".formatted(node.name()))));
         SbdFacts sbd = facts.sbd();
         if (sbd.disks().isUnknown()) {
             boolean byDisk = facts.fencing().devices().stream().anyMatch(device -> device.agent() == FenceAgent.SBD);
-            gaps.add(new Gap("SBD_DEVICE", byDisk ? "working" : "empty"));
+            gaps.add(new Gap("SBD_DEVICE", byDisk ? "working" : "empty",
+                    "SBD_DEVICE is unknown: assuming " + (byDisk ? "that the SBD disks work" : "diskless SBD")));
         }
         if (sbd.messageWait().isEmpty() && facts.fencing().devices().stream().anyMatch(device -> device.agent() == FenceAgent.SBD)) {
             gaps.add(new Gap("msgwait", Durations.seconds(SbdFacts.MESSAGE_WAIT)));
@@ -43,14 +53,17 @@ public record Gap(String option, String taken) {
         if (!facts.origins().sbd() && sbd.isByWatchdog()) {
             gaps.add(new Gap("SBD_WATCHDOG_TIMEOUT", Durations.seconds(sbd.watchdogTimeout())));
         }
-        facts.toldAttributes().unknown().forEach(attribute -> gaps.add(new Gap(attribute, "set on no node")));
+        facts.toldAttributes().unknown().forEach(attribute -> gaps.add(new Gap(attribute, "set on no node",
+                "Node attribute %s is unknown: assuming that no node has it".formatted(attribute))));
         if (!facts.origins().corosync()) {
             int nodes = facts.nodes().clusterNodes().size();
             if (sbd.breaksTies()) {
-                gaps.add(new Gap("auto_tie_breaker", "1, which pcs writes for sbd without disks"));
+                gaps.add(new Gap("auto_tie_breaker", "1, which pcs writes for sbd without disks",
+                        "auto_tie_breaker is unknown: assuming 1, which pcs sets for diskless SBD"));
             } else if (nodes == 2 && facts.topology().quorumDevice().isEmpty()
                     && !facts.topology().cluster().corosync().quorum().containsKey("two_node")) {
-                gaps.add(new Gap("two_node", "1, which pcs writes for two nodes"));
+                gaps.add(new Gap("two_node", "1, which pcs writes for two nodes",
+                        "two_node is unknown: assuming 1, which pcs sets for two nodes"));
             }
             if (!facts.topology().cluster().corosync().totem().containsKey("token")) {
                 gaps.add(new Gap("token", "%d ms".formatted(facts.totem().token())));

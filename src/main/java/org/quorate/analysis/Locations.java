@@ -47,6 +47,11 @@ public final class Locations {
         return preferences.constraints(parts);
     }
 
+    /// The constraints that give a resource a negative score on a node.
+    public List<LocationConstraint> bans(Resource resource, Node node) {
+        return of(resource).stream().filter(each -> preferences.points(each).getOrDefault(node.name(), 0) < 0).toList();
+    }
+
     /// Whether Pacemaker looks for a resource on all nodes, also on those where it may not run; a constraint with `resource-discovery`
     /// ends that.
     public boolean isLookedForEverywhere(Resource resource) {

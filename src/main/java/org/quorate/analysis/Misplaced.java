@@ -65,7 +65,7 @@ public record Misplaced(Optional<Resource> owner, String option, String stands, 
         List<NvSet> meta = resource.metaAttributes();
         Stream<Misplaced> ofClone = facts.resources().cloneOf(name).stream().flatMap(clone -> all(owner,
                 names(meta).filter(option -> isLost(facts, clone, option, NvSet.text(meta, option).orElse(""))), META + name,
-                "those of the clone " + clone.name()));
+                "the meta attributes of clone " + clone.name()));
         Stream<String> asParameters = only(resource.instanceAttributes(), meta)
                 .filter(option -> isMeta(option) || resource instanceof Clone && OF_CLONES.containsKey(modern(option)))
                 .filter(option -> !readsParametersAsMeta(facts.topology())

@@ -130,7 +130,7 @@ public final class Nodes {
 
     /// A sentence on nodes that do not take over; empty: none is named.
     public Optional<String> setAside(List<String> nodes) {
-        return nodes.isEmpty() ? Optional.empty() : Optional.of("Nothing starts on %s, in %s.".formatted(Ranges.of(nodes),
+        return nodes.isEmpty() ? Optional.empty() : Optional.of("No resource can start on %s (in %s).".formatted(Ranges.of(nodes),
                 nodes.stream().map(node -> isStandby(node) ? "standby" : "maintenance").distinct().collect(Collectors.joining(" or "))));
     }
 

@@ -20,7 +20,7 @@ public final class OwnAddresses {
                 .filter(address -> !address.isEmpty())
                 .forEach(address -> holders.put(Addresses.plain(address), "the node " + node.name())));
         topology.all(Primitive.class).forEach(each -> facts.agent(each).provided(Asset.ADDRESS)
-                .forEach(address -> holders.put(Addresses.plain(address), "the floating address " + each.name())));
+                .forEach(address -> holders.put(Addresses.plain(address), "the floating IP address " + each.name())));
     }
 
     public static OwnAddresses of(Facts facts) {

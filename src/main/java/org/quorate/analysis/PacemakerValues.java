@@ -67,7 +67,7 @@ final class PacemakerValues {
                 look(subject, primitive.name(), primitive.instanceAttributes(), OptionCatalogue.FENCE_DEVICE::find);
                 if (FenceDelays.isPerNode(primitive) && !isPerNodeRead) {
                     add(subject, primitive.name(), "pcmk_delay_base", primitive.parameter("pcmk_delay_base").orElseThrow(),
-                            "one time for all nodes, and since Pacemaker 2.1.2 one for each", "", Optional.of("0s"));
+                            "one duration for all nodes (values per node require Pacemaker 2.1.2)", "", Optional.of("0s"));
                 }
             }
             primitive.operations().forEach(operation -> look(primitive, operation));
@@ -98,7 +98,7 @@ final class PacemakerValues {
             case TIME -> {
                 if (!Durations.isWholeSeconds(value)) {
                     time(option, value).or(() -> cut(CUT_TIME, value).flatMap(_ -> Durations.millis(value)).map(PacemakerValues::spelt))
-                            .ifPresent(taken -> add(subject, owner, option, value, "a time such as 90s or 2min", taken, preset));
+                            .ifPresent(taken -> add(subject, owner, option, value, "a duration such as 90s or 2min", taken, preset));
                 }
             }
             case INTEGER, SCORE -> {
@@ -148,7 +148,7 @@ final class PacemakerValues {
 
     private void add(List<ElementId> subject, String owner, String option, String value, String expected, String taken,
             Optional<String> preset) {
-        Optional<String> counts = taken.isEmpty() ? preset.map(text -> "the default, " + text) : Optional.of(taken);
+        Optional<String> counts = taken.isEmpty() ? preset.map(text -> "the default (" + text + ")") : Optional.of(taken);
         unread.add(new Unread(subject, owner, option, value, expected, counts, !taken.isEmpty()));
     }
 }

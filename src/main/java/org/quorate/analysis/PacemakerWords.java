@@ -42,7 +42,7 @@ final class PacemakerWords {
         String words = known.size() == 1 ? last : String.join(", ", known.subList(0, known.size() - 1)) + " or " + last;
         return words + Similar.to(value, known)
                 .or(() -> Optional.ofNullable(ELSEWHERE.get(value.toLowerCase(Locale.ROOT))).filter(known::contains))
-                .map(meant -> "; probably " + meant + " is meant").orElse("");
+                .map(meant -> " (did you mean " + meant + "?)").orElse("");
     }
 
     static Unread unread(List<ElementId> subject, String owner, String option, String value, String expected) {

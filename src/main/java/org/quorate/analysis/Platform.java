@@ -49,8 +49,7 @@ public enum Platform {
         return agent.value(Verb.CLOUD).map(word -> valueOf(word.toUpperCase(Locale.ROOT).replace('-', '_')));
     }
 
-    static Optional<Platform> of(Topology topology) {
-        AgentDescriptions agents = AgentDescriptions.of(topology);
+    static Optional<Platform> of(Topology topology, AgentDescriptions agents) {
         return topology.all(Primitive.class).flatMap(primitive -> of(agents.of(primitive)).stream()).findFirst();
     }
 

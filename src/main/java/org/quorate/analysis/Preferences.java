@@ -82,12 +82,23 @@ public final class Preferences {
         return primitive.isFenceDevice() || primitive.isRemoteConnection() || primitive.guestNode().isPresent();
     }
 
+    /// Whether no constraint on the promoted role bans an outermost resource from a node.
+    boolean allowsPromotion(Resource resource, Node node) {
+        return facts.topology().all(LocationConstraint.class)
+                .filter(location -> location.resources().stream().anyMatch(name -> facts.resources().isIn(name, resource)))
+                .noneMatch(location -> location.role().filter(Actions::isPromoted).isPresent()
+                        && points(location).getOrDefault(node.name(), 0) <= -Score.LIMIT
+                        || location.place() instanceof LocationConstraint.ByRules(List<CibRule> all) && all.stream()
+                                .anyMatch(rule -> rule.role().filter(Actions::isPromoted).isPresent() && rules.matches(rule, node)
+                                        && score(rule, node) <= -Score.LIMIT));
+    }
+
     /// The constraints that bear on where any of these starts, in document order.
     List<LocationConstraint> constraints(List<Resource> parts) {
         return constraints.on(parts);
     }
 
-    private Map<String, Integer> points(LocationConstraint location) {
+    Map<String, Integer> points(LocationConstraint location) {
         return switch (location.place()) {
             case LocationConstraint.OnNode(String name, Score score) -> facts.nodes().all().stream()
                     .filter(node -> node.name().equalsIgnoreCase(name)).findFirst()

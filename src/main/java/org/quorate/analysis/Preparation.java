@@ -89,16 +89,16 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
     public List<Item> items() {
         List<Item> items = new ArrayList<>(List.of(new Item("Packages", String.join(", ", needs.packages()))));
         if (!software.isEmpty()) {
-            items.add(new Item("Software", "what these agents run: " + where(software)));
+            items.add(new Item("Software", "the applications for these agents: " + where(software)));
         }
         items.add(new Item("Services", "enabled: " + String.join(", ", needs.services())
-                + (leftAlone.isEmpty() ? "" : "; disabled, since the cluster starts them: " + where(leftAlone))));
+                + (leftAlone.isEmpty() ? "" : "; disabled, because the cluster starts them: " + where(leftAlone))));
         items.add(new Item("Open ports", needs.ports().entrySet().stream()
                 .map(port -> "%s (%s)".formatted(port.getKey(), port.getValue())).collect(Collectors.joining(", "))));
         needs.watchdog().ifPresent(device -> items.add(new Item("Watchdog",
-                device + (needs.disks().isEmpty() ? "" : "; disks of sbd: " + String.join(", ", needs.disks())))));
+                device + (needs.disks().isEmpty() ? "" : "; SBD disks: " + String.join(", ", needs.disks())))));
         if (!needs.keys().isEmpty()) {
-            items.add(new Item("Keys", String.join(" and ", needs.keys()) + ", the same on all nodes"));
+            items.add(new Item("Keys", String.join(" and ", needs.keys()) + ", identical on all nodes"));
         }
         return items;
     }

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
+import org.quorate.agents.Asset;
 import org.quorate.model.Clone;
 import org.quorate.model.Primitive;
 
@@ -48,22 +49,23 @@ public final class RequiredResources {
             case "lvmlockd", "clvm" -> locks(user);
             case "Filesystem" -> is(user, "fstype", "gfs2") && !user.parameter("options").orElse("").contains("lock_nolock")
                     ? locks(user) : volume(user);
-            case "LVM-activate" -> lack(is(user, "vg_access_mode", "lvmlockd") && !has("lvmlockd"), user, "a clone of lvmlockd",
-                    "A shared volume group cannot be activated without it.");
+            case "LVM-activate" -> lack(is(user, "vg_access_mode", "lvmlockd") && !provides("lvmlockd"), user,
+                    "a clone of lvmlockd", "A shared volume group cannot be activated without lvmlockd.");
             case "SAPHana", "SAPHanaController" -> user.parameter("SID").flatMap(sid -> lack(!has("SAPHanaTopology", "SID", sid), user,
-                    "a clone of SAPHanaTopology with SID=" + sid, "The agent learns from it which site is the primary one."));
+                    "a clone of SAPHanaTopology with SID=" + sid, "SAPHanaTopology tells the agent which site is the primary."));
             case "nfsserver" -> lack(AgentSetting.of(facts.resources(), user).lacks("nfs_shared_infodir")
                     && facts.resources().cloneOf(user.name()).isEmpty() && !has("symlink")
                     && !has("Filesystem", "directory", "/var/lib/nfs"),
-                    user, "shared storage for the state of NFS (nfs_shared_infodir)", "Clients lose their locks at each failover.");
+                    user, "shared storage for NFS state (nfs_shared_infodir)", "Clients lose their locks at each failover.");
             case "portblock" -> lack(is(user, "action", "block") && !has("portblock", "action", "unblock"), user,
-                    "a portblock with action=unblock after the service", "The port stays closed to clients.");
+                    "a portblock resource with action=unblock after the service", "The port stays closed to clients.");
             case "iSCSILogicalUnit" -> user.parameter("target_iqn").flatMap(iqn -> lack(has("iSCSITarget")
-                    && !has("iSCSITarget", "iqn", iqn), user, "the target " + iqn, "The cluster's targets have other names."));
+                    && !has("iSCSITarget", "iqn", iqn), user, "iSCSI target " + iqn,
+                    "No iSCSITarget resource has this IQN, so the LUN cannot be exported."));
             case "pgsql" -> user.parameter("master_ip").filter(Addresses::isNumeric).flatMap(ip -> lack(has("IPaddr2")
                     && !has("IPaddr2", "ip", ip) && !has("IPaddr", "ip", ip) && facts.platform().isEmpty()
                     && facts.resources().cloneOf(user.name()).filter(Clone::isPromotable).isPresent(), user,
-                    "the floating address " + ip, "Its replicas look for the primary there (master_ip)."));
+                    "floating IP address " + ip, "Replicas connect to the primary at this address (master_ip)."));
             default -> Optional.empty();
         };
     }
@@ -71,8 +73,8 @@ public final class RequiredResources {
     private Optional<Lack> locks(Primitive user) {
         // cman runs dlm itself
         boolean isCman = facts.topology().cluster().property("cluster-infrastructure").equals(Optional.of("cman"));
-        return lack(!has("controld") && !isCman, user, "a clone of ocf:pacemaker:controld",
-                "It does not start without the lock manager dlm.");
+        return lack(!provides("dlm") && !isCman, user, "a clone of ocf:pacemaker:controld",
+                "The resource cannot start without the DLM lock manager.");
     }
 
     private Optional<Lack> volume(Primitive mount) {
@@ -80,8 +82,8 @@ public final class RequiredResources {
                 .filter(group -> !DEVICES.contains(group) && facts.resources().cloneOf(mount.name()).isEmpty()
                         && facts.locations().allowed(mount).size() > 1)
                 .flatMap(group -> lack(!has("LVM-activate", "vgname", group) && !has("LVM", "volgrpname", group) && !has("clvm")
-                        && !has("clvmd"), mount, "a resource that activates the volume group " + group,
-                        "Without one the volume is active on all nodes at once, or missing after a failover."));
+                        && !has("clvmd"), mount, "a resource that activates volume group " + group,
+                        "The volume is then either active on all nodes at once or missing after a failover."));
     }
 
     /// The networks of these clouds do not listen to ARP. An agent of one's own may tell them.
@@ -93,8 +95,10 @@ public final class RequiredResources {
                                 .isPresent());
         return all("IPaddr2").stream().findFirst().flatMap(address -> facts.platform().flatMap(platform -> switch (platform) {
             case AZURE ->
-                    lack(!isTold, address, "a health probe (azure-lb)", "Azure's load balancer sends clients only where one answers.");
-            case AWS -> lack(!isTold, address, "awsvip or aws-vpc-move-ip", "AWS does not notice by itself that an address has moved.");
+                    lack(!isTold, address, "a health probe (azure-lb)",
+                            "The Azure load balancer sends clients only to a node that answers its health probe.");
+            case AWS -> lack(!isTold, address, "awsvip or aws-vpc-move-ip",
+                    "AWS does not detect automatically that an IP address has moved.");
             default -> Optional.empty();
         }));
     }
@@ -109,6 +113,10 @@ public final class RequiredResources {
 
     private List<Primitive> all(String agent) {
         return byAgent.getOrDefault(agent, List.of());
+    }
+
+    private boolean provides(String service) {
+        return facts.topology().all(Primitive.class).anyMatch(each -> facts.agent(each).provided(Asset.SERVICE).anyMatch(service::equals));
     }
 
     private boolean has(String agent) {

@@ -35,9 +35,9 @@ public final class SbdFacts {
     private final Supplier<Boolean> hinted = new Lazy<>(this::isHinted);
     private final Supplier<Boolean> byWatchdog = new Lazy<>(() -> waits() && isRunning() && disks().value().isEmpty());
 
-    SbdFacts(Topology topology, Origins origins) {
+    SbdFacts(Topology topology, AgentDescriptions agents, Origins origins) {
         this.topology = topology;
-        agents = AgentDescriptions.of(topology);
+        this.agents = agents;
         this.origins = origins;
     }
 

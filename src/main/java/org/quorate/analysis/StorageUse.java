@@ -1,18 +1,25 @@
 package org.quorate.analysis;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
+import org.quorate.model.Group;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
 import org.quorate.model.SharedStorage;
+import org.quorate.model.SharedStorage.Lun;
 import org.quorate.model.VirtualMachine;
 
-/// Links resources to the shared storage of the design, and lists those whose storage is not known.
+/// Links resources to the shared storage of the design, and lists the links that are not known.
 public final class StorageUse {
+
+    /// A volume with its storage.
+    public record Volume(SharedStorage storage, Lun lun) {}
 
     private final Facts facts;
 
@@ -26,14 +33,28 @@ public final class StorageUse {
 
     /// The resources whose device is a volume of a storage, or a partition of one.
     public Stream<Primitive> mountedFrom(SharedStorage storage) {
-        List<String> volumes = storage.luns().stream().flatMap(lun -> lun.device().stream()).toList();
-        return facts.topology().all(Primitive.class).filter(primitive -> !primitive.isFenceDevice()
-                && devices(primitive)
-                        .anyMatch(device -> volumes.contains(device) || volumes.contains(device.replaceFirst("-part\\d+$", ""))));
+        return facts.topology().all(Primitive.class).filter(primitive -> storage.luns().stream().anyMatch(lun -> isOn(primitive, lun)));
+    }
+
+    /// Returns the volume that holds the device of a resource; empty: not known.
+    public Optional<Volume> volume(Primitive primitive) {
+        return facts.topology().all(SharedStorage.class)
+                .flatMap(storage -> storage.luns().stream().filter(lun -> isOn(primitive, lun)).map(lun -> new Volume(storage, lun)))
+                .findFirst();
+    }
+
+    private boolean isOn(Primitive primitive, Lun lun) {
+        return !primitive.isFenceDevice() && lun.device().filter(path -> devices(primitive).anyMatch(
+                device -> device.startsWith(path) && (device.equals(path) || device.substring(path.length()).matches("-part\\d+"))))
+                .isPresent();
     }
 
     private Stream<String> devices(Primitive primitive) {
         return Stream.concat(primitive.parameter("device").stream(), facts.agent(primitive).owned(Asset.DEVICE));
+    }
+
+    private boolean isReplicated(Primitive primitive) {
+        return devices(primitive).anyMatch(device -> device.startsWith("/dev/drbd"));
     }
 
     /// The file systems, pools and virtual machines that are linked to no storage. Any storage may hold their data.
@@ -44,8 +65,48 @@ public final class StorageUse {
             AgentBehaviour agent = facts.agent(each);
             return agent.is(AgentTrait.MACHINE)
                     ? facts.topology().find(each.machine(), VirtualMachine.class).filter(vm -> !vm.storage().isEmpty()).isEmpty()
-                    : agent.is(AgentTrait.STORAGE) && agent.is(AgentTrait.EXCLUSIVE)
-                            && devices(each).noneMatch(device -> device.startsWith("/dev/drbd"));
+                    : agent.is(AgentTrait.STORAGE) && agent.is(AgentTrait.EXCLUSIVE) && !isReplicated(each);
         }).toList();
+    }
+
+    /// Whether no resource, virtual machine or SBD disk is linked to a storage.
+    public boolean isUnused(SharedStorage storage) {
+        return facts.topology().all(VirtualMachine.class).noneMatch(vm -> vm.storage().contains(storage.id()))
+                && facts.sbd().disks().value().orElse(List.of()).stream()
+                        .noneMatch(disk -> storage.luns().stream().anyMatch(lun -> lun.device().equals(Optional.of(disk))))
+                && mountedFrom(storage).findAny().isEmpty();
+    }
+
+    /// Returns the storages whose failure may stop more resources than the design shows.
+    public List<SharedStorage> withUnknownImpact() {
+        List<SharedStorage> all = facts.topology().all(SharedStorage.class).toList();
+        return all.isEmpty() || !unlinked().isEmpty() ? all : all.stream().filter(this::isUnused).toList();
+    }
+
+    /// Returns the volume of a resource if it lists the machines that see it.
+    public Optional<Volume> restrictedVolume(Resource resource) {
+        return facts.resources().primitives(resource).flatMap(each -> volume(each).stream())
+                .filter(volume -> !volume.lun().users().isEmpty()).findFirst();
+    }
+
+    /// Returns those of some nodes that cannot reach the disks of an outermost resource. If its volumes list no machines, these are the
+    /// guest nodes: a virtual machine does not see the disks of hosts. A preference for a guest node counts as access.
+    public List<Node> withoutAccess(Resource resource, List<Node> nodes) {
+        List<Lun> restricted = facts.resources().primitives(resource).flatMap(each -> volume(each).stream()).map(Volume::lun)
+                .filter(lun -> !lun.users().isEmpty()).toList();
+        if (!restricted.isEmpty()) {
+            return nodes.stream().filter(node -> node.machine()
+                    .filter(machine -> restricted.stream().anyMatch(lun -> !lun.users().contains(machine))).isPresent()).toList();
+        }
+        boolean usesDiskOfHosts = (resource instanceof Primitive || resource instanceof Group)
+                && facts.resources().primitives(resource)
+                        .anyMatch(each -> facts.agent(each).owned(Asset.DEVICE).findAny().isPresent() && !isReplicated(each))
+                && facts.locations().preferred(resource).stream().noneMatch(StorageUse::isGuest)
+                && !facts.colocations().places(resource, facts.locations()).stream().allMatch(StorageUse::isGuest);
+        return usesDiskOfHosts ? nodes.stream().filter(StorageUse::isGuest).toList() : List.of();
+    }
+
+    private static boolean isGuest(Node node) {
+        return node.kind() == Node.Kind.GUEST;
     }
 }

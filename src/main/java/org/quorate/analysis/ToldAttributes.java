@@ -19,16 +19,15 @@ public final class ToldAttributes {
     private final Map<String, String> byAgents = new TreeMap<>();
     private final List<String> unknown;
 
-    private ToldAttributes(Topology topology, Nodes nodes) {
-        AgentDescriptions agents = AgentDescriptions.of(topology);
+    private ToldAttributes(Topology topology, AgentDescriptions agents, Nodes nodes) {
         topology.all(Primitive.class).forEach(primitive -> agents.of(primitive).attributes().forEach(byAgents::putIfAbsent));
         Predicate<String> isConfigured = name -> nodes.all().stream().anyMatch(node -> nodes.attribute(node.name(), name).isPresent());
         unknown = topology.all(LocationConstraint.class).flatMap(ToldAttributes::asked).distinct()
                 .filter(name -> !name.startsWith("#") && !byAgents.containsKey(name) && !isConfigured.test(name)).toList();
     }
 
-    static ToldAttributes of(Topology topology, Nodes nodes) {
-        return new ToldAttributes(topology, nodes);
+    static ToldAttributes of(Topology topology, AgentDescriptions agents, Nodes nodes) {
+        return new ToldAttributes(topology, agents, nodes);
     }
 
     /// What an agent of the cluster sets it to.

@@ -45,12 +45,12 @@ public record Verdict(List<Reason> reasons) {
         return kind() != Kind.IMPOSSIBLE;
     }
 
-    /// `works`, or the kind with the reasons that make it so: `cannot: f1 is disabled`.
+    /// `works`, or the kind with the reasons that make it so: `cannot fence: f1 is disabled`.
     public String text() {
         Kind kind = kind();
         String deciding = reasons.stream().filter(reason -> reason.cause().kind() == kind).map(Reason::text)
                 .collect(Collectors.joining("; "));
-        return kind == Kind.WORKS ? kind.term() : kind.term() + ": " + deciding;
+        return kind == Kind.WORKS ? kind.label() : kind.label() + ": " + deciding;
     }
 
     /// @param text for a condition: what must hold; for what is not known: what is missing; else a sentence
@@ -59,14 +59,22 @@ public record Verdict(List<Reason> reasons) {
 
     /// How a verdict comes out, the best first.
     public enum Kind {
-        WORKS("works"), CONDITIONAL("only if"), UNKNOWN("not known"), IMPOSSIBLE("cannot");
+        WORKS("works", "works"), CONDITIONAL("only if", "only if"), UNKNOWN("not known", "unknown"), IMPOSSIBLE("cannot", "cannot fence");
 
         private final String term;
+        private final String label;
 
-        Kind(String term) {
+        Kind(String term, String label) {
             this.term = term;
+            this.label = label;
         }
 
+        /// The words for people.
+        public String label() {
+            return label;
+        }
+
+        /// The value in JSON output.
         public String term() {
             return term;
         }

@@ -19,8 +19,7 @@ record CanvasTarget(CanvasView canvas, Runnable inserted) implements PaletteTarg
 
     @Override
     public void insert(AgentName agent) {
-        canvas.insert(agent);
-        inserted.run();
+        canvas.insert(agent, inserted);
     }
 
     @Override

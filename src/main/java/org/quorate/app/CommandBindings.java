@@ -3,6 +3,7 @@ package org.quorate.app;
 import java.util.List;
 import java.util.Set;
 import javafx.scene.Scene;
+import javafx.scene.layout.StackPane;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
@@ -14,8 +15,10 @@ import org.quorate.app.edit.EditCommands;
 import org.quorate.app.edit.LayoutCommands;
 import org.quorate.app.edit.PowerCard;
 import org.quorate.app.edit.Wizards;
+import org.quorate.app.fencing.FencingCommand;
 import org.quorate.app.files.FileCommands;
 import org.quorate.app.finder.Finder;
+import org.quorate.app.inspector.InspectorPanel;
 import org.quorate.app.lesson.LessonMaker;
 import org.quorate.app.palette.QuickAdd;
 import org.quorate.app.picture.PictureCommands;
@@ -23,6 +26,7 @@ import org.quorate.app.problems.ProblemsPanel;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.welcome.PlanChoice;
 import org.quorate.app.welcome.TemplateChoice;
+import org.quorate.compose.ResourceType;
 import org.quorate.drawing.TitleBlock;
 import org.quorate.model.Design;
 import org.quorate.report.Review;
@@ -51,12 +55,19 @@ final class CommandBindings {
         area = parts.area();
     }
 
-    void bind(Finder finder) {
+    /// @param layers the work area, and what floats above it
+    void bind(Finder finder, StackPane layers) {
         actions.prepareWith(this::prepare);
         bindFiles();
         bindEditing(finder);
+        bindType(Command.MAKE_CLONE, ResourceType.CLONE);
+        bindType(Command.MAKE_PROMOTABLE, ResourceType.PROMOTABLE);
+        bindType(Command.MAKE_SINGLE, ResourceType.SINGLE);
+        new FencingCommand(work.session(), work.selection(), actions, work.tasks(), dialogs, work.checker()).bind(layers);
         bindOutput();
         bindModes();
+        SearchTargets targets = new SearchTargets(parts, files::openLesson);
+        actions.bind(Command.COMMAND_PALETTE, () -> finder.open(targets.fieldsAndLessons(), targets.rulesAndAgents()));
         new WindowCommands(parts.stage(), parts.program(), actions, dialogs).bind(area.frame(), parts.modes()::openPanel, area.panels(),
                 finder,
                 notices);
@@ -69,7 +80,8 @@ final class CommandBindings {
         if ((command == Command.SAVE || command == Command.SAVE_AS) && Typing.isRefused(scene)) {
             notices.say("The value in the red field is invalid and is not saved.");
         }
-        return !EDITING.contains(command.menu()) || !area.canvas().cancelGesture();
+        area.views().prepare(command);
+        return !EDITING.contains(command.menu()) || !area.views().shown().cancelGesture();
     }
 
     private void bindFiles() {
@@ -92,24 +104,35 @@ final class CommandBindings {
         work.store().listen(() -> edits.isKeptIn(work.store().path()));
         new PowerCard(work.session(), notices).watch();
         work.session().sayRefused(notices::say);
-        work.session().sayAssumed(assumed -> notices.say(assumed + " You can change that in the inspector."));
+        work.session().sayAssumed(assumed -> notices.say(assumed + " You can change this in the inspector."));
         new Wizards(work.session(), dialogs).bind(actions);
         new LayoutCommands(work.session(), work.tasks(), dialogs, canvas.model()).bind(actions);
         actions.bind(Command.APPLY_FIX, Handler.when(problems::hasRemedy, problems::remedy));
-        canvas.bind(actions);
-        canvas.duplicatesBy(edits::duplicate);
+        area.views().bind(actions);
+        canvas.duplicatesBy(duplication -> {
+            edits.duplicate(duplication);
+            area.panels().inspector().focusNeeded();
+        });
         actions.bind(Command.RENAME,
                 Handler.when(() -> !work.selection().isEmpty(), () -> work.selection().primary().ifPresent(area::rename)));
         work.store().listen(area.panels().palette()::endSearch);
         actions.bind(Command.QUICK_ADD, () -> finder.insert(QuickAdd.entries(area.paletteTarget())));
     }
 
+    private void bindType(Command command, ResourceType type) {
+        InspectorPanel inspector = area.panels().inspector();
+        actions.bind(command, Handler.when(() -> inspector.resources().canBecome(type), () -> {
+            area.frame().reveal(inspector);
+            inspector.changeType(type);
+        }));
+    }
+
     private void bindOutput() {
         parts.reports().bind(actions);
-        PictureCommands.Shown shown = new PictureCommands.Shown(area.canvas().model()::overlay,
+        PictureCommands.Shown shown = new PictureCommands.Shown(() -> area.views().shown().picture(), area.canvas().model()::overlay,
                 () -> work.check().value().map(CheckResult::findings).orElse(List.of()));
         new PictureCommands(work.session(), work.selection(), work.store(), shown, work.tasks(), dialogs, notices).bind(actions);
-        actions.bind(Command.PRINT, () -> area.canvas().print(dialogs, titleBlock(work.session().design(), work.store().text())));
+        actions.bind(Command.PRINT, () -> area.views().shown().print(dialogs, titleBlock(work.session().design(), work.store().text())));
     }
 
     private void bindModes() {
@@ -117,6 +140,7 @@ final class CommandBindings {
         modes.whatIf().bind();
         modes.compare().bind();
         actions.bind(Command.CHECK, () -> {
+            work.session().refreshAgents();
             work.check().refresh();
             modes.lesson().check();
         });

@@ -55,7 +55,7 @@ public final class DesignerApplication extends Application {
         background.shutdownNow();
         writer.shutdown();
         if (!writer.awaitTermination(5, TimeUnit.SECONDS)) {
-            System.getLogger(DesignerApplication.class.getName()).log(System.Logger.Level.WARNING, "a recovery file could not be finished");
+            System.getLogger(DesignerApplication.class.getName()).log(System.Logger.Level.WARNING, "Could not finish writing a recovery file");
         }
     }
 }

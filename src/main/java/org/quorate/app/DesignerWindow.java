@@ -38,7 +38,7 @@ public final class DesignerWindow {
         files = new WindowFiles(parts);
         WindowPages pages = parts.pages();
         StackPane layers = new StackPane(parts.area().frame(), parts.notices().notes());
-        new CommandBindings(parts, files).bind(new Finder(work.session(), work.actions(), parts.area()::go, parts.area()::addToSelection, layers));
+        new CommandBindings(parts, files).bind(new Finder(work.session(), work.actions(), parts.area()::go, parts.area()::addToSelection, layers), layers);
         stage.setScene(WindowScene.of(parts, files, layers));
         stage.setOnCloseRequest(this::closeRequested);
         pages.updateTitle();
@@ -48,6 +48,7 @@ public final class DesignerWindow {
         work.session().listenSaved(pages::updateTitle);
         work.session().listenSaved(files::keepPortrait);
         work.store().listen(files::fileChanged);
+        work.store().listenSwitch(files::designSwitched);
         work.selection().listen(work.actions()::refresh);
     }
 
@@ -100,7 +101,8 @@ public final class DesignerWindow {
 
     /// Whether work is under way whose result will change what is shown.
     boolean isBusy() {
-        return parts.modes().all().isBusy() || !work.tasks().running().isEmpty() || work.check().isStale() || work.matrix().isStale() || work.quorum().isStale() || parts.area().panels().isBusy();
+        return parts.modes().all().isBusy() || !work.tasks().running().isEmpty() || work.check().isStale() || work.matrix().isStale() || work.quorum().isStale() || parts.area().panels().isBusy()
+                || parts.area().views().shown().isBusy();
     }
 
     /// Whether the design that is being opened, or its panels, are still to come.

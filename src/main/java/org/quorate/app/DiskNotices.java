@@ -78,7 +78,8 @@ final class DiskNotices {
                 _ -> {
                     Design other = Opened.read(file).design();
                     return new Change(
-                            saved.map(was -> difference(was, mine, other)).orElse(" since these edits began; Compare shows in what"),
+                            saved.map(was -> difference(was, mine, other))
+                                    .orElse(" since you started editing. Click Compare to see the differences"),
                             !saved.equals(Optional.of(other)), trial.get());
                 }, change -> {
                     if (change.replaces() && work.store().isChangedOnDisk()) {
@@ -102,7 +103,7 @@ final class DiskNotices {
         int objects = Differences.between(saved, other).size();
         List<String> parts = Stream.concat(Stream.of(Count.of(objects, "object")).filter(_ -> objects > 0),
                 MetadataChanges.between(saved, other).stream().flatMap(DiskNotices::names)).toList();
-        return !parts.isEmpty() ? " in " + Names.listed(parts, 3) : mine.equals(saved) ? ", in its comments, its form or its picture only"
+        return !parts.isEmpty() ? " in " + Names.listed(parts, 3) : mine.equals(saved) ? " (only comments, formatting or diagram layout)"
                 : "";
     }
 
@@ -134,7 +135,7 @@ final class DiskNotices {
     }
 
     private void askUnreadable(Optional<FileState> told) {
-        show(told, ", and cannot be read as a design any more.", Map.of("Show why", () -> {
+        show(told, " and is no longer a valid design file.", Map.of("Show errors", () -> {
             askUnreadable(told);
             files.reload();
         }));
@@ -144,7 +145,7 @@ final class DiskNotices {
     private void show(Optional<FileState> told, String rest, Map<String, Runnable> others) {
         if (work.store().isChangedOnDisk()) {
             Map<String, Runnable> answers = new LinkedHashMap<>(others);
-            answers.put("Keep mine", () -> work.store().accept(told));
+            answers.put("Keep my version", () -> work.store().accept(told));
             notices.ask(CHANGED, work.store().name() + " has changed on disk" + rest, answers);
         }
     }
@@ -155,7 +156,7 @@ final class DiskNotices {
         notices.close(CHANGED);
         if (gone) {
             Map<String, Runnable> answers = new LinkedHashMap<>();
-            answers.put("Save it again", () -> work.actions().run(Command.SAVE));
+            answers.put("Save again", () -> work.actions().run(Command.SAVE));
             answers.put("Save as…", () -> work.actions().run(Command.SAVE_AS));
             answers.put("Not now", () -> {});
             notices.ask(CHANGED, work.store().name() + " has been deleted or moved.", answers);
@@ -169,7 +170,8 @@ final class DiskNotices {
             Map<String, Runnable> answers = new LinkedHashMap<>();
             answers.put("Compare", () -> work.store().path().ifPresent(this::compareBeside));
             answers.put("OK", () -> {});
-            notices.ask(BESIDE, work.store().name() + " is open in another window too. Whoever saves second is asked which version counts.",
+            notices.ask(BESIDE,
+                    work.store().name() + " is also open in another window. The window that saves second will ask which version to keep.",
                     answers);
         }
     }

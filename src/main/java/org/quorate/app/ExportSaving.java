@@ -13,7 +13,7 @@ import org.quorate.text.Count;
 record ExportSaving(DesignStore store, Dialogs dialogs, Notices notices) {
 
     void save(PreviewPanel.Save text) {
-        dialogs.exportFile("Save the export", text.name(), List.of(new Dialogs.FileKind("All files", List.of("*"))), store.folder())
+        dialogs.exportFile("Save export", text.name(), List.of(new Dialogs.FileKind("All files", List.of("*"))), store.folder())
                 .ifPresent(file -> {
                     try {
                         if (text.script()) {
@@ -21,7 +21,7 @@ record ExportSaving(DesignStore store, Dialogs dialogs, Notices notices) {
                         } else {
                             DesignFile.writeText(file, text.text());
                         }
-                        notices.say(file.getFileName() + " is written."
+                        notices.say(file.getFileName() + " was saved."
                                 + (text.errors().isEmpty() ? "" : " The design has " + Count.of(text.errors().size(), "error") + "."));
                     } catch (IOException failed) {
                         dialogs.tell(file.getFileName() + " could not be saved.", String.valueOf(failed.getMessage()));

@@ -24,12 +24,12 @@ record ManualOpener(Optional<Path> page, List<String> opener, Dialogs dialogs, E
     /// @return ends when the opener has ended, which may be when the browser is closed
     CompletableFuture<?> open() {
         if (page.isEmpty()) {
-            dialogs.tell("The manual", "It begins with README.md in Quorate's folder.");
+            dialogs.tell("The manual is not installed", "Open README.md in the Quorate folder.");
             return CompletableFuture.completedFuture(false);
         }
         return opened(page.get()).thenAcceptAsync(isOpened -> {
             if (!isOpened) {
-                dialogs.tell("No browser could be started", "The manual begins with this file:\n" + page.get());
+                dialogs.tell("Could not start a browser", "To read the manual, open this file:\n" + page.get());
             }
         }, foreground);
     }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.stream.Stream;
+import org.quorate.app.action.Command;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.fencing.FencingPanel;
 import org.quorate.app.history.HistoryPanel;
@@ -46,13 +47,15 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
     }
 
     static Panels of(Workspace work, Dialogs dialogs, PaletteTarget target, Notices notices, Requests requests) {
+        Runnable setUpFencing = () -> work.actions().run(Command.FENCE_ALL);
         return new Panels(new PalettePanel(target),
                 new OutlinePanel(work.session(), work.selection(), work.check(), new OutlinePanel.Requests(requests.show(), requests.seek())),
-                new InspectorPanel(work.session(), work.selection(), work.check(), work.tasks(), requests.why(), requests.remedy(), requests.go()),
+                new InspectorPanel(work.session(), work.selection(), work.check(), work.tasks(), requests.why(), requests.remedy(), requests.go(),
+                        setUpFencing),
                 new PreviewPanel(work.session(), work.selection(), work.check(), Formats.all(work.store()), work.tasks(), dialogs, requests.save()),
                 new ProblemsPanel(work.session(), work.selection(), work.check(), work.checker(), work.tasks(), work.actions(),
                         new ProblemsPanel.Requests(requests.go(), requests.reveal(), requests.room(), requests.field(), requests.remedy())),
-                new FencingPanel(work.matrix(), requests.go()),
+                new FencingPanel(work.matrix(), requests.go(), setUpFencing),
                 new QuorumPanel(work.session(), work.tasks(), requests.go()),
                 new StatusPanel(work.session(), work.selection(), work.tasks(), () -> Prediction.of(work.session()), requests.choose()),
                 new StackPanel(work.session(), work.selection(), work.tasks(), requests.choose()),
@@ -73,7 +76,7 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
 
     /// Whether something is being computed that will change what one of them shows.
     boolean isBusy() {
-        return problems.isBusy() || quorum.isBusy() || status.isBusy() || stack.isBusy() || preview.isBusy();
+        return inspector.isBusy() || problems.isBusy() || quorum.isBusy() || status.isBusy() || stack.isBusy() || preview.isBusy();
     }
 
     Optional<Panel> find(String id) {

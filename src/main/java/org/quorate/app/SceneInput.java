@@ -11,6 +11,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.input.TransferMode;
 import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
+import org.quorate.app.grid.EditableGrid;
 
 /// What a window takes wherever the focus or the pointer is.
 final class SceneInput {
@@ -33,7 +34,8 @@ final class SceneInput {
     static void keysThatTypeNothing(Scene scene) {
         scene.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
             if (event.isAltDown() && (event.getCode().isDigitKey() || event.getCode() == KeyCode.ENTER)
-                    || event.getCode() == KeyCode.INSERT || event.getCode() == KeyCode.F2) {
+                    || event.getCode() == KeyCode.INSERT
+                    || event.getCode() == KeyCode.F2 && !(scene.getFocusOwner() instanceof EditableGrid)) {
                 scene.getAccelerators().entrySet().stream().filter(key -> key.getKey().match(event)).findFirst().ifPresent(key -> {
                     event.consume();
                     key.getValue().run();

@@ -20,6 +20,7 @@ import javafx.stage.Stage;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.action.Keys;
+import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.dialog.WindowDialogs;
 import org.quorate.app.files.OpenFiles;
 import org.quorate.app.recovery.RecoveryFolder;
@@ -61,7 +62,7 @@ public final class Screenshot {
         public void start(Stage stage) throws IOException {
             Platform.setImplicitExit(false);
             Thread.currentThread().setUncaughtExceptionHandler((_, failed) -> {
-                System.getLogger(Screenshot.class.getName()).log(System.Logger.Level.ERROR, "no picture could be taken", failed);
+                System.getLogger(Screenshot.class.getName()).log(System.Logger.Level.ERROR, "Could not take a screenshot", failed);
                 failure = failed;
                 Platform.exit();
             });
@@ -82,7 +83,7 @@ public final class Screenshot {
                 }
             }
             if (failure != null) {
-                throw new IllegalStateException("not all pictures were taken");
+                throw new IllegalStateException("Some screenshots failed");
             }
         }
 
@@ -114,8 +115,20 @@ public final class Screenshot {
             stage.setWidth(Integer.parseInt(size[0]));
             stage.setHeight(Integer.parseInt(size[1]));
             List<Runnable> steps = new ArrayList<>();
+            CanvasModel canvas = window.parts().area().canvas().model();
+            double[] fitted = new double[1];
+            steps.add(() -> {
+                canvas.fit();
+                fitted[0] = canvas.viewport().zoom();
+            });
             steps.add(() -> args.stream().skip(4).findFirst().ifPresent(window::select));
             args.stream().skip(5).forEach(step -> steps.add(() -> new ShownStep(window, stage.getScene(), args.get(4)).take(step)));
+            // panels and legends have taken room; a step that zooms has chosen its own view
+            steps.add(() -> {
+                if (canvas.viewport().zoom() == fitted[0]) {
+                    canvas.fit();
+                }
+            });
             steps.add(() -> Painted.then(stage.getScene(), () -> {
                 take(stage, Path.of(args.getFirst()));
                 stage.hide();

@@ -67,7 +67,7 @@ record ShownStep(DesignerWindow window, Scene scene, String selected) {
     /// In this window or in one that is open over it.
     private Node find(String id) {
         return Window.getWindows().reversed().stream().map(open -> open.getScene().lookup("#" + id)).filter(Objects::nonNull).findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("nothing has the id " + id));
+                .orElseThrow(() -> new IllegalArgumentException("No object has the ID " + id));
     }
 
     private void press(KeyCode key) {

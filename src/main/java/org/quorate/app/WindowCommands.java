@@ -44,6 +44,8 @@ final class WindowCommands {
                 Command.PANEL_FENCING, panels.fencing(), Command.PANEL_QUORUM, panels.quorum(), Command.PANEL_HISTORY, panels.history()));
         byCommand.putAll(Map.of(Command.PANEL_STATUS, panels.status(), Command.PANEL_STACK, panels.stack()));
         byCommand.forEach((command, panel) -> actions.bind(command, () -> open.accept(panel)));
+        actions.bind(Command.SIDE_PANELS, Handler.toggle(() -> !frame.sideFoldedProperty().get(), () -> frame.foldSide(!frame.sideFoldedProperty().get())));
+        frame.sideFoldedProperty().subscribe((_, _) -> actions.refresh());
         actions.bind(Command.NEXT_PANEL, () -> frame.walk(1, notices.questions()));
         actions.bind(Command.PREVIOUS_PANEL, () -> frame.walk(-1, notices.questions()));
         actions.bind(Command.EXPORT, () -> {
@@ -58,7 +60,6 @@ final class WindowCommands {
             open.accept(panels.problems());
             panels.problems().step(-1);
         });
-        actions.bind(Command.COMMAND_PALETTE, finder::open);
         actions.bind(Command.FIND, finder::find);
         bindWindow();
         bindThemes();
@@ -76,7 +77,7 @@ final class WindowCommands {
         actions.bind(Command.MANUAL, new ManualOpener(Manual.page(), ManualOpener.ofDesktop(), dialogs, program.foreground())::open);
         actions.bind(Command.HELP_COMMANDS, this::help);
         actions.bind(Command.ABOUT, () -> dialogs.tell("Quorate", "A topology designer for Pacemaker clusters.\nVersion "
-                + java.util.Optional.ofNullable(DesignerWindow.class.getPackage().getImplementationVersion()).orElse("under development")));
+                + java.util.Optional.ofNullable(DesignerWindow.class.getPackage().getImplementationVersion()).orElse("unreleased")));
     }
 
     private void bindThemes() {
@@ -104,6 +105,6 @@ final class WindowCommands {
         }
         ScrollPane scroll = new ScrollPane(table);
         scroll.setPrefSize(560, 480);
-        dialogs.choose("Commands and their keys", scroll, java.util.List.of("Close"));
+        dialogs.choose("Keyboard shortcuts", scroll, java.util.List.of("Close"));
     }
 }

@@ -12,6 +12,7 @@ import org.quorate.app.files.FileCommands;
 import org.quorate.app.files.RecentMenu;
 import org.quorate.app.recovery.Autosave;
 import org.quorate.app.recovery.RecoveryOffer;
+import org.quorate.app.view.DesignView;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.model.Design;
 
@@ -99,10 +100,13 @@ final class WindowFiles implements FileCommands.Watcher {
     /// Responds to another file becoming the window's document.
     void fileChanged() {
         modes.compare().leave();
-        if (work.session().isUntouched()) {
-            parts.area().canvas().fitNext();
-        }
         pages.showDesign();
+    }
+
+    /// Shows another design whole, with nothing selected.
+    void designSwitched() {
+        work.selection().clear();
+        parts.area().views().all().forEach(DesignView::fitNext);
     }
 
     RecoveryOffer recoveryOffer() {
@@ -160,8 +164,8 @@ final class WindowFiles implements FileCommands.Watcher {
     public void opened() {
         boolean wasImported = work.session().design().topology().cluster().validateWith().isPresent();
         if (wasImported && work.session().status().isEmpty() && modes.all().showsUserDesign()) {
-            parts.notices().say("The services stand where a fresh start puts them. "
-                    + "To see where they run, import the cluster's CIB into this design.");
+            parts.notices().say("Services are shown where a newly started cluster would place them. "
+                    + "To see where they run now, import the cluster's CIB into this design.");
         }
     }
 

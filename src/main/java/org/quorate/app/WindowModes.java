@@ -23,6 +23,7 @@ final class WindowModes {
     private final WhatIfMode whatIf;
     private final CompareMode compare;
     private final LessonMode lesson;
+    private boolean inLesson;
 
     /// Actions of the window that modes use.
     record Requests(Runnable showStartPage, ExportSaving exports, ReportCommand reports, EditCommands edits) {
@@ -31,7 +32,8 @@ final class WindowModes {
     WindowModes(Workspace work, Program program, WorkArea area, Dialogs dialogs, Requests requests) {
         this.work = work;
         this.area = area;
-        whatIf = new WhatIfMode(work.session(), work.selection(), work.tasks(), work.actions(), area.canvas(), area.frame(), dialogs,
+        whatIf = new WhatIfMode(work.session(), work.selection(), work.tasks(), work.actions(), area.canvas(), area.views(), area.frame(),
+                dialogs,
                 meaning -> work.sight().isBlind() ? List.of()
                         : Doubts.of(work.checker().apply(meaning.design()), program.rules(), meaning.design(), meaning.facts()));
         compare = new CompareMode(work.session(), work.store(), work.tasks(), work.actions(), new CompareMode.Window(area.frame(),
@@ -41,6 +43,13 @@ final class WindowModes {
                 new LessonMode.Window(area.frame(), area.canvas(), whatIf, dialogs, requests.showStartPage(), this::compareWithSolution,
                         this::showFindings, area.panels().inspector()::showLocks, requests.edits()::mayDropCut),
                 program.attempts());
+        compare.listen(() -> area.views().pin(compare.isOn()));
+        lesson.listen(() -> {
+            if (lesson.isOn() && !inLesson) {
+                area.views().show(area.canvas());
+            }
+            inLesson = lesson.isOn();
+        });
     }
 
     Modes all() {
@@ -72,7 +81,7 @@ final class WindowModes {
     }
 
     private void compareWithSolution(LessonFolder folder) {
-        compare.compareWith(new Version("A solution", () -> Opened.fresh(folder.solution(), List.of())));
+        compare.compareWith(new Version("Example solution", () -> Opened.fresh(folder.solution(), List.of())));
     }
 
     private void showFindings(FindingsVisibility.Findings findings) {

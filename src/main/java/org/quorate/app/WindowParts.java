@@ -19,9 +19,10 @@ record WindowParts(Stage stage, Program program, Workspace work, Dialogs dialogs
         ExportSaving exports = new ExportSaving(work.store(), dialogs, notices);
         WorkArea area = new WorkArea(work, program, dialogs, notices, exports);
         CanvasView canvas = area.canvas();
-        EditCommands edits = new EditCommands(work.session(), work.selection(), dialogs, notices, canvas::shows, canvas::drawnInside,
-                canvas::paste, canvas::linkRemoval);
-        ReportCommand reports = new ReportCommand(work.store(), program.rules(), work.tasks(), dialogs, notices);
+        EditCommands edits = new EditCommands(work.session(), work.selection(), dialogs, notices, ids -> area.views().shown().shows(ids),
+                canvas::drawnInside,
+                canvas::paste, () -> area.views().shown().linkRemoval());
+        ReportCommand reports = new ReportCommand(work.store(), work.checker(), work.tasks(), dialogs, notices);
         WindowModes modes = new WindowModes(work, program, area, dialogs, new WindowModes.Requests(showStartPage, exports, reports, edits));
         WindowPages pages = new WindowPages(stage, work, area.frame(), modes.all(), designShown);
         return new WindowParts(stage, program, work, dialogs, notices, area, edits, reports, modes, pages);

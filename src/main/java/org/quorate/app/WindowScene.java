@@ -19,8 +19,11 @@ import org.quorate.app.mode.Modes;
 import org.quorate.app.shell.Enlarged;
 import org.quorate.app.shell.StatusBar;
 import org.quorate.app.shell.Toolbar;
+import org.quorate.app.shell.ViewSwitch;
 import org.quorate.app.status.StatusItems;
 import org.quorate.app.theme.Themes;
+import org.quorate.app.view.DesignView;
+import org.quorate.app.view.Views;
 import org.quorate.drawing.Link;
 import org.quorate.drawing.Token;
 
@@ -28,7 +31,7 @@ import org.quorate.drawing.Token;
 final class WindowScene {
 
     private static final List<List<Command>> OUTLINE_MENU = List.of(List.of(Command.RENAME),
-            List.of(Command.COLOCATE_SELECTED, Command.ORDER_SELECTED, Command.TAG_SELECTED),
+            List.of(Command.COLOCATE_SELECTED, Command.ORDER_SELECTED, Command.GROUP_SELECTED, Command.TAG_SELECTED),
             List.of(Command.CUT, Command.COPY, Command.PASTE, Command.DUPLICATE, Command.DELETE));
 
     private WindowScene() {
@@ -67,7 +70,12 @@ final class WindowScene {
     }
 
     private static Toolbar toolbar(WindowParts parts) {
-        Toolbar toolbar = new Toolbar(parts.work().actions(), parts.area().canvas().zoomProperty());
+        Views views = parts.area().views();
+        Actions actions = parts.work().actions();
+        Toolbar toolbar = new Toolbar(actions, views.zoomProperty(),
+                new ViewSwitch(actions, views.all().stream().map(DesignView::command).toList(),
+                        views.shownProperty().map(DesignView::choice)),
+                views.shownProperty().map(parts.area().canvas()::equals));
         toolbar.visibleProperty().bind(parts.pages().onStartPageProperty().not());
         toolbar.managedProperty().bind(toolbar.visibleProperty());
         return toolbar;

@@ -1,36 +1,60 @@
 package org.quorate.app;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.palette.PaletteTarget;
 import org.quorate.app.problems.UnseenRemedy;
+import org.quorate.app.services.ServicesView;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.shell.WindowFrame;
+import org.quorate.app.table.TableContext;
+import org.quorate.app.table.TableTabs;
+import org.quorate.app.table.TablesView;
+import org.quorate.app.view.DesignView;
+import org.quorate.app.view.Views;
 import org.quorate.finding.Finding;
 import org.quorate.model.ElementId;
 
-/// The canvas and the panels in their frame, and the navigation between them.
+/// The views and the panels in their frame, and the navigation between them.
 final class WorkArea {
 
     private final Workspace work;
     private final CanvasView canvas;
+    private final Views views;
     private final Panels panels;
     private final WindowFrame frame;
 
     WorkArea(Workspace work, Program program, Dialogs dialogs, Notices notices, ExportSaving exports) {
         this.work = work;
         canvas = new CanvasView(work.session(), work.selection(), program.themes(), work.tasks());
+        TableContext tables =
+                new TableContext(work.session(), work.selection(), work.actions(), work.tasks(), dialogs, this::showInspector);
+        views = new Views(List.of(canvas, new ServicesView(work.session(), work.selection(), program.themes(), work.tasks()),
+                new TablesView(tables, TableTabs.of(tables), canvas)),
+                work.selection());
         work.check().listen(this::showFindings);
-        panels = Panels.of(work, dialogs, paletteTarget(), notices, new Panels.Requests(this::go, this::choose, canvas::reveal,
-                canvas::seek,
+        panels = Panels.of(work, dialogs, paletteTarget(), notices, new Panels.Requests(this::go, this::choose, views::reveal,
+                ids -> views.shown().seek(ids),
                 this::reveal, this::explain, exports::save, this::makeRoom, this::focusField, new UnseenRemedy(work.session(), notices)));
-        frame = new WindowFrame(canvas.node(), panels.side(), panels.lower(), panels.right());
+        frame = new WindowFrame(views, panels.side(), panels.lower(), panels.right());
+        // Each view remembers whether the side panels are folded; outside Hardware they are at first.
+        Map<DesignView, Boolean> folded = new HashMap<>();
+        views.shownProperty().subscribe((left, entered) -> {
+            folded.put(left, frame.sideFoldedProperty().get());
+            frame.foldSide(folded.getOrDefault(entered, true));
+        });
     }
 
     CanvasView canvas() {
         return canvas;
+    }
+
+    Views views() {
+        return views;
     }
 
     Panels panels() {
@@ -42,50 +66,56 @@ final class WorkArea {
     }
 
     PaletteTarget paletteTarget() {
-        return new CanvasTarget(canvas, () -> {
+        Runnable inserted = () -> {
             frame.reveal(panels.inspector());
             panels.inspector().focusNeeded();
-        });
+        };
+        return new ViewTarget(views, new CanvasTarget(canvas, inserted), inserted);
     }
 
     void openPanel(String id) {
         panels.find(id).ifPresent(frame::open);
     }
 
-    /// Selects an object, scrolls to it and gives the canvas the focus.
+    /// Selects an object, scrolls to it and gives the view the focus.
     void go(ElementId id) {
         work.selection().set(id);
-        canvas.reveal(List.of(id));
-        canvas.requestFocus();
+        views.reveal(List.of(id));
+        views.requestFocus();
     }
 
     void addToSelection(ElementId id) {
         choose(Stream.concat(work.selection().ids().stream(), Stream.of(id)).toList());
-        canvas.requestFocus();
+        views.requestFocus();
     }
 
-    /// Starts renaming on the canvas, or in the inspector if the canvas does not draw the object.
+    /// Starts renaming in the view, or else in the inspector.
     void rename(ElementId id) {
         work.selection().set(id);
-        if (!canvas.rename(id)) {
+        if (!views.shown().rename(id)) {
             frame.open(panels.inspector());
         }
     }
 
     private void showFindings() {
-        work.check().value().filter(_ -> !work.check().isStale()).ifPresent(result -> canvas.showFindings(result.findings()));
+        work.check().value().filter(_ -> !work.check().isStale())
+                .ifPresent(result -> views.all().forEach(view -> view.showFindings(result.findings())));
     }
 
     private void choose(List<ElementId> ids) {
         work.selection().set(ids);
-        canvas.reveal(ids);
+        views.reveal(ids);
     }
 
     private void reveal(Finding finding) {
-        canvas.reveal(finding.subjects());
+        views.reveal(finding.subjects());
         if (!panels.preview().showsDesignFile()) {
             frame.reveal(panels.inspector());
         }
+    }
+
+    private void showInspector() {
+        frame.reveal(panels.inspector());
     }
 
     private void explain(Finding finding) {
@@ -93,7 +123,7 @@ final class WorkArea {
         panels.problems().open(finding);
     }
 
-    private void focusField(String component) {
+    void focusField(String component) {
         frame.reveal(panels.inspector());
         panels.inspector().focus(component);
     }

@@ -40,7 +40,9 @@ record Workspace(DesignSession session, Selection selection, DesignStore store, 
         BooleanProperty seen = new SimpleBooleanProperty();
         FindingsVisibility sight = new FindingsVisibility();
         Profiles profiles = new Profiles(program.rules(), Optional.empty(), Places.ofUser().profile());
-        return new Workspace(session, new Selection(session), store, new Actions(program.keys()), tasks, seen, design -> profiles.usable(design, store.path()), sight,
+        Function<Design, Checker> checker = design -> profiles.inWindow(design, store.path());
+        session.describeAgents(design -> checker.apply(design).described(design).topology().ownAgents());
+        return new Workspace(session, new Selection(session), store, new Actions(program.keys()), tasks, seen, checker, sight,
                 derived(session, tasks, seen, meaning -> sight.of(profiles.check(meaning.design(), meaning.facts(), store.path()))),
                 derived(session, tasks, seen, meaning -> QuorumLine.of(meaning.facts())),
                 derived(session, tasks, seen, meaning -> meaning.facts().fencingMatrix()));

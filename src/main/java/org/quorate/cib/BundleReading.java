@@ -65,7 +65,7 @@ final class BundleReading {
     /// A part of a text has no name to replace it.
     private void tellOpenSecrets(String bundle, String options) {
         VARIABLE.matcher(options).results().map(found -> found.group(1)).filter(SecretParameters::isSecret).distinct().forEach(variable -> reading.note(
-                "The options of bundle %s give %s to its container in the open, and it stays so: put it into a file and name that with --env-file."
+                "The options of bundle %s pass %s to the container in plain text, and it stays in the design. Move it to a file and use --env-file."
                         .formatted(bundle, variable)));
     }
 

@@ -22,9 +22,6 @@ import org.quorate.model.Topology;
 /// From a CIB to the parts of a design. What the model has no type for is kept with its place, and said.
 public final class CibImport {
 
-    /// Said of a CIB that has a status.
-    public static final String STATUS_NOTE = "The section <status> is no part of the design: it says how the cluster is at present.";
-
     private final Reading reading;
     private final List<NvSet> properties = new ArrayList<>();
     private final List<NvSet> resourceDefaults = new ArrayList<>();
@@ -63,7 +60,7 @@ public final class CibImport {
                 configuration.children.forEach(this::readSection);
                 noteAttributes(configuration);
             } else {
-                reading.note("The element <" + Fragments.of(child).name() + "> beside <configuration> is left out.");
+                reading.note("The element <" + Fragments.of(child).name() + "> outside <configuration> is not imported.");
             }
         }
         return new Cluster("", Corosync.DEFAULT, Optional.empty(), properties, resourceDefaults, operationDefaults,
@@ -122,6 +119,6 @@ public final class CibImport {
     }
 
     private void noteAttributes(String section) {
-        reading.note("The attributes of <" + section + "> are left out.");
+        reading.note("The attributes of <" + section + "> are not imported.");
     }
 }

@@ -50,7 +50,7 @@ final class CibReader {
     /// @throws UnusableFileException if it is not well-formed, could harm, or is no CIB that Pacemaker 1.0 or later reads
     static Document read(String file, String text) throws UnusableFileException {
         if (text.length() > HardenedXml.LONGEST_TEXT) {
-            throw unusable(file, 0, 0, "it is larger than 64 MiB; a CIB of that size is not read");
+            throw unusable(file, 0, 0, "The file is larger than 64 MiB, the limit for a CIB");
         }
         try {
             HardenedXml reader = HardenedXml.of(text);
@@ -58,7 +58,7 @@ final class CibReader {
             String root = reader.getLocalName();
             if (!root.equals("cib") && !root.equals("configuration")) {
                 throw unusable(file, reader.getLocation().getLineNumber(), 0,
-                        "it begins with <%s>; a CIB begins with <cib> or <configuration>, as 'cibadmin --query' writes it".formatted(root));
+                        "The root element is <%s>; expected <cib> or <configuration>. Import the output of 'cibadmin --query'".formatted(root));
             }
             Object object = context().createUnmarshaller().unmarshal(reader);
             while (reader.hasNext()) {
@@ -71,7 +71,7 @@ final class CibReader {
             throw HardenedXml.unusable(file, malformed);
         } catch (JAXBException failed) {
             throw failed.getLinkedException() instanceof XMLStreamException malformed ? HardenedXml.unusable(file, malformed)
-                    : unusable(file, 0, 0, "it cannot be read as a CIB: " + failed.getMessage());
+                    : unusable(file, 0, 0, "The file cannot be read as a CIB: " + failed.getMessage());
         }
     }
 
@@ -86,7 +86,7 @@ final class CibReader {
         boolean old = cib.validateWith != null && OLD_SCHEMAS.contains(cib.validateWith)
                 || cib.others.containsKey(new QName("ignore_dtd")) || hasAttributesElement(cib);
         if (old) {
-            throw unusable(file, 0, 0, "it is a CIB of Pacemaker 0.6 or Heartbeat 2; upgrade it with 'cibadmin --upgrade --force' of Pacemaker 1.1 and import the result");
+            throw unusable(file, 0, 0, "This CIB is from Pacemaker 0.6 or Heartbeat 2. Upgrade it with 'cibadmin --upgrade --force' on Pacemaker 1.1, and import the result");
         }
     }
 
@@ -99,14 +99,15 @@ final class CibReader {
     private static List<FileProblem> notes(HardenedXml reader) {
         List<FileProblem> notes = new ArrayList<>();
         if (reader.statusSkipped()) {
-            notes.add(new FileProblem(Severity.INFO, 0, 0, CibImport.STATUS_NOTE));
+            notes.add(new FileProblem(Severity.INFO, 0, 0,
+                    "The <status> section is not part of the design: it describes the current cluster status.", "", true));
         }
         if (reader.comments() > 0) {
             notes.add(new FileProblem(Severity.INFO, 0, 0, Count.form(reader.comments(), "One XML comment is",
-                    reader.comments() + " XML comments are") + " left out."));
+                    reader.comments() + " XML comments are") + " not imported."));
         }
         if (reader.firstText() > 0) {
-            notes.add(new FileProblem(Severity.WARNING, reader.firstText(), 0, "Text stands between elements; a CIB has none, and it is left out."));
+            notes.add(new FileProblem(Severity.WARNING, reader.firstText(), 0, "Text between XML elements is not valid in a CIB and is not imported."));
         }
         return notes;
     }

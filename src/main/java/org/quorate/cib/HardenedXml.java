@@ -57,7 +57,7 @@ final class HardenedXml extends StreamReaderDelegate {
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
         XMLStreamReader reader = factory.createXMLStreamReader(new StringReader(text));
         if ("1.1".equals(reader.getVersion())) {
-            throw new Refused("the file says that it is XML 1.1; a CIB is XML 1.0", reader.getLocation());
+            throw new Refused("The file declares XML 1.1; a CIB must be XML 1.0", reader.getLocation());
         }
         return new HardenedXml(reader);
     }
@@ -97,8 +97,8 @@ final class HardenedXml extends StreamReaderDelegate {
     /// Whether the event is for the reader; if it begins something to be skipped, that is skipped.
     private boolean passes(int event) throws XMLStreamException {
         switch (event) {
-            case DTD -> throw new Refused("a document type declaration stands here; a CIB has none, and entities are not read", getLocation());
-            case ENTITY_REFERENCE -> throw new Refused("the entity " + getLocalName() + " is not read", getLocation());
+            case DTD -> throw new Refused("A CIB cannot have a document type declaration (DOCTYPE). Remove it and any entities", getLocation());
+            case ENTITY_REFERENCE -> throw new Refused("The entity " + getLocalName() + " is not supported", getLocation());
             case COMMENT, PROCESSING_INSTRUCTION -> comments++;
             case CHARACTERS, CDATA, SPACE -> noteText();
             case START_ELEMENT -> {
@@ -130,7 +130,7 @@ final class HardenedXml extends StreamReaderDelegate {
             inside += event == START_ELEMENT ? 1 : 0;
             open += event == START_ELEMENT ? 1 : event == END_ELEMENT ? -1 : 0;
             if (open > DEEPEST) {
-                throw new Refused("elements are nested more than %d deep".formatted(DEEPEST), getLocation());
+                throw new Refused("Elements are nested more than %d deep".formatted(DEEPEST), getLocation());
             }
         }
         return inside;
@@ -138,17 +138,17 @@ final class HardenedXml extends StreamReaderDelegate {
 
     private void checkElement() throws XMLStreamException {
         if (depth > DEEPEST) {
-            throw new Refused("elements are nested more than %d deep".formatted(DEEPEST), getLocation());
+            throw new Refused("Elements are nested more than %d deep".formatted(DEEPEST), getLocation());
         }
         if (getNamespaceURI() != null || getNamespaceCount() > 0) {
-            throw new Refused("element " + getLocalName() + " uses an XML namespace, which no CIB does", getLocation());
+            throw new Refused("Element " + getLocalName() + " uses an XML namespace, which is not valid in a CIB", getLocation());
         }
         for (int i = 0; i < getAttributeCount(); i++) {
             if (getAttributeNamespace(i) != null && !getAttributeNamespace(i).isEmpty()) {
-                throw new Refused("attribute " + getAttributeLocalName(i) + " uses an XML namespace, which no CIB does", getLocation());
+                throw new Refused("Attribute " + getAttributeLocalName(i) + " uses an XML namespace, which is not valid in a CIB", getLocation());
             }
             if (getAttributeValue(i).length() > LONGEST_VALUE) {
-                throw new Refused("attribute %s of %s is longer than 1 MiB".formatted(getAttributeLocalName(i), getLocalName()), getLocation());
+                throw new Refused("Attribute %s of %s is longer than 1 MiB".formatted(getAttributeLocalName(i), getLocalName()), getLocation());
             }
         }
     }
@@ -184,16 +184,16 @@ final class HardenedXml extends StreamReaderDelegate {
         Matcher unbound = UNBOUND.matcher(plain);
         Matcher tooMany = TOO_MANY.matcher(plain);
         if (twice.find()) {
-            return "attribute " + twice.group(2) + " stands twice in element " + twice.group(1);
+            return "Attribute " + twice.group(2) + " appears twice in element " + twice.group(1);
         } else if (unbound.find()) {
-            return "a name with a prefix, which no CIB has: " + unbound.group(1).replace("&", ", ");
+            return "Namespace prefixes are not valid in a CIB: " + unbound.group(1).replace("&", ", ");
         }
         if (plain.contains("Scanner State 24")) {
-            return "a document type declaration stands within an element; a CIB has none";
+            return "An element contains a document type declaration (DOCTYPE), which is not valid in a CIB";
         } else if (plain.contains("The length of entity")) {
-            return "a name is longer than 1,000 characters";
+            return "A name is longer than 1,000 characters";
         }
-        return tooMany.find() ? "element " + tooMany.group(1) + " has more than " + tooMany.group(2) + " attributes"
+        return tooMany.find() ? "Element " + tooMany.group(1) + " has more than " + tooMany.group(2) + " attributes"
                 : plain.strip().replaceFirst("^JAXP\\d+: *", "");
     }
 }

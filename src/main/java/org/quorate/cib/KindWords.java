@@ -15,9 +15,9 @@ final class KindWords {
         return switch (kind) {
             case "bundle" -> Term.BUNDLE.counted(count);
             case "template" -> Term.TEMPLATE.counted(count);
-            case "master" -> Count.of(count, "master resource of the old form", "master resources of the old form");
-            case INTERNAL_CONNECTION -> Count.of(count, "connection that Pacemaker itself makes to a guest node",
-                    "connections that Pacemaker itself makes to guest nodes");
+            case "master" -> Count.of(count, "legacy master resource", "legacy master resources");
+            case INTERNAL_CONNECTION -> Count.of(count, "implicit guest node connection",
+                    "implicit guest node connections");
             case "rsc_location" -> Term.LOCATION.counted(count);
             case "rsc_colocation" -> Term.COLOCATION.counted(count);
             case "rsc_order" -> Term.ORDER.counted(count);
@@ -25,7 +25,7 @@ final class KindWords {
             case "tag" -> Term.TAG.counted(count);
             case "acl_role" -> Term.ACL_ROLE.counted(count);
             case "acl_target" -> Term.ACL_USER.counted(count);
-            case "acl_user" -> Count.of(count, "ACL user of the old form", "ACL users of the old form");
+            case "acl_user" -> Count.of(count, "legacy ACL user", "legacy ACL users");
             case "acl_group" -> Term.ACL_GROUP.counted(count);
             case "alert" -> Term.ALERT.counted(count);
             default -> count + " <" + kind + ">";

@@ -121,14 +121,14 @@ final class Reading {
     List<FileProblem> problems() {
         List<FileProblem> all = new ArrayList<>(problems);
         if (!unmodelled.isEmpty()) {
-            all.add(new FileProblem(Severity.INFO, 0, 0, "Kept as it is, not shown: " + joined(unmodelled, KindWords::counted) + "."));
+            all.add(new FileProblem(Severity.INFO, 0, 0, "Preserved but not shown: " + joined(unmodelled, KindWords::counted) + "."));
         }
         if (!foreign.isEmpty()) {
-            all.add(new FileProblem(Severity.INFO, 0, 0, "Kept in its object as it is, not shown: "
+            all.add(new FileProblem(Severity.INFO, 0, 0, "Preserved inside their objects but not shown: "
                     + joined(foreign, (part, count) -> part + " (" + count + ")") + "."));
         }
         if (!secrets.names().isEmpty()) {
-            all.add(new FileProblem(Severity.INFO, 0, 0, "Secrets are replaced by names: " + String.join(", ", secrets.names()) + "."));
+            all.add(new FileProblem(Severity.INFO, 0, 0, "Secrets are replaced by placeholders: " + String.join(", ", secrets.names()) + "."));
         }
         return all;
     }

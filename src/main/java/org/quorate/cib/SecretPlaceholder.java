@@ -3,6 +3,7 @@ package org.quorate.cib;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.agents.SecretParameters;
 import org.quorate.model.ElementId;
 import org.quorate.model.Value;
 
@@ -21,7 +22,7 @@ public final class SecretPlaceholder {
 
     /// Whether a value is how cibsecret marks one that it keeps outside of the CIB.
     public static boolean isKeptOutside(String text) {
-        return text.startsWith("lrm://");
+        return SecretParameters.isKeptOutside(text);
     }
 
     /// Whether a value is what crmsh and support archives write in the place of a password.

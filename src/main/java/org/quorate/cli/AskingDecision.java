@@ -32,8 +32,9 @@ final class AskingDecision implements Fixer.Decision {
         for (int i = 0; i < finding.fixes().size(); i++) {
             streams.err().printf("  %d  %s%n", i + 1, Terminal.line(finding.fixes().get(i).label()));
         }
-        streams.err().println("  a  accept it as it is");
-        streams.err().printf("Which one? (%s, a, Enter for none) ", finding.fixes().size() == 1 ? "1" : "1 to " + finding.fixes().size());
+        streams.err().println("  a  Accept the finding");
+        streams.err().printf("Your choice (%s, a, or Enter to skip): ",
+                finding.fixes().size() == 1 ? "1" : "1 to " + finding.fixes().size());
         streams.err().flush();
         try {
             String answer = Objects.requireNonNullElse(answers.readLine(), "").strip();
@@ -47,7 +48,7 @@ final class AskingDecision implements Fixer.Decision {
 
     /// A waiver has a reason: without one the finding stays.
     private Optional<Fix> accepted(Finding finding) throws IOException {
-        streams.err().print("Why? ");
+        streams.err().print("Reason: ");
         streams.err().flush();
         return Optional.ofNullable(answers.readLine()).map(String::strip).filter(reason -> !reason.isEmpty())
                 .map(reason -> new Fix("accepted: " + reason, Waiving.of(Waiving.waivers(finding, reason, "", Optional.empty())), false));

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.compose.Assumption;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
@@ -17,7 +18,8 @@ final class AssumeOption {
     private static final String HELP = "help";
 
     @Option(names = NAME, paramLabel = "OPTION=VALUE",
-            description = "what the files do not say, such as SBD_DEVICE=/dev/sdb or two_node=1; repeatable; help lists what can be said")
+            description = "Supply a value that the files do not specify, such as two_node=1. Repeatable. "
+                    + "Use --assume help to list the options.")
     private List<String> assumptions = List.of();
 
     /// Whether the list of what can be said is asked for, which needs no design.
@@ -29,7 +31,12 @@ final class AssumeOption {
 
     static String help() {
         return Arrays.stream(Assumption.values()).map(each -> "  %-26s %s%n".formatted(each.option(), each.text()))
-                .collect(Collectors.joining("", "--assume OPTION=VALUE says what the files leave open:\n", ""));
+                .collect(Collectors.joining("", "--assume OPTION=VALUE supplies a value that the files do not specify:\n", ""));
+    }
+
+    /// Returns the option as it was typed.
+    Stream<String> arguments() {
+        return assumptions.stream().flatMap(assumption -> Stream.of(NAME, assumption));
     }
 
     /// A design in which it is said.
@@ -49,7 +56,7 @@ final class AssumeOption {
         int equals = assumption.indexOf('=');
         Optional<Assumption> known = equals < 0 ? Optional.empty() : Assumption.named(assumption.substring(0, equals).strip());
         if (known.isEmpty()) {
-            throw new Refusal("--assume does not know \"%s\"; --assume help lists what can be said".formatted(assumption));
+            throw new Refusal("--assume does not support \"%s\". Use --assume help to list the options.".formatted(assumption));
         }
         try {
             return known.get().of(assumption.substring(equals + 1));

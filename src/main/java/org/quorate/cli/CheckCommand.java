@@ -10,14 +10,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.output.CheckReport;
+import org.quorate.cli.output.CheckText;
 import org.quorate.cli.output.Checked;
 import org.quorate.cli.output.GithubReport;
 import org.quorate.cli.output.JsonReport;
 import org.quorate.cli.output.SarifReport;
 import org.quorate.cli.output.Streams;
-import org.quorate.cli.output.TextReport;
 import org.quorate.cli.output.ToolVerdict;
 import org.quorate.export.cib.CibElements;
 import org.quorate.finding.Severity;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `quorate check`
-@Command(name = "check", description = "Holds designs against the rules.", mixinStandardHelpOptions = true)
+@Command(name = "check", description = "Check designs for configuration errors.", mixinStandardHelpOptions = true)
 final class CheckCommand implements Callable<Integer> {
 
     enum Format { text, json, sarif, github }
@@ -48,22 +49,22 @@ final class CheckCommand implements Callable<Integer> {
     private final Streams streams;
     private final DesignFiles files;
 
-    @Parameters(paramLabel = "DESIGN", arity = "1..*", description = "designs, CIBs (a corosync.conf after a CIB belongs to it), folders with both; - is standard input")
+    @Parameters(paramLabel = "DESIGN", arity = "1..*", description = "Designs, cluster files or folders. List a corosync.conf after its CIB. Use - for standard input.")
     private List<String> inputs = List.of();
 
-    @Option(names = "--format", defaultValue = "text", description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
+    @Option(names = "--format", defaultValue = "text", description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private Format format = Format.text;
 
-    @Option(names = "--fail-on", defaultValue = "error", description = "the severity from which on the exit code is 1: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
+    @Option(names = "--fail-on", defaultValue = "error", description = "The lowest severity that gives exit code 1: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private Limit limit = Limit.error;
 
-    @Option(names = "--tools", description = "also ask crm_verify and corosync about what would be exported; they and crm_simulate must be installed")
+    @Option(names = "--tools", description = "Also check the exported configuration with crm_verify and corosync. Both tools and crm_simulate must be installed.")
     private boolean tools;
 
-    @Option(names = "--target", paramLabel = "PACEMAKER", description = "also list what an upgrade to that version drops or changes, for instance 3.0 or 3.0.1")
+    @Option(names = "--target", paramLabel = "PACEMAKER", description = "Also list what an upgrade to this Pacemaker version removes or changes, such as 3.0 or 3.0.1.")
     private @Nullable String target;
 
-    @Option(names = "--watch", description = "check again each time that a file is saved, until Ctrl-C")
+    @Option(names = "--watch", description = "Check again whenever a file is saved. Press Ctrl-C to stop.")
     private boolean watch;
 
     @Mixin
@@ -86,7 +87,7 @@ final class CheckCommand implements Callable<Integer> {
             return check();
         }
         if (inputs.contains("-")) {
-            throw new Refusal("--watch needs files; standard input is not saved");
+            throw new Refusal("--watch cannot watch standard input. Specify a file.");
         }
         new Watch(inputs.stream().map(Path::of).toList()).run(() -> {
             streams.out().println("-- " + LocalTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.SECONDS));
@@ -105,11 +106,34 @@ final class CheckCommand implements Callable<Integer> {
         CheckInput input = CheckInput.read(partly.reading(files), inputs);
         List<Exception> refused = input.refused();
         Optional<String> shortfall = input.log().shortfall();
-        input.log().print("check", format == Format.text ? streams.out() : streams.err());
-        for (Exception each : refused) {
-            Commands.ended(each, streams);
+        input.log().printShortfall("check", format == Format.text ? streams.text() : streams.errorText());
+        Severity worst = Severity.parse(limit.name()).orElseThrow();
+        List<Checked> checked;
+        CheckText text;
+        try {
+            checked = check(input, loading.join());
+            text = new CheckText(checked, shortfall.isPresent(), streams.text());
+            if (format == Format.text) {
+                text.printVerdict(worst);
+            }
+        } finally {
+            input.log().printMessages();
+            refused.forEach(each -> Commands.ended(each, streams));
         }
-        Rules rules = loading.join();
+        switch (format) {
+            case text -> text.printFindings(shortfall.isPresent() ? Optional.empty()
+                    : FixHint.command(inputs, Stream.concat(profiling.arguments(), assuming.arguments()).toList(), checked));
+            case json -> write(new JsonReport(shortfall), checked, refused);
+            case sarif -> write(new SarifReport(), checked, refused);
+            case github -> write(new GithubReport(), checked, refused);
+        }
+        if (!refused.isEmpty()) {
+            return ExitCode.UNUSABLE;
+        }
+        return checked.stream().anyMatch(each -> each.reaches(worst)) ? ExitCode.FOUND : ExitCode.FINE;
+    }
+
+    private List<Checked> check(CheckInput input, Rules rules) throws Refusal, IOException, UnusableFileException {
         List<Checked> checked = new ArrayList<>();
         for (DesignFiles.Named design : input.designs()) {
             Design said = assuming.in(design.design());
@@ -123,16 +147,15 @@ final class CheckCommand implements Callable<Integer> {
             checked.add(new Checked(design.name(), said, checker.rules(), result, design.places(), grouped ? Cause.of(checker, said, result) : List.of(),
                     verdicts(said), mayBeAll && (grouped || isBuilt) ? ifNothingElse(design, said, checker, result) : Optional.empty(), isBuilt));
         }
+        return checked;
+    }
+
+    private void write(CheckReport report, List<Checked> checked, List<Exception> refused) throws IOException {
         List<UnusableFileException> unusable =
                 refused.stream().filter(UnusableFileException.class::isInstance).map(UnusableFileException.class::cast).toList();
         if (!checked.isEmpty() || !unusable.isEmpty()) {
-            report(shortfall).write(checked, unusable, streams.out());
+            report.write(checked, unusable, streams.out());
         }
-        if (!refused.isEmpty()) {
-            return ExitCode.UNUSABLE;
-        }
-        Severity worst = Severity.parse(limit.name()).orElseThrow();
-        return checked.stream().anyMatch(each -> each.reaches(worst)) ? ExitCode.FOUND : ExitCode.FINE;
     }
 
     /// People bring the commands that built their cluster, and most rules cannot know that these are all. Without resources there is nothing
@@ -165,14 +188,5 @@ final class CheckCommand implements Callable<Integer> {
         } catch (IllegalArgumentException unknown) {
             throw new Refusal(unknown.getMessage());
         }
-    }
-
-    private CheckReport report(Optional<String> shortfall) {
-        return switch (format) {
-            case text -> new TextReport(shortfall.isPresent());
-            case json -> new JsonReport(shortfall);
-            case sarif -> new SarifReport();
-            case github -> new GithubReport();
-        };
     }
 }

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.quorate.agents.CostlyPatternException;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.cli.output.Version;
@@ -35,6 +36,8 @@ import picocli.CommandLine.Spec;
 
 /// All subcommands behind one name, with one way to end.
 public final class Commands {
+
+    private static final Set<String> WITH_DETAILS = Set.of("check", "simulate", "sweep", "diff", "import");
 
     private final Streams streams;
     private final Progress progress;
@@ -74,16 +77,20 @@ public final class Commands {
     /// @return the exit code
     public int run(String... arguments) {
         // asked before the subcommand is made, which gets the streams
-        boolean quiet = Arrays.stream(arguments).takeWhile(each -> !each.equals("--")).anyMatch(each -> each.equals("-q") || each.equals("--quiet"));
+        List<String> options = Arrays.stream(arguments).takeWhile(each -> !each.equals("--")).toList();
+        Streams chosen = options.contains("-q") || options.contains("--quiet") ? streams.quiet() : streams;
+        if (options.contains("-v") || options.contains("--verbose")) {
+            chosen = chosen.with(chosen.display().verbose());
+        }
         int code;
         try {
-            code = (quiet ? new Commands(streams.quiet(), progress) : this).answer(arguments);
+            code = new Commands(chosen, progress).answer(arguments);
         } catch (RuntimeException | Error defect) {
             streams.err().println(Defect.report(defect));
             return ExitCode.DEFECT;
         }
         if (streams.out().checkError()) {
-            streams.err().println("quorate: the output could not be written as a whole; see whether the disk is full");
+            streams.err().println("quorate: The output could not be written completely. Check whether the disk is full.");
             return Math.max(code, ExitCode.UNUSABLE);
         }
         return code;
@@ -138,7 +145,7 @@ public final class Commands {
         });
         line.addSubcommand(new CommandLine.HelpCommand());
         line.getCommandSpec().usageMessage().footerHeading("%nExamples:%n").footer(Stream.concat(Stream.of(Examples.first("new", "check", "simulate", "export")),
-                Manual.page().map(page -> "%nThe manual: " + page.toString().replace("%", "%%")).stream()).toArray(String[]::new));
+                Manual.page().map(page -> "%nManual: " + page.toString().replace("%", "%%")).stream()).toArray(String[]::new));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setOut(new PrintWriter(streams.out(), true, StandardCharsets.UTF_8));
         line.setErr(new PrintWriter(streams.err(), true, StandardCharsets.UTF_8));
@@ -151,7 +158,10 @@ public final class Commands {
     private static CommandLine described(Object subcommand) {
         CommandLine line = new CommandLine(subcommand);
         CommandSpec spec = line.getCommandSpec();
-        spec.addOption(OptionSpec.builder("-q", "--quiet").description("print the result and errors, and nothing else").build());
+        spec.addOption(OptionSpec.builder("-q", "--quiet").description("Print only the result and errors.").build());
+        if (WITH_DETAILS.contains(spec.name())) {
+            spec.addOption(OptionSpec.builder("-v", "--verbose").description("Print all details.").build());
+        }
         spec.usageMessage().footerHeading("%nExamples:%n").footer(Examples.of(spec.name()));
         return line;
     }
@@ -161,7 +171,7 @@ public final class Commands {
         if (wrong instanceof CommandLine.UnmatchedArgumentException unmatched && wrong.getCommandLine().getParent() == null
                 && !unmatched.getUnmatched().getFirst().startsWith("-")) {
             String word = unmatched.getUnmatched().getFirst();
-            streams.err().println(Terminal.line("quorate: there is neither a subcommand nor a file '%s'.%s (quorate --help lists the subcommands)"
+            streams.err().println(Terminal.line("quorate: '%s' is neither a subcommand nor a file.%s (see quorate --help)"
                     .formatted(word, Similar.hint(word, names()) + Unsaved.hint(Places.ofUser(), word))));
             return ExitCode.UNUSABLE;
         }
@@ -176,10 +186,11 @@ public final class Commands {
         switch (failed) {
             case UnusableFileException file -> file.problems().stream().filter(problem -> problem.severity() == Severity.ERROR)
                     .forEach(problem -> streams.err().println(line(file.file(), problem)));
-            case IOException trouble -> streams.err().println("quorate: " + Terminal.line(Objects.toString(trouble.getMessage(), "a file could not be read or written")));
+            case IOException trouble -> streams.err().println("quorate: " + Terminal.line(Objects.toString(trouble.getMessage(), "A file could not be read or written.")));
             case InvalidPathException unfit -> streams.err().println("quorate: " + Terminal.line(
-                    "the name %s cannot be used: %s; if it has letters beyond ASCII, set LC_ALL=C.UTF-8".formatted(unfit.getInput(), unfit.getReason())));
+                    "The file name %s cannot be used: %s. If the name has non-ASCII letters, set LC_ALL=C.UTF-8.".formatted(unfit.getInput(), unfit.getReason())));
             case Refusal refusal -> streams.err().println("quorate: " + Terminal.line(refusal.getMessage()));
+            case CostlyPatternException costly -> streams.err().println("quorate: " + Terminal.line(costly.getMessage()));
             case UnusableRulesException jar -> streams.err().println("quorate: " + Terminal.line(jar.getMessage()));
             case CompletionException elsewhere when elsewhere.getCause() instanceof Exception cause -> {
                 return ended(cause, streams);
@@ -198,11 +209,11 @@ public final class Commands {
         return Terminal.line((problem.file().isEmpty() ? file : problem.file()) + at + ": " + problem.message());
     }
 
-    @Command(name = "quorate", description = "Designs Pacemaker clusters. Without a subcommand it opens the window.", mixinStandardHelpOptions = true,
+    @Command(name = "quorate", description = "Design, check and export Pacemaker clusters. Without a subcommand, Quorate opens its window.", mixinStandardHelpOptions = true,
             versionProvider = Version.class, synopsisSubcommandLabel = "[DESIGN] | COMMAND", exitCodeListHeading = "Exit codes:%n",
-            exitCodeList = {"0:It worked. sweep and simulate end so whatever harm they predict.",
-                "1:check found something, diff a difference, or a scenario or lesson ended otherwise than expected.",
-                "2:The input or the options cannot be used.", "70:Quorate has a defect."})
+            exitCodeList = {"0:Success. simulate and sweep also return 0 when they predict an outage.",
+                "1:A check failed, diff found a difference, or a scenario or lesson did not meet its expectations.",
+                "2:The input or the options are invalid.", "70:Internal error in Quorate."})
     private static final class Root implements Runnable {
 
         @Spec
@@ -210,7 +221,7 @@ public final class Commands {
 
         @Override
         public void run() {
-            throw new CommandLine.ParameterException(spec.commandLine(), "a subcommand is missing");
+            throw new CommandLine.ParameterException(spec.commandLine(), "No subcommand specified.");
         }
     }
 }

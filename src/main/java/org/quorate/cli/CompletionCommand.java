@@ -25,7 +25,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Parameters;
 
 /// `quorate completion`
-@Command(name = "completion", description = "Prints what makes a shell complete subcommands, options and files.",
+@Command(name = "completion", description = "Print a shell completion script.",
         mixinStandardHelpOptions = true)
 final class CompletionCommand implements Callable<Integer> {
 
@@ -53,7 +53,7 @@ final class CompletionCommand implements Callable<Integer> {
     private final Streams streams;
     private final Supplier<CommandLine> program;
 
-    @Parameters(paramLabel = "SHELL", description = "${COMPLETION-CANDIDATES}")
+    @Parameters(paramLabel = "SHELL", description = "One of: ${COMPLETION-CANDIDATES}.")
     private Shell shell = Shell.bash;
 
     /// @param program all that can be completed

@@ -13,16 +13,16 @@ final class Defect {
     }
 
     static String report(Throwable defect) {
-        String what = defect instanceof OutOfMemoryError ? "Quorate ran out of memory" : "something in Quorate went wrong";
+        String what = defect instanceof OutOfMemoryError ? "Quorate ran out of memory" : "An internal error occurred";
         try {
             Path log = Files.createTempFile("quorate-", ".log");
             try (PrintWriter writer = new PrintWriter(Files.newBufferedWriter(log))) {
                 writer.println("Quorate " + Version.text() + ", Java " + Runtime.version());
                 defect.printStackTrace(writer);
             }
-            return "quorate: " + what + "; no file was changed by it. The details are in " + log;
+            return "quorate: " + what + ". No file was changed. Details: " + log;
         } catch (IOException | VirtualMachineError noLog) {
-            return "quorate: " + what + " (" + defect.getClass().getSimpleName() + "), and no log could be written.";
+            return "quorate: " + what + " (" + defect.getClass().getSimpleName() + "). The log could not be written.";
         }
     }
 }

@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.cib.CibImport;
 import org.quorate.cib.XmlElement;
 import org.quorate.cli.output.ImportedLines;
 import org.quorate.cli.output.Location;
@@ -100,7 +99,7 @@ final class DesignFiles {
     Named readOne(List<String> names) throws Refusal, IOException, UnusableFileException {
         List<Named> designs = readAll(names);
         if (designs.size() > 1) {
-            throw new Refusal("one design is expected, and these are %d; a second file may only be the corosync.conf of a CIB".formatted(designs.size()));
+            throw new Refusal("Expected one design, but the files contain %d. Specify one design, or the files of one cluster.".formatted(designs.size()));
         }
         return designs.getFirst();
     }
@@ -138,8 +137,8 @@ final class DesignFiles {
                         _ -> new ArrayList<>()).add(each.name()));
         byNodes.entrySet().stream().filter(same -> !same.getKey().isEmpty() && same.getValue().size() > 1)
                 .forEach(same -> tell(same.getValue().getLast(), List.of(new FileProblem(Severity.WARNING, 0, 0,
-                        ("It has the nodes of %s, and is not compared with that. To compare the files of nodes, pack them into one "
-                                + "archive, as NODE/corosync.conf; or use 'quorate diff'.").formatted(same.getValue().getFirst())))));
+                        ("This file lists the same nodes as %s, but the two are checked separately. To compare them, pack them into one "
+                                + "archive as NODE/corosync.conf, or use 'quorate diff'.").formatted(same.getValue().getFirst())))));
     }
 
     private void flush(List<NamedText> waiting, List<Named> designs) throws UnusableFileException {
@@ -220,7 +219,7 @@ final class DesignFiles {
     }
 
     static Refusal noDesign(String name) {
-        return new Refusal(name + " is no design file; 'quorate import' makes one of a CIB or a corosync.conf");
+        return new Refusal(name + " is not a design file. Use 'quorate import' to create a design from a CIB or corosync.conf.");
     }
 
     private Named design(NamedText text) throws UnusableFileException {
@@ -262,7 +261,7 @@ final class DesignFiles {
     }
 
     private void print(String name, List<FileProblem> problems) {
-        problems.stream().filter(problem -> !(usesStatus && problem.message().equals(CibImport.STATUS_NOTE)))
+        problems.stream().filter(problem -> !(usesStatus && problem.isAboutStatus()))
                 .forEach(problem -> (problem.severity() == Severity.ERROR ? streams.err() : streams.notes()).println(Commands.line(name, problem)));
     }
 
@@ -295,7 +294,7 @@ final class DesignFiles {
     /// @throws Refusal if there is one already
     void create(String name, Design design) throws Refusal, IOException {
         if (!name.equals(STANDARD) && Files.exists(Path.of(name))) {
-            throw new Refusal(name + " exists already; choose another name or remove it first");
+            throw new Refusal(name + " already exists. Choose another name, or delete it first.");
         }
         write(name, Named.fresh(name, design));
     }
@@ -327,7 +326,7 @@ final class DesignFiles {
     private static void requireUnchanged(String name, Named design) throws Refusal, IOException {
         Optional<NamedText> read = design.files().stream().filter(file -> file.name().equals(name)).findFirst();
         if (read.isPresent() && !isStill(Path.of(name), read.get().text())) {
-            throw new Refusal(name + " was changed by somebody else meanwhile, and nothing is written; run the command again");
+            throw new Refusal(name + " was changed by another program, so nothing was written. Run the command again.");
         }
     }
 
@@ -343,7 +342,7 @@ final class DesignFiles {
     void requireDesign(String name) throws Refusal, IOException {
         Path path = Path.of(name);
         if (Files.isDirectory(path) || Files.exists(path) && Files.size(path) > 0 && !DesignText.looksLikeDesign(Files.readString(path))) {
-            throw new Refusal(name + " is no design file and is not overwritten; name the result with -o DESIGN");
+            throw new Refusal(name + " is not a design file and was not overwritten. Specify an output file with -o DESIGN.");
         }
     }
 
@@ -358,7 +357,7 @@ final class DesignFiles {
     /// @throws Refusal if a design is there
     void requireNoDesign(String name) throws Refusal, IOException {
         if (!name.equals(STANDARD) && DesignFile.isDesign(Path.of(name))) {
-            throw new Refusal(name + " is a design, and an export does not replace it; choose another name");
+            throw new Refusal(name + " is a design file and was not overwritten. Choose another name for the export.");
         }
     }
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 
 /// `quorate diff`
 @Command(name = "diff",
-        description = "Says what changes from one design to another, and for whom; or writes the script that changes a cluster so.",
+        description = "Compare two designs and show the impact of the change, or create a script that applies it.",
         mixinStandardHelpOptions = true)
 final class DiffCommand implements Callable<Integer> {
 
@@ -33,20 +33,21 @@ final class DiffCommand implements Callable<Integer> {
     private final DesignFiles files;
 
     @Parameters(paramLabel = "DESIGN", arity = "2",
-            description = "before and after: a design, a CIB, or a folder with a CIB and a corosync.conf")
+            description = "The old and the new version. Each is a design, a CIB, or a folder with a CIB and corosync.conf.")
     private List<String> inputs = List.of();
 
     @Option(names = "--format", defaultValue = "text",
-            description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}); pcs is a script with the changes alone")
+            description = "The output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}). pcs creates a change script.")
     private Format format = Format.text;
 
-    @Option(names = "--target", description = "of the script: pcs-0.10, pcs-0.11 or pcs-0.12")
+    @Option(names = "--target", description = "The pcs version for the script: pcs-0.10, pcs-0.11 or pcs-0.12.")
     private @Nullable String target;
 
-    @Option(names = "--allow-unsafe", description = "write the script although fencing or quorum is lost on the way")
+    @Option(names = "--allow-unsafe",
+            description = "Create the script even if the change loses fencing or quorum, or requires a cluster stop.")
     private boolean unsafe;
 
-    @Option(names = "-o", paramLabel = "OUT", description = "the file to write (default: standard output)")
+    @Option(names = "-o", paramLabel = "OUT", description = "The output file (default: standard output).")
     private @Nullable String output;
 
     DiffCommand(Streams streams, DesignFiles files) {
@@ -63,7 +64,11 @@ final class DiffCommand implements Callable<Integer> {
             script(comparison, name);
         } else {
             DiffReport report = new DiffReport(comparison, comparison.causes(() -> false));
-            files.export(name, format == Format.json ? report.json() : report.text(), false);
+            if (format == Format.text && name.equals("-")) {
+                report.print(streams.text());
+            } else {
+                files.export(name, format == Format.json ? report.json() : report.text(streams.display()), false);
+            }
         }
         return comparison.isSame() ? ExitCode.FINE : ExitCode.FOUND;
     }
@@ -71,17 +76,17 @@ final class DiffCommand implements Callable<Integer> {
     private void script(Comparison comparison, String name) throws Refusal, IOException {
         comparison.hazards().forEach(hazard -> streams.err().println("unsafe: " + Terminal.line(hazard.told())));
         if (!comparison.hazards().isEmpty() && !unsafe) {
-            throw new Refusal("no script is written, because of the lines above; --allow-unsafe writes it all the same");
+            throw new Refusal("No script was created because the change is unsafe. Use --allow-unsafe to create it anyway.");
         }
         if (comparison.isSame()) {
-            streams.notes().println(Terminal.line(DiffReport.nothing(comparison)));
+            streams.notes().println(Terminal.line(comparison.sameness()));
             return;
         }
         comparison.errors().forEach(error -> streams.err().println("error: " + Terminal.line(error)));
         try {
             files.export(name, comparison.script(Optional.ofNullable(target)).text(), true);
         } catch (IllegalArgumentException impossible) {
-            throw new Refusal(Objects.toString(impossible.getMessage(), "there is no such target"));
+            throw new Refusal(Objects.toString(impossible.getMessage(), "Unknown target. Use --target pcs-0.10, pcs-0.11 or pcs-0.12."));
         }
     }
 }

@@ -10,12 +10,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /// `quorate explain RULE`
-@Command(name = "explain", description = "Prints the page of one rule.", mixinStandardHelpOptions = true)
+@Command(name = "explain", description = "Explain a rule: why it matters and how to fix its findings.", mixinStandardHelpOptions = true)
 final class ExplainCommand implements Callable<Integer> {
 
     private final Streams streams;
 
-    @Parameters(paramLabel = "RULE", description = "its id, for instance FEN-03")
+    @Parameters(paramLabel = "RULE", description = "The rule ID, such as FEN-03.")
     private String rule = "";
 
     @Mixin
@@ -28,7 +28,7 @@ final class ExplainCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Refusal, IOException, UnusableFileException {
         RulePage page = profiling.rules().page(rule)
-                .orElseThrow(() -> new Refusal("there is no rule " + rule + "; 'quorate rules' lists them"));
+                .orElseThrow(() -> new Refusal("Rule " + rule + " does not exist. Use 'quorate rules' to list the rules."));
         streams.out().print(page.markdown().strip() + "\n");
         return ExitCode.FINE;
     }

@@ -1,6 +1,7 @@
 package org.quorate.cli;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,8 @@ import org.quorate.export.UnknownParts;
 import org.quorate.export.pcs.PcsExporter;
 import org.quorate.export.pcs.Runner;
 import org.quorate.export.picture.Picture;
+import org.quorate.export.svg.HardwarePicture;
+import org.quorate.export.svg.ServicesPicture;
 import org.quorate.finding.Finding;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -34,71 +37,79 @@ import org.quorate.report.Review;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.Status;
+import org.quorate.spreadsheet.CsvText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `quorate export`
-@Command(name = "export", description = "Writes a design in another format.", mixinStandardHelpOptions = true)
+@Command(name = "export", description = "Export a design as a script, CIB, playbook, picture, report or host table.", mixinStandardHelpOptions = true)
 final class ExportCommand implements Callable<Integer> {
 
     private static final String PCS = "pcs";
     private static final String REPORT = "report";
     private static final String PNG = "png";
     private static final String PDF = "pdf";
+    private static final String CSV = "csv";
 
     private final Streams streams;
     private final DesignFiles files;
 
-    @Parameters(paramLabel = "DESIGN", arity = "1..*", description = "a design, or a CIB and its corosync.conf")
+    @Parameters(paramLabel = "DESIGN", arity = "1..*", description = "A design, or a CIB and its corosync.conf.")
     private List<String> inputs = List.of();
 
-    @Option(names = "--format", required = true, description = "pcs, cib, crmsh, ansible, corosync, svg, png, pdf, drawio or report (HTML, or PDF by -o x.pdf)")
+    @Option(names = "--format", required = true, description = "One of: pcs, cib, crmsh, ansible, corosync, svg, png, pdf, drawio, report, csv (the host table). A report is HTML, or PDF with -o FILE.pdf.")
     private String format = "";
 
-    @Option(names = "--target", description = "what it is for, for instance pcs-0.11, pacemaker-2.1 or 2.1.7")
+    @Option(names = "--target", description = "The version to export for, such as pcs-0.11, pacemaker-2.1 or 2.1.7.")
     private @Nullable String target;
 
-    @Option(names = "--style", description = "of the pcs script: guarded (the default) shows a plan and asks; plain has pcs commands only")
+    @Option(names = "--style", description = "Style of the pcs script: guarded (default) shows a plan and asks for approval; plain has only pcs commands.")
     private @Nullable String style;
 
     @Option(names = "--build", paramLabel = "MODE",
-            description = "of the guarded pcs script: pcs (the default) runs a pcs command for each object; cib loads one embedded CIB, "
-                    + "which is faster and leaves parameters unchecked")
+            description = "How the guarded pcs script builds the configuration: pcs (default) runs a command for each object; cib loads an embedded CIB, "
+                    + "which is faster but does not check parameters.")
     private @Nullable String build;
 
     @Option(names = "--runner", paramLabel = "FILE",
-            description = "of the guarded pcs script: write the part that is the same for every design to FILE; keep it beside the script")
+            description = "Write the generic part of the guarded pcs script to FILE. Keep FILE in the same folder as the script.")
     private @Nullable String runner;
 
-    @Option(names = "--section", paramLabel = "NAME", description = "only this section")
+    @Option(names = "--section", paramLabel = "NAME", description = "Export only this section.")
     private @Nullable String section;
 
-    @Option(names = "--select", paramLabel = "NAME", arity = "1..*", split = ",", description = "only these objects, by name or id")
+    @Option(names = "--select", paramLabel = "NAME", arity = "1..*", split = ",", description = "Export only these objects, by name or ID.")
     private List<String> select = List.of();
 
-    @Option(names = "--with-needs", description = "with --select: also the constraints, resources, templates and tags that these objects depend on")
+    @Option(names = "--with-needs", description = "With --select: include the constraints, resources, templates and tags that the objects depend on.")
     private boolean withNeeds;
 
-    @Option(names = "--scale", defaultValue = "1", description = "of a picture: 2 is twice as large each way, 0.3 draws what can be read at that size (default: ${DEFAULT-VALUE})")
+    @Option(names = "--scale", defaultValue = "1", description = "Scale of a picture: 2 doubles the size; 0.3 omits details that would be too small to read (default: ${DEFAULT-VALUE}).")
     private double scale = 1;
 
-    @Option(names = "--theme", defaultValue = "PRINT", description = "of a picture: print (the default), light, dark or high_contrast")
+    @Option(names = "--theme", defaultValue = "PRINT", description = "Theme of a picture: print (default), light, dark or high_contrast.")
     private Palette theme = Palette.PRINT;
 
     @Option(names = "--overlay", defaultValue = "NONE",
-            description = "what a picture shows beside the machines: none (the default), power, network, fencing, quorum, placement, services or findings")
+            description = "Overlay of a picture: none (default), power, network, fencing, quorum, placement, services or findings.")
     private Overlay overlay = Overlay.NONE;
 
-    @Option(names = "--legend", description = "of a picture: says below the drawing what its signs mean")
+    @Option(names = "--view", defaultValue = "HARDWARE", description = "View of a picture: hardware (default) or services.")
+    private PictureView view = PictureView.HARDWARE;
+
+    @Option(names = "--legend", description = "Add a legend below the picture.")
     private boolean legend;
 
     @Option(names = "--since", paramLabel = "EARLIER", arity = "1..*",
-            description = "of a report: also says what has changed since this earlier design, or these files of a cluster")
+            description = "In a report, also list the changes since this earlier design or these cluster files.")
     private List<String> since = List.of();
 
-    @Option(names = "-o", paramLabel = "OUT", description = "the file to write (default: standard output)")
+    @Option(names = "-o", paramLabel = "OUT", description = "The output file (default: standard output).")
     private @Nullable String output;
+
+    /// The values of `--view`.
+    enum PictureView { HARDWARE, SERVICES }
 
     ExportCommand(Streams streams, DesignFiles files) {
         this.streams = streams;
@@ -110,16 +121,25 @@ final class ExportCommand implements Callable<Integer> {
         if ((build != null || runner != null) && !format.equals(PCS)) {
             throw new Refusal((build != null ? "--build" : "--runner") + " applies only to --format pcs in the guarded style.");
         }
+        if (view != PictureView.HARDWARE && !List.of("svg", PNG, PDF).contains(format)) {
+            throw new Refusal("--view services applies only to --format svg, png or pdf.");
+        }
+        if (view != PictureView.HARDWARE && overlay != Overlay.NONE && overlay != Overlay.FINDINGS) {
+            throw new Refusal("The Services view has only the overlay findings. Remove --overlay or --view.");
+        }
         if (format.equals(REPORT)) {
             return report();
         }
         if (!since.isEmpty()) {
-            throw new Refusal("--since goes with --format report");
+            throw new Refusal("--since applies only to --format report.");
+        }
+        if (format.equals(CSV)) {
+            return hostTable();
         }
         if (format.equals(PNG) || format.equals(PDF)) {
             return picture();
         }
-        Exporter exporter = Exporters.named(format).orElseThrow(() -> new Refusal("there is no format " + format + "; there are "
+        Exporter exporter = Exporters.named(format).orElseThrow(() -> new Refusal("Format " + format + " does not exist. Use one of: "
                 + String.join(", ", formats())));
         Design design = files.readOne(inputs).design();
         List<String> errors = UnknownParts.before(new Checker(Rules.standard()).check(design).errors(), design);
@@ -128,11 +148,11 @@ final class ExportCommand implements Callable<Integer> {
         ExportResult result = export(exporter, design, runnerFile == null ? options : options.withRunner(runnerFile.fileName()));
         errors.forEach(error -> streams.err().println("error: " + Terminal.line(error)));
         result.warnings().forEach(warning -> streams.err().println("warning: " + Terminal.line(warning)));
-        result.leftOut().forEach(left -> streams.notes().println("left out: " + Terminal.line(left.message())));
+        result.leftOut().forEach(left -> streams.notes().println((left.isLoss() ? "not exported: " : "converted: ") + Terminal.line(left.message())));
         if (result.text().isEmpty()) {
-            throw new Refusal("there is nothing to write; the lines above say why");
+            throw new Refusal("Nothing was exported, for the reasons above.");
         }
-        exporter.caution(options).ifPresent(caution -> streams.notes().println("note: " + caution));
+        exporter.caution(options).ifPresent(caution -> streams.notes().println("info: " + caution));
         String file = output == null ? DesignFiles.STANDARD : output;
         if (runnerFile != null) {
             runnerFile.write(files, file, inputs);
@@ -142,14 +162,22 @@ final class ExportCommand implements Callable<Integer> {
             streams.notes().println("runner: SHA-256 " + Runner.checksum());
         }
         if (runnerFile != null && (file.equals(DesignFiles.STANDARD) || !runnerFile.isBeside(file))) {
-            streams.notes().println("note: " + Terminal.line("Copy " + runnerFile.fileName() + " into the folder of the script."));
+            streams.notes().println("info: " + Terminal.line("Copy " + runnerFile.fileName() + " into the folder of the script."));
         }
         return ExitCode.FINE;
     }
 
     /// The words behind `--format`.
     static List<String> formats() {
-        return Stream.concat(Exporters.all().stream().map(Exporter::format), Stream.of(PNG, PDF, REPORT)).toList();
+        return Stream.concat(Exporters.all().stream().map(Exporter::format), Stream.of(PNG, PDF, REPORT, CSV)).toList();
+    }
+
+    private int hostTable() throws Refusal, IOException, UnusableFileException {
+        if (target != null || style != null || section != null || !select.isEmpty()) {
+            throw new Refusal("The host table lists all hosts. Remove --target, --style, --section and --select.");
+        }
+        write(CsvText.hosts(files.readOne(inputs).design()).getBytes(StandardCharsets.UTF_8));
+        return ExitCode.FINE;
     }
 
     private int picture() throws Refusal, IOException, UnusableFileException {
@@ -178,16 +206,16 @@ final class ExportCommand implements Callable<Integer> {
         DesignFiles.Named named = files.readOne(inputs);
         boolean isImported = named.comments().text().isEmpty();
         String text = isImported ? DesignText.print(named.design(), named.comments()) : named.comments().text();
-        Checker checker = new Checker(Rules.standard());
+        Checker checker = new ProfileOption().checkerForPrediction(named.design(), named.name());
         DesignFiles.Earlier earlier = since.isEmpty() ? null : files.readEarlier(since, named.design());
         Review review = Review.of(named.design(), text, Status.of(earlier == null ? named.status() : earlier.status()), checker).importedFrom(isImported
                 ? inputs.stream().map(ExportCommand::fileName).toList() : List.of());
         if (earlier != null) {
             review = review.since(earlier.design(), earlier.alone(), since.stream().map(ExportCommand::fileName).toList(), checker);
-            review.uncompared().ifPresent(gap -> streams.notes().println(gap + " Name all files of the cluster after --since."));
+            review.uncompared().ifPresent(gap -> streams.notes().println(gap + " List all files of the cluster after --since."));
         } else if (!isImported && named.design().topology().cluster().validateWith().isPresent()) {
-            streams.notes().println("The design began as a cluster. With --since and that cluster's files, the report also says what was found"
-                    + " and what has to be applied.");
+            streams.notes().println("This design was imported from a cluster. Add --since with that cluster's files to report the original findings"
+                    + " and the changes to apply.");
         }
         Path file = Path.of(output == null ? "-" : output);
         ReportText.missing(named.design(), file).ifPresent(missing -> streams.err().println(Terminal.line(missing)));
@@ -218,7 +246,8 @@ final class ExportCommand implements Callable<Integer> {
     private ExportOptions.Look look(Design design) throws Refusal {
         List<Finding> found = overlay == Overlay.FINDINGS ? new Checker(Rules.standard()).check(design).findings() : List.of();
         try {
-            return ExportOptions.Look.PRINT.withColours(theme).withOverlay(overlay, found).withLegend(legend).withScale(scale);
+            return ExportOptions.Look.PRINT.withColours(theme).withOverlay(overlay, found).withLegend(legend).withScale(scale)
+                    .withView(view == PictureView.SERVICES ? ServicesPicture.WHOLE : HardwarePicture.NORMAL);
         } catch (IllegalArgumentException impossible) {
             throw new Refusal(impossible.getMessage());
         }
@@ -226,7 +255,7 @@ final class ExportCommand implements Callable<Integer> {
 
     private List<ElementId> selected(Design design) throws Refusal {
         if (withNeeds && select.isEmpty()) {
-            throw new Refusal("--with-needs goes with --select");
+            throw new Refusal("--with-needs applies only together with --select.");
         }
         Names names = Names.of(design.topology().elements());
         List<ElementId> ids = new ArrayList<>();
@@ -236,10 +265,10 @@ final class ExportCommand implements Callable<Integer> {
                 found = design.topology().find(ElementId.of(name)).stream().toList();
             }
             if (found.isEmpty()) {
-                throw new Refusal("nothing in the design is called " + name);
+                throw new Refusal("The design has no object named " + name + ".");
             }
             if (found.size() > 1) {
-                throw new Refusal("%s can be %s; write which".formatted(name, found.stream().map(names::of).collect(Collectors.joining(" or "))));
+                throw new Refusal("The name %s is ambiguous. Specify %s.".formatted(name, found.stream().map(names::of).collect(Collectors.joining(" or "))));
             }
             ids.add(found.getFirst().id());
         }

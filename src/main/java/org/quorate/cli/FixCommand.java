@@ -33,34 +33,34 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `quorate fix`
-@Command(name = "fix", description = "Applies the remedies that the rules offer.", mixinStandardHelpOptions = true)
+@Command(name = "fix", description = "Apply automatic fixes, or accept findings.", mixinStandardHelpOptions = true)
 final class FixCommand implements Callable<Integer> {
 
     private final Streams streams;
     private final DesignFiles files;
 
-    @Parameters(index = "0", paramLabel = "DESIGN")
+    @Parameters(index = "0", paramLabel = "DESIGN", description = "A design, or a cluster's CIB or folder.")
     private String input = "";
 
-    @Parameters(index = "1..*", paramLabel = "RULE", description = "only these rules' findings (default: all); before them, the corosync.conf of a CIB")
+    @Parameters(index = "1..*", paramLabel = "RULE", description = "Fix only the findings of these rules (default: all). List a CIB's corosync.conf before them.")
     private List<String> only = List.of();
 
-    @Option(names = "-o", paramLabel = "DESIGN", description = "where to write the result (default: the same file; - is standard output)")
+    @Option(names = "-o", paramLabel = "DESIGN", description = "The output file (default: the input file). Use - for standard output.")
     private @Nullable String output;
 
-    @Option(names = "--dry-run", description = "print what would be done, and write nothing")
+    @Option(names = "--dry-run", description = "Print the fixes without writing a file.")
     private boolean dryRun;
 
-    @Option(names = "--ask", description = "ask on the terminal which remedy to apply to each finding, or whether to accept it")
+    @Option(names = "--ask", description = "For each finding, ask which fix to apply or whether to accept the finding.")
     private boolean ask;
 
-    @Option(names = "--accept", paramLabel = "REASON", description = "accept the findings of the RULEs as they are: they count no more")
+    @Option(names = "--accept", paramLabel = "REASON", description = "Accept the findings of the specified rules, so that they no longer fail a check.")
     private Optional<String> accept = Optional.empty();
 
-    @Option(names = "--by", paramLabel = "NAME", description = "with --accept: who accepts them")
+    @Option(names = "--by", paramLabel = "NAME", description = "With --accept: the person who accepts the findings.")
     private String by = "";
 
-    @Option(names = "--until", paramLabel = "DATE", description = "with --accept: the day on which they come back, 2030-12-31")
+    @Option(names = "--until", paramLabel = "DATE", description = "With --accept: the date on which the acceptance expires, such as 2030-12-31.")
     private Optional<LocalDate> until = Optional.empty();
 
     @Mixin
@@ -77,21 +77,21 @@ final class FixCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Refusal, IOException, UnusableFileException {
         if (ask && input.equals("-")) {
-            throw new Refusal("--ask reads the answers from standard input, where the design is; name a file");
+            throw new Refusal("--ask reads your answers from standard input. Specify the design as a file.");
         }
         List<String> more = only.stream().filter(name -> Files.isRegularFile(Path.of(name))).toList();
         only = only.stream().filter(name -> !more.contains(name)).toList();
         DesignFiles.Named design = files.readOne(Stream.concat(Stream.of(input), more.stream()).toList());
         Checker checker = profiling.checker(Rules.standard(), design.design(), input);
         for (String rule : only) {
-            checker.rules().page(rule).orElseThrow(() -> new Refusal("there is no rule " + rule + "; 'quorate rules' lists them"));
+            checker.rules().page(rule).orElseThrow(() -> new Refusal("Rule " + rule + " does not exist. Use 'quorate rules' to list the rules."));
         }
         Design assumed = assuming.in(design.design());
         if (accept.isPresent()) {
             return accept(design, assumed, checker, accept.get());
         }
         if (!by.isEmpty() || until.isPresent()) {
-            throw new Refusal("--by and --until say who accepts a finding and until when; add --accept REASON");
+            throw new Refusal("--by and --until apply only to accepted findings. Add --accept REASON.");
         }
         Fixer fixer = new Fixer(checker);
         Fixer.Fixed fixed = ask ? fixer.fix(assumed, only, new AskingDecision(streams)) : fixer.fix(assumed, only);
@@ -99,13 +99,13 @@ final class FixCommand implements Callable<Integer> {
         fixed.applied().forEach(this::tell);
         if (fixed.applied().isEmpty()) {
             streams.notes().println(fixed.open().isEmpty() && !ask && (!only.isEmpty() || left.findings().stream()
-                    .allMatch(finding -> finding.fixes().isEmpty())) ? "Nothing to fix: no finding offers a remedy." : "Nothing was fixed.");
+                    .allMatch(finding -> finding.fixes().isEmpty())) ? "Nothing to fix: no finding has an automatic fix." : "Nothing was fixed.");
             explainSkippedRules(assumed);
         }
-        fixed.open().forEach(finding -> streams.notes().println(Terminal.line("%s is for you to decide, with --ask: %s"
+        fixed.open().forEach(finding -> streams.notes().println(Terminal.line("%s needs your decision; use --ask. Choices: %s"
                 .formatted(finding.rule(), finding.fixes().stream().map(Fix::label).collect(Collectors.joining("; or: "))))));
         ActivatingFixes.race(fixed.applied(), left.findings()).ifPresent(race -> streams.notes().println(
-                "Fencing is now on, and after a split the nodes may fence each other: settle %s before the cluster gets these changes."
+                "Fencing is now enabled, and the nodes may fence each other after a split. Fix %s before you deploy these changes."
                         .formatted(race.rule())));
         if (!dryRun) {
             write(design, fixed.design());
@@ -116,11 +116,11 @@ final class FixCommand implements Callable<Integer> {
 
     private int accept(DesignFiles.Named design, Design assumed, Checker checker, String reason) throws Refusal, IOException {
         if (only.isEmpty() || ask || reason.isBlank()) {
-            throw new Refusal("--accept needs a reason and the rules whose findings are accepted: quorate fix %s NET-07 --accept 'The cloud asks for it.'"
+            throw new Refusal("--accept needs a reason and at least one rule. Example: quorate fix %s NET-07 --accept 'Required by the cloud provider.'"
                     .formatted(input));
         }
         if (until.filter(day -> !day.isAfter(LocalDate.now())).isPresent()) {
-            throw new Refusal("--until is the day on which the findings come back; name one after today");
+            throw new Refusal("--until is the date on which the acceptance expires. Specify a date after today.");
         }
         List<Finding> meant = checker.check(assumed).findings().stream()
                 .filter(finding -> only.stream().anyMatch(finding.rule()::equalsIgnoreCase)).toList();
@@ -130,7 +130,7 @@ final class FixCommand implements Callable<Integer> {
             streams.notes().println(Terminal.line("%s accepted: %s".formatted(finding.rule(), finding.message())));
         }
         if (meant.isEmpty()) {
-            streams.notes().println(Terminal.line("Nothing was accepted: there is no finding of %s.".formatted(String.join(", ", only))));
+            streams.notes().println(Terminal.line("Nothing was accepted: %s reported no findings.".formatted(String.join(", ", only))));
             explainSkippedRules(assumed);
         }
         if (!dryRun) {
@@ -150,12 +150,12 @@ final class FixCommand implements Callable<Integer> {
     private void tellWhatIsLeft(CheckResult result) {
         result.findings().stream().filter(finding -> only.isEmpty() && !finding.fixes().isEmpty())
                 .forEach(finding -> ActivatingFixes.awaited(finding, result.findings()).ifPresent(other -> streams.notes().println(Terminal.line(
-                        "%s waits until %s is corrected: %s".formatted(finding.rule(), other.rule(), finding.fixes().getFirst().label())))));
+                        "The fix for %s was not applied, because %s must be fixed first: %s".formatted(finding.rule(), other.rule(), finding.fixes().getFirst().label())))));
         long errors = result.count(Severity.ERROR);
         long warnings = result.count(Severity.WARNING);
         if (errors + warnings > 0) {
             streams.notes().printf("%s and %s %s.%n", Count.of(errors, "error"), Count.of(warnings, "warning"),
-                    dryRun ? "would be left" : "are left; quorate check lists them");
+                    dryRun ? "would remain" : "remain. Use 'quorate check' to list them");
         }
     }
 
@@ -171,8 +171,8 @@ final class FixCommand implements Callable<Integer> {
     private void tell(Correction correction) {
         streams.notes().println(Terminal.line("%s %s".formatted(correction.finding().rule(), correction.fix().label())));
         Assumed.said(correction.fix().edit().assumed()).ifPresent(assumed -> streams.notes().println("  " + Terminal.line(assumed)));
-        correction.settled().forEach(finding -> tell("settles", finding));
-        correction.shown().forEach(finding -> tell("shows", finding));
+        correction.settled().forEach(finding -> tell("also fixes", finding));
+        correction.shown().forEach(finding -> tell("reveals", finding));
     }
 
     private void tell(String what, Finding finding) {

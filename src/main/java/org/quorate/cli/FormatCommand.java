@@ -14,20 +14,21 @@ import picocli.CommandLine.Parameters;
 /// `quorate format`
 @Command(
         name = "format",
-        description = "Brings design files into the program's own form: its order, its line breaks, no default values.",
+        description = "Format design files: standard order and line breaks, without default values.",
         mixinStandardHelpOptions = true)
 final class FormatCommand implements Callable<Integer> {
 
     private final Streams streams;
     private final DesignFiles files;
 
-    @Parameters(paramLabel = "DESIGN", arity = "1..*", description = "design files; - is standard input, written to standard output")
+    @Parameters(paramLabel = "DESIGN", arity = "1..*",
+            description = "Design files. Use - to read standard input and write standard output.")
     private List<String> inputs = List.of();
 
-    @Option(names = "--check", description = "write nothing; name the files that would change, and exit with 1 if there are any")
+    @Option(names = "--check", description = "Do not write. List the files that would change, and exit with 1 if there are any.")
     private boolean check;
 
-    @Option(names = "--expand", description = "write out what the file says once for several elements, and what follows from the hosts")
+    @Option(names = "--expand", description = "Expand ranges and short forms into one entry for each object.")
     private boolean expand;
 
     FormatCommand(Streams streams, DesignFiles files) {
@@ -43,7 +44,7 @@ final class FormatCommand implements Callable<Integer> {
             String formatted = expand ? DesignText.print(design.design(), design.comments()) : DesignText.format(design);
             boolean isOther = !formatted.equals(design.comments().text());
             if (check && isOther) {
-                streams.err().println(Terminal.line(input + " is not in the program's own form; 'quorate format' brings it there."));
+                streams.err().println(Terminal.line(input + " is not formatted. Run 'quorate format' on it."));
                 isFound = true;
             } else if (!check && (isOther || input.equals("-"))) {
                 files.tell(input, expand ? design.warnings() : DesignText.movedByFormat(design));

@@ -37,7 +37,7 @@ final class GitMerge {
             return Optional.of(text);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new IOException("the merge was interrupted", interrupted);
+            throw new IOException("The merge was interrupted.", interrupted);
         } finally {
             for (String name : NAMES) {
                 Files.deleteIfExists(folder.resolve(name));

@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.quorate.cli.output.DiffReport;
-import org.quorate.cli.output.OpenQuestions;
+import org.quorate.cli.output.ImportSummary;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.designfile.DesignText;
+import org.quorate.designfile.FollowingDevices;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.diff.Restoration;
 import org.quorate.export.change.Differences;
@@ -26,6 +28,9 @@ import org.quorate.importing.Merged;
 import org.quorate.importing.NamedText;
 import org.quorate.importing.Survey;
 import org.quorate.model.Design;
+import org.quorate.model.edit.Edit;
+import org.quorate.spreadsheet.Sheet;
+import org.quorate.spreadsheet.SheetImport;
 import org.quorate.text.Count;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,27 +38,31 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `quorate import`
-@Command(name = "import", description = {"Makes a design of what there is of a cluster: CIB, corosync.conf, 'pcs config', 'crm configure show'.",
-        "Into an existing design it replaces what the files define and keeps the rest."}, mixinStandardHelpOptions = true)
+@Command(name = "import", description = {"Create a design from a cluster's CIB, corosync.conf, or pcs or crm text.",
+        "If the design exists, replace what the files define and keep the rest.",
+        "A host table (CSV) is merged by name, and deletes nothing."}, mixinStandardHelpOptions = true)
 final class ImportCommand implements Callable<Integer> {
 
     private final Streams streams;
     private final DesignFiles files;
     private final InputLog log = new InputLog();
 
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "files or folders, recognised by content; ssh:NODE is a running cluster; - is standard input")
+    @Parameters(paramLabel = "FILE", arity = "1..*", description = "Files or folders, recognised by content. Use ssh:NODE for a running cluster and - for standard input.")
     private List<String> inputs = List.of();
 
-    @Option(names = "-o", paramLabel = "DESIGN", required = true, description = "the design to make or to update; - is standard output")
+    @Option(names = "-o", paramLabel = "DESIGN", required = true, description = "The design to create or update. Use - for standard output.")
     private String output = "";
 
-    @Option(names = "--keep-secrets", description = "keep passwords in the design instead of naming them")
+    @Option(names = "--keep-secrets", description = "Store passwords in the design instead of placeholders.")
     private boolean keepSecrets;
 
     @Mixin
     private final PartlyOption partly = new PartlyOption();
 
-    @Option(names = "--ask", description = "into an existing design: ask of each difference whether to take it over")
+    @Mixin
+    private final SheetInput table = new SheetInput();
+
+    @Option(names = "--ask", description = "Confirm each change to an existing design.")
     private boolean asks;
 
     ImportCommand(Streams streams, DesignFiles files) {
@@ -64,17 +73,58 @@ final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Refusal, IOException, UnusableFileException {
         if (asks && inputs.contains(DesignFiles.STANDARD)) {
-            throw new Refusal("--ask reads the answers from standard input; save the cluster's text in a file, and name that");
+            throw new Refusal("--ask reads your answers from standard input. Save the cluster's configuration to a file and import that.");
+        }
+        Optional<Sheet> sheet = table.read(inputs, streams.in());
+        if (sheet.isPresent()) {
+            return importSheet(sheet.get());
         }
         List<NamedText> texts = files.logging(log).texts(inputs);
-        Design design;
-        if (output.equals(DesignFiles.STANDARD) || !Files.exists(Path.of(output))) {
-            design = imported(texts).design();
-            files.write(output, DesignFiles.Named.fresh(output, design));
-        } else {
-            design = update(files.read(output), texts);
+        if (texts.size() == 1 && Sheet.isSheet(texts.getFirst().text())) {
+            return importSheet(Sheet.of(texts.getFirst()));
         }
-        OpenQuestions.of(design).forEach(this::say);
+        Design design;
+        try {
+            if (output.equals(DesignFiles.STANDARD) || !Files.exists(Path.of(output))) {
+                design = imported(texts).design();
+                files.write(output, DesignFiles.Named.fresh(output, design));
+                say(ImportSummary.created(design, output.equals(DesignFiles.STANDARD) ? "standard output" : output));
+            } else {
+                design = update(files.logging(log).read(output), texts);
+            }
+        } finally {
+            log.printMessages();
+        }
+        ImportSummary.missingData(design).forEach(this::say);
+        return ExitCode.FINE;
+    }
+
+    private int importSheet(Sheet sheet) throws Refusal, IOException, UnusableFileException {
+        boolean isNew = output.equals(DesignFiles.STANDARD) || !Files.exists(Path.of(output));
+        if (!isNew) {
+            files.requireDesign(output);
+        }
+        DesignFiles.Named target = isNew ? DesignFiles.Named.fresh(output, Design.EMPTY) : files.read(output);
+        SheetImport merged = table.merge(target.design(), sheet, partly.isAsked());
+        files.tell(sheet.file(), merged.problems());
+        FollowingDevices following = isNew ? FollowingDevices.NONE : DesignText.parse(output, target.comments().text()).followingDevices();
+        Design after = following.with(Edit.of("", _ -> merged.design())).apply(target.design());
+        List<ObjectChange> changes = Differences.between(target.design(), after);
+        if (isNew && after.equals(target.design())) {
+            throw new Refusal(sheet.file() + " lists no hosts. Add one row per host below the header.");
+        } else if (after.equals(target.design())) {
+            say("Nothing changed: %s already matches the input.".formatted(output));
+            return ExitCode.FINE;
+        }
+        files.write(output, target.with(asks ? chosen(target.design(), after, changes) : after));
+        if (!asks) {
+            say(isNew ? "Imported %s into %s.".formatted(merged.added(), output.equals(DesignFiles.STANDARD) ? "standard output" : output)
+                    : ImportSummary.updated(changes, output));
+            boolean verbose = streams.display().isVerbose();
+            changes.stream().filter(_ -> verbose || !isNew).flatMap(change -> DiffReport.lines(change).stream()
+                    .limit(verbose || change.kind() == ObjectChange.Kind.CHANGED ? Long.MAX_VALUE : 1))
+                    .forEach(line -> streams.notes().println(Terminal.line(line)));
+        }
         return ExitCode.FINE;
     }
 
@@ -84,36 +134,39 @@ final class ImportCommand implements Callable<Integer> {
             files.logging(log).tell(texts.getFirst().name(), imported);
             return imported;
         } finally {
-            log.print("import", streams.err());
+            log.printShortfall("import", streams.errorText());
         }
     }
 
     private Merged merged(Design design, List<NamedText> texts) throws UnusableFileException {
         if (texts.stream().anyMatch(text -> Form.of(text.text()) != Form.SURVEY)) {
             Imported cluster = imported(texts);
-            files.tellRuntimeValues(cluster, design);
+            log.add(() -> files.tellRuntimeValues(cluster, design));
             return Importer.into(design, cluster);
         }
-        log.print("import", streams.err());
+        log.printShortfall("import", streams.errorText());
         Survey survey = new Survey(texts);
         Merged merged = Importer.into(design, survey);
-        files.tell(texts.getFirst().name(), survey.problems(merged.design().topology()));
+        files.logging(log).tell(texts.getFirst().name(), survey.problems(merged.design().topology()));
         return merged;
     }
 
     private Design update(DesignFiles.Named existing, List<NamedText> texts) throws Refusal, IOException, UnusableFileException {
         Merged merged = merged(existing.design(), texts);
         if (merged.changes().isEmpty()) {
-            say("Nothing changed.");
+            say("Nothing changed: %s already matches the input.".formatted(output));
             return existing.design();
         }
         List<ObjectChange> changes = Differences.between(existing.design(), merged.design());
         Design design = asks && !changes.isEmpty() ? chosen(existing.design(), merged.design(), changes) : merged.design();
         files.write(output, existing.with(design));
         if (changes.isEmpty()) {
+            say("Updated %s.".formatted(output));
             merged.changes().forEach(this::say);
         } else if (!asks) {
-            changes.forEach(change -> DiffReport.lines(change).forEach(this::say));
+            say(ImportSummary.updated(changes, output));
+            changes.forEach(change -> DiffReport.lines(change).stream().limit(streams.display().isVerbose() ? Long.MAX_VALUE : 1)
+                    .forEach(line -> streams.notes().println(Terminal.line(line))));
         }
         return design;
     }
@@ -123,9 +176,10 @@ final class ImportCommand implements Callable<Integer> {
         BufferedReader answers = new BufferedReader(new InputStreamReader(streams.in(), StandardCharsets.UTF_8));
         Design design = after;
         int taken = 0;
+        log.printMessages();
         for (ObjectChange change : changes) {
             DiffReport.lines(change).forEach(line -> streams.err().println(Terminal.line(line)));
-            streams.err().print("Take it over? (y, Enter for no) ");
+            streams.err().print("Import this change? (y, Enter for no) ");
             streams.err().flush();
             if (Objects.requireNonNullElse(answers.readLine(), "").strip().matches("(?i)y|yes")) {
                 taken++;
@@ -137,14 +191,14 @@ final class ImportCommand implements Callable<Integer> {
         try {
             DesignText.parse(output, DesignText.print(chosen, Comments.NONE));
         } catch (UnusableFileException broken) {
-            throw new Refusal("nothing is written, since what you took over needs something that you left: "
+            throw new Refusal("Nothing was written, because an accepted change depends on a rejected one: "
                     + broken.problems().getFirst().message());
         }
-        say("Taken over: %d of %s.".formatted(taken, Count.of(changes.size(), "difference")));
+        say("Imported %d of %s.".formatted(taken, Count.of(changes.size(), "change")));
         return chosen;
     }
 
     private void say(String line) {
-        streams.notes().println(Terminal.line(line));
+        streams.notesText().line(line);
     }
 }

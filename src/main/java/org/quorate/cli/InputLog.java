@@ -1,13 +1,13 @@
 package org.quorate.cli;
 
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.cli.output.Terminal;
+import org.quorate.cli.output.Style;
+import org.quorate.cli.output.TextOutput;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -51,12 +51,15 @@ final class InputLog {
         return reasons.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", reasons) + ".");
     }
 
-    /// Prints the verdict if the input is incomplete, and then the messages.
+    /// Prints the verdict if the input is incomplete.
     ///
     /// @param result what the command produces: `check`
-    void print(String result, PrintStream verdict) {
-        shortfall().ifPresent(
-                reason -> verdict.println(Terminal.line("INCOMPLETE: The %s is incomplete because %s".formatted(result, reason))));
+    void printShortfall(String result, TextOutput out) {
+        shortfall().ifPresent(reason -> out.line(Style.BOLD, "INCOMPLETE: The %s is incomplete because %s".formatted(result, reason)));
+    }
+
+    void printMessages() {
         messages.forEach(Runnable::run);
+        messages.clear();
     }
 }

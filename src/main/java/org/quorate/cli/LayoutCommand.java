@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `quorate layout`
-@Command(name = "layout", description = "Lays the diagram out afresh.", mixinStandardHelpOptions = true)
+@Command(name = "layout", description = "Reset the diagram to the automatic layout.", mixinStandardHelpOptions = true)
 final class LayoutCommand implements Callable<Integer> {
 
     private final DesignFiles files;
@@ -18,7 +18,7 @@ final class LayoutCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DESIGN")
     private String input = "";
 
-    @Option(names = "-o", paramLabel = "DESIGN", description = "where to write the result (default: the same file; - is standard output)")
+    @Option(names = "-o", paramLabel = "DESIGN", description = "The output file (default: the input file). Use - for standard output.")
     private @Nullable String output;
 
     LayoutCommand(DesignFiles files) {

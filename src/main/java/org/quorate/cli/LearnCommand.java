@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
 /// `quorate learn`
 @Command(
         name = "learn",
-        description = "Lessons: lists them, prints a task, writes its first design, and says which goals designs meet.",
+        description = "List lessons, start a lesson, or score solutions.",
         mixinStandardHelpOptions = true)
 final class LearnCommand implements Callable<Integer> {
 
@@ -46,25 +46,26 @@ final class LearnCommand implements Callable<Integer> {
     private final Progress progress;
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "LESSON",
-            description = "its number, its name, or its folder (default: lists the lessons)")
+            description = "The lesson's number, name or folder. Omit it to list the lessons.")
     private @Nullable String name;
 
     @Parameters(index = "1..*", arity = "0..*", paramLabel = "DESIGN",
-            description = "solutions, or their folder: every goal for one, a line each for a class")
+            description = "Solutions, or a folder of solutions. One solution gets a result for each goal; several get one line each.")
     private List<String> designs = List.of();
 
-    @Option(names = "-o", paramLabel = "FILE", description = "write the first design there")
+    @Option(names = "-o", paramLabel = "FILE", description = "Write the lesson's starting design to this file.")
     private @Nullable String output;
 
     @Option(names = "--prove",
-            description = "for authors: the start misses the goals, solution and also-* meet them, trap-* miss them (default: all lessons)")
+            description = "For authors: verify that the solution and also-* designs meet the goals, "
+                    + "and that the start and trap-* designs do not (default: all lessons).")
     private boolean prove;
 
     @Option(names = "--draft",
-            description = "for authors: makes a lesson of a design with a fault and the same without it, in the new folder -o")
+            description = "For authors: create a lesson in the new folder -o from a faulty design and its corrected version.")
     private boolean draft;
 
-    @Option(names = "--format", defaultValue = "text", description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
+    @Option(names = "--format", defaultValue = "text", description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private LearnReport.Format format = LearnReport.Format.text;
 
     LearnCommand(Streams streams, DesignFiles files, Progress progress) {
@@ -126,17 +127,17 @@ final class LearnCommand implements Callable<Integer> {
             files.tell(proof.file(), proof.problems());
             right += proof.isProven() ? 1 : 0;
         }
-        streams.out().println("%d of %s proven".formatted(right, Count.of(folders.size(), "lesson is", "lessons are")));
+        streams.out().println("%d of %s verified".formatted(right, Count.of(folders.size(), "lesson", "lessons")));
         return right == folders.size() ? ExitCode.FINE : ExitCode.FOUND;
     }
 
     private void draft(List<String> pair) throws Refusal, IOException, UnusableFileException {
         if (pair.size() != 2 || output == null) {
-            throw new Refusal("--draft takes a design with a fault, the same without it, and the folder to make: -o FOLDER");
+            throw new Refusal("--draft needs a faulty design, its corrected version, and a new folder (-o FOLDER).");
         }
         Path folder = Path.of(output);
         if (Files.exists(folder)) {
-            throw new Refusal(output + " exists already; choose another name or remove it first");
+            throw new Refusal(output + " already exists. Choose another name, or delete it first.");
         }
         DesignText.Parsed broken = files.readDesign(pair.get(0));
         DesignText.Parsed good = files.readDesign(pair.get(1));
@@ -147,20 +148,22 @@ final class LearnCommand implements Callable<Integer> {
             DesignFile.writeText(folder.resolve("start.yaml"), broken.comments().text());
             DesignFile.writeText(folder.resolve("solution.yaml"), good.comments().text());
             streams.err().println(Terminal.line(
-                    "Write the texts in capitals in %s, then: quorate learn --prove %s".formatted(folder.resolve("lesson.yaml"), folder)));
+                    "Replace the placeholders in capitals in %s. Then run: quorate learn --prove %s"
+                            .formatted(folder.resolve("lesson.yaml"), folder)));
         } catch (IllegalArgumentException alike) {
             throw new Refusal(String.valueOf(alike.getMessage()));
         }
     }
 
     private static LessonFolder folder(String name) throws Refusal, IOException, UnusableFileException {
-        return Lessons.named(name).orElseThrow(() -> new Refusal("there is no lesson %s.%s (quorate learn lists them)".formatted(name,
-                Similar.hint(name, Lessons.all().stream().map(LessonFolder::name).toList()))));
+        return Lessons.named(name)
+                .orElseThrow(() -> new Refusal("Lesson %s does not exist.%s Use 'quorate learn' to list the lessons.".formatted(name,
+                        Similar.hint(name, Lessons.all().stream().map(LessonFolder::name).toList()))));
     }
 
     private void start(LessonFolder folder, String file) throws Refusal, IOException, UnusableFileException {
         if (!file.equals(DesignFiles.STANDARD) && Files.exists(Path.of(file))) {
-            throw new Refusal(file + " exists already; choose another name or remove it first");
+            throw new Refusal(file + " already exists. Choose another name, or delete it first.");
         }
         files.writeText(file, folder.startText(), false);
     }
@@ -174,7 +177,7 @@ final class LearnCommand implements Callable<Integer> {
                 Score score = judge.score(design);
                 Optional<String> other = Origin.other(start, design, score);
                 other.ifPresent(what -> Commands
-                        .ended(new Refusal("%s %s, so it gets no points; quorate learn %s -o FILE writes the design to begin with"
+                        .ended(new Refusal("%s %s, so it gets no points. Use 'quorate learn %s -o FILE' to get the starting design."
                                 .formatted(file, what, folder.argument())), streams));
                 scored.add(other.isPresent() ? LearnReport.Scored.mistaken(file) : LearnReport.Scored.of(file, score));
             } catch (IOException | UnusableFileException | Refusal wrong) {
@@ -196,7 +199,8 @@ final class LearnCommand implements Callable<Integer> {
                 all.addAll(answers.isEmpty() ? List.of(given) : answers);
                 found.getOrDefault(false, List.of()).stream().filter(_ -> !answers.isEmpty()).forEach(file -> streams.err()
                         .println(Terminal.line(
-                                "quorate: %s is passed over, for it does not end in .yaml; name it to have it scored".formatted(file))));
+                                "quorate: Skipped %s, because its name does not end in .yaml. To score the file, specify it by name."
+                                        .formatted(file))));
             }
         }
         return all;

@@ -28,23 +28,23 @@ import picocli.CommandLine.Parameters;
 /// `quorate merge`
 @Command(
         name = "merge",
-        description = "Brings together what two people have made of one design, object by object. Git can use it as a merge driver.",
+        description = "Merge two versions of a design, object by object. Git can use this command as a merge driver.",
         mixinStandardHelpOptions = true)
 final class MergeCommand implements Callable<Integer> {
 
     private final Streams streams;
     private final DesignFiles files;
 
-    @Parameters(index = "0", paramLabel = "BASE", description = "the design that both began with")
+    @Parameters(index = "0", paramLabel = "BASE", description = "The common ancestor of both versions.")
     private String base = "";
 
-    @Parameters(index = "1", paramLabel = "OURS", description = "the design that gets the result")
+    @Parameters(index = "1", paramLabel = "OURS", description = "Your version. The result replaces it.")
     private String ours = "";
 
-    @Parameters(index = "2", paramLabel = "THEIRS", description = "the other design")
+    @Parameters(index = "2", paramLabel = "THEIRS", description = "The other version.")
     private String theirs = "";
 
-    @Option(names = "-o", paramLabel = "DESIGN", description = "write the result there; - is standard output")
+    @Option(names = "-o", paramLabel = "DESIGN", description = "Write the result to this file instead. Use - for standard output.")
     private @Nullable String output;
 
     MergeCommand(Streams streams, DesignFiles files) {
@@ -63,10 +63,11 @@ final class MergeCommand implements Callable<Integer> {
                 String text = merge.text(Side.OURS);
                 List<String> clashes = clashes(DesignText.parse("the merged design", text).design(), merge.sides());
                 write(text);
-                clashes.forEach(clash -> streams.err().println(Terminal.line("Only both together have this error: " + clash)));
+                clashes.forEach(
+                        clash -> streams.err().println(Terminal.line("The merge introduces an error that neither version has: " + clash)));
                 return clashes.isEmpty() ? ExitCode.FINE : ExitCode.FOUND;
             }
-            merge.conflicts().forEach(conflict -> streams.err().println(Terminal.line("Both have changed " + conflict)));
+            merge.conflicts().forEach(conflict -> streams.err().println(Terminal.line("Conflict: both versions changed " + conflict)));
             write(marked(merge));
         } catch (UnusableFileException apart) {
             Commands.ended(apart, streams);
@@ -89,7 +90,7 @@ final class MergeCommand implements Callable<Integer> {
     }
 
     private static Stream<String> points(Finding error) {
-        return error.subjects().isEmpty() ? Stream.of(error.rule())
+        return error.subjects().isEmpty() ? Stream.of(error.id().toString())
                 : error.subjects().stream().map(subject -> error.rule() + " " + subject);
     }
 
@@ -103,7 +104,7 @@ final class MergeCommand implements Callable<Integer> {
     }
 
     private static Refusal withoutGit() {
-        return new Refusal("git is not installed, and what both have changed is marked with its help; nothing is written");
+        return new Refusal("Nothing was written, because marking the conflicts needs git. Install git and merge again.");
     }
 
     /// The merged text, with git's marks where both have changed the same.

@@ -21,18 +21,18 @@ final class Misuse {
         return switch (wrong) {
             case MissingParameterException missing when missing.getMissing().stream().allMatch(ArgSpec::isPositional) -> needs(command);
             case MissingParameterException missing when missing.getMissing().getFirst() instanceof OptionSpec option ->
-                    "%s needs %s %s: %s".formatted(command.name(), option.longestName(), option.paramLabel(),
+                    "%s needs %s %s. %s".formatted(command.name(), option.longestName(), option.paramLabel(),
                             String.join(" ", option.description()));
             case UnmatchedArgumentException unmatched when unmatched.isUnknownOption() -> {
                 String option = unmatched.getUnmatched().getFirst().split("=", 2)[0];
-                yield "there is no option " + option + "." + Similar.hint(option, command.optionsMap().keySet());
+                yield "Option " + option + " does not exist." + Similar.hint(option, command.optionsMap().keySet());
             }
             default -> Objects.toString(wrong.getMessage());
         };
     }
 
     private static String needs(CommandSpec command) {
-        String example = Examples.call(command.name()).map(call -> ", as in: " + call).orElse("");
+        String example = Examples.call(command.name()).map(call -> ". Example: " + call).orElse(".");
         return command.positionalParameters().stream().map(each -> (" " + each.paramLabel()).repeat(each.arity().min()))
                 .collect(Collectors.joining("", command.name() + " needs", example));
     }

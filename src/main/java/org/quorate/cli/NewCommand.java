@@ -13,19 +13,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /// `quorate new`
-@Command(name = "new", description = "Makes a design from a template; without --template it lists them.", mixinStandardHelpOptions = true)
+@Command(name = "new", description = "Create a design from a template, or list the templates.", mixinStandardHelpOptions = true)
 final class NewCommand implements Callable<Integer> {
 
     private final Streams streams;
     private final DesignFiles files;
 
-    @Option(names = "--template", paramLabel = "NAME")
+    @Option(names = "--template", paramLabel = "NAME", description = "The template to use. Omit it to list the templates.")
     private @Nullable String name;
 
-    @Option(names = "--set", paramLabel = "PARAMETER=NUMBER", description = "a count of the template; repeatable")
+    @Option(names = "--set", paramLabel = "PARAMETER=NUMBER", description = "Set a parameter of the template. Repeatable.")
     private Map<String, Integer> counts = new LinkedHashMap<>();
 
-    @Option(names = "-o", paramLabel = "DESIGN", description = "the file to make; - is standard output")
+    @Option(names = "-o", paramLabel = "DESIGN", description = "The file to create. Use - for standard output.")
     private @Nullable String output;
 
     NewCommand(Streams streams, DesignFiles files) {
@@ -39,10 +39,10 @@ final class NewCommand implements Callable<Integer> {
             Templates.all().forEach(this::describe);
             return ExitCode.FINE;
         }
-        Template template = Templates.named(name).orElseThrow(() -> new Refusal("there is no template " + name + "; there are "
+        Template template = Templates.named(name).orElseThrow(() -> new Refusal("Template " + name + " does not exist. Use one of: "
                 + Templates.all().stream().map(Template::name).collect(Collectors.joining(", "))));
         if (output == null) {
-            throw new Refusal("the file to make is missing: -o DESIGN");
+            throw new Refusal("No output file specified. Use -o DESIGN.");
         }
         try {
             files.create(output, template.create(counts));

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 /// The `--now` option, which selects the initial state of a simulation.
 final class NowOption {
 
-    @Option(names = "--now", description = "begin with how the cluster stands, by the status in its CIB, and not with all of it up")
+    @Option(names = "--now", description = "Start from the cluster status in the CIB, instead of with all nodes online.")
     private boolean now;
 
     /// What reads the files for such a beginning.
@@ -23,16 +23,17 @@ final class NowOption {
     /// @throws Refusal if the files do not say how the cluster stands, or which nodes it has
     WhatIf of(Facts facts, Info info, Engine engine, DesignFiles.Named design) throws Refusal, UnusableFileException {
         if (facts.nodes().clusterNodes().isEmpty() && facts.topology().cluster().unknown().contains(ClusterPart.NODES)) {
-            throw new Refusal("a prediction needs the nodes, and " + design.name() + " names none; add corosync.conf, or a line such as "
-                    + "'pcs cluster setup NAME node1 node2' or, for crmsh, 'node node1'");
+            throw new Refusal("A prediction needs nodes, but " + design.name() + " lists none. Add corosync.conf, or a line such as "
+                    + "'pcs cluster setup NAME node1 node2' or, for crmsh, 'node node1'.");
         }
         if (facts.origins().lacksNodeList(facts.topology())) {
-            throw new Refusal("a prediction needs the nodes, and " + design.name() + " has no list of them; add the CIB");
+            throw new Refusal("A prediction needs nodes, but " + design.name() + " has no node list. Add the CIB.");
         }
         if (!now) {
             return WhatIf.of(facts, info, engine);
         }
         return WhatIf.now(facts, info, engine, LiveClusterState.of(facts, info, design.status().orElseThrow(
-                () -> new Refusal("--now needs a CIB with its status, as 'cibadmin --query' prints it; " + design.name() + " has none"))));
+                () -> new Refusal(
+                        "--now needs the cluster status, but " + design.name() + " has none. Use the output of 'cibadmin --query'."))));
     }
 }

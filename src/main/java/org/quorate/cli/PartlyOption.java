@@ -14,7 +14,8 @@ import picocli.CommandLine.Option;
 /// The `--partly` option of commands that read listings and command transcripts.
 final class PartlyOption {
 
-    @Option(names = "--partly", description = "leave out lines of a listing that are not understood")
+    @Option(names = "--partly",
+            description = "Skip lines of pcs or crm text that Quorate does not understand, and invalid values of a host table.")
     private boolean partly;
 
     boolean isAsked() {
@@ -31,7 +32,7 @@ final class PartlyOption {
         try {
             return Importer.read(files, keepSecrets, partly);
         } catch (UnreadLinesException refused) {
-            FileProblem hint = new FileProblem(Severity.ERROR, 0, 0, "With --partly, check, simulate and import leave such lines out.");
+            FileProblem hint = new FileProblem(Severity.ERROR, 0, 0, "To skip such lines, use --partly with check, simulate or import.");
             throw new UnusableFileException(refused.file(), Stream.concat(refused.problems().stream(), Stream.of(hint)).toList());
         }
     }

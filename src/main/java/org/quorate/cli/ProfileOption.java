@@ -3,6 +3,7 @@ package org.quorate.cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -16,9 +17,14 @@ import picocli.CommandLine.Option;
 final class ProfileOption {
 
     @Option(names = "--profile", paramLabel = "FILE",
-            description = "the team's severities and rules (default: the profile that the design names, "
-                    + "else profile.yaml in your configuration folder)")
+            description = "A profile with your team's severities and custom rules (default: the design's profile, "
+                    + "or profile.yaml in your configuration folder).")
     private @Nullable Path profile;
+
+    /// Returns the option as it was typed.
+    Stream<String> arguments() {
+        return Stream.ofNullable(profile).flatMap(file -> Stream.of("--profile", file.toString()));
+    }
 
     /// What judges a design.
     ///

@@ -73,7 +73,7 @@ final class RealTools {
         Matcher name = UNRESOLVED.matcher(tested.text());
         if (tested.code() != 0 && name.find() && Addresses.isPossible(name.group(1)) && !Addresses.isNumeric(name.group(1))) {
             return List.of(new ToolVerdict("corosync", Severity.INFO,
-                    "corosync.conf is not judged here, since this machine does not know the name %s.".formatted(name.group(1))));
+                    "Skipped corosync.conf, because this computer cannot resolve the name %s.".formatted(name.group(1))));
         }
         // that this machine is none of the cluster's is no fault of the configuration
         boolean fine = tested.code() == 0 || tested.text().contains("No valid name found for local host");
@@ -103,18 +103,18 @@ final class RealTools {
         try {
             process = builder.start();
         } catch (IOException missing) {
-            throw new Refusal(command.getFirst() + " is not installed, and --tools needs it (Debian: apt install pacemaker-cli-utils corosync)");
+            throw new Refusal(command.getFirst() + " is not installed, but --tools needs it. On Debian, run: apt install pacemaker-cli-utils corosync");
         }
         try {
             process.getOutputStream().close();
             if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new Refusal("%s has not ended after %d seconds".formatted(command.getFirst(), PATIENCE_SECONDS));
+                throw new Refusal("%s did not finish within %d seconds. Check again without --tools.".formatted(command.getFirst(), PATIENCE_SECONDS));
             }
         } catch (InterruptedException interrupted) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
-            throw new Refusal(command.getFirst() + " was interrupted");
+            throw new Refusal(command.getFirst() + " was interrupted.");
         }
         return new Outcome(process.exitValue(), Files.readString(output, StandardCharsets.UTF_8));
     }

@@ -26,26 +26,26 @@ import picocli.CommandLine.Parameters;
 /// `quorate rename`
 @Command(
         name = "rename",
-        description = "Gives something another name wherever a design speaks of it. A machine and its node get it together.",
+        description = "Rename an object and all references to it. A host or VM and its node are renamed together.",
         mixinStandardHelpOptions = true)
 final class RenameCommand implements Callable<Integer> {
 
     private final Streams streams;
     private final DesignFiles files;
 
-    @Parameters(index = "0", paramLabel = "DESIGN", description = "a design file")
+    @Parameters(index = "0", paramLabel = "DESIGN", description = "A design file.")
     private String input = "";
 
-    @Parameters(index = "1", paramLabel = "OLD", description = "the name of a node, a resource, a rack or any other element")
+    @Parameters(index = "1", paramLabel = "OLD", description = "The name of a node, resource, rack or other object.")
     private String old = "";
 
-    @Parameters(index = "2", paramLabel = "NEW", description = "its new name")
+    @Parameters(index = "2", paramLabel = "NEW", description = "The new name.")
     private String name = "";
 
-    @Option(names = "--id", description = "OLD is an id, such as resource.web: for things that share a name")
+    @Option(names = "--id", description = "Treat OLD as an ID, such as resource.web. Use this if several objects have the same name.")
     private boolean isId;
 
-    @Option(names = "-o", paramLabel = "DESIGN", description = "where to write the result (default: the same file; - is standard output)")
+    @Option(names = "-o", paramLabel = "DESIGN", description = "The output file (default: the input file). Use - for standard output.")
     private @Nullable String output;
 
     RenameCommand(Streams streams, DesignFiles files) {
@@ -61,7 +61,7 @@ final class RenameCommand implements Callable<Integer> {
         }
         Edit edit = DesignText.parse(file.name(), file.comments().text()).followingDevices().with(edit(file.design()));
         files.write(output == null ? input : output, file.with(edit.apply(file.design())));
-        streams.err().println(Terminal.line(old + " is now called " + name + "."));
+        streams.err().println(Terminal.line("Renamed " + old + " to " + name + "."));
         Assumed.said(edit.assumed()).map(Terminal::line).ifPresent(streams.err()::println);
         return ExitCode.FINE;
     }
@@ -69,13 +69,13 @@ final class RenameCommand implements Callable<Integer> {
     private Edit edit(Design design) throws Refusal {
         List<Element> meant = design.topology().elements().stream().filter(each -> word(each).equals(old)).toList();
         if (meant.isEmpty()) {
-            throw new Refusal("no element of %s has the %s %s.%s".formatted(input, isId ? "id" : "name", old,
+            throw new Refusal("No object in %s has the %s %s.%s".formatted(input, isId ? "id" : "name", old,
                     Similar.hint(old, design.topology().elements().stream().map(this::word).toList())));
         }
         Edit edit = edit(design, meant.getFirst());
         for (Element other : meant.subList(1, meant.size())) {
             if (!edit(design, other).apply(design).equals(edit.apply(design))) {
-                throw new Refusal("several things are called %s; choose one with --id: their ids are %s"
+                throw new Refusal("Several objects are named %s. Use --id with one of these IDs: %s"
                         .formatted(old, Names.listed(meant.stream().map(each -> each.id().value()).toList())));
             }
         }
@@ -84,11 +84,11 @@ final class RenameCommand implements Callable<Integer> {
 
     private Edit edit(Design design, Element element) throws Refusal {
         if ((element instanceof ClusterElement || element instanceof Machine) && !ElementId.isValid(name)) {
-            throw new Refusal("\"%s\" is no name for a part of a cluster; use letters, digits, '.', '_' and '-'".formatted(name));
+            throw new Refusal("\"%s\" is not a valid name in a cluster. Use letters, digits, '.', '_' and '-'.".formatted(name));
         }
         return switch (Naming.of(design, element.id(), name)) {
             case Verdict.Offers offers -> offers.best().edit();
-            case Verdict.Refusal(String reason) -> throw new Refusal(reason + "; choose another name");
+            case Verdict.Refusal(String reason) -> throw new Refusal(reason + ". Choose another name.");
         };
     }
 

@@ -13,14 +13,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `quorate rules`
-@Command(name = "rules", description = "Lists every rule.", mixinStandardHelpOptions = true)
+@Command(name = "rules", description = "List all rules.", mixinStandardHelpOptions = true)
 final class RulesCommand implements Callable<Integer> {
 
     enum Format { text, json, md }
 
     private final Streams streams;
 
-    @Option(names = "--format", defaultValue = "text", description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
+    @Option(names = "--format", defaultValue = "text", description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private Format format = Format.text;
 
     @Mixin

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 /// `quorate schema`
 @Command(
         name = "schema",
-        description = "Prints the JSON Schema of design files, by which editors complete and check them.",
+        description = "Print the JSON Schema of design files, for completion and validation in editors.",
         mixinStandardHelpOptions = true)
 final class SchemaCommand implements Callable<Integer> {
 

@@ -12,16 +12,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
 import org.quorate.cli.output.Caveats;
+import org.quorate.cli.output.ExplanationText;
 import org.quorate.cli.output.OutcomeJson;
-import org.quorate.cli.output.OutcomeReport;
 import org.quorate.cli.output.OutcomeText;
 import org.quorate.cli.output.RollingReport;
 import org.quorate.cli.output.Streams;
 import org.quorate.finding.Finding;
+import org.quorate.finding.Similar;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Scenario;
 import org.quorate.rules.Checker;
+import org.quorate.simulate.explain.Explainer;
+import org.quorate.simulate.explain.Explanation;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.whatif.Engine;
@@ -35,8 +38,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `quorate simulate`
-@Command(name = "simulate", description = "Predicts what happens when something fails: partitions, quorum, fencing, where everything runs then, and when. "
-        + "Without an event: where everything runs at rest.",
+@Command(name = "simulate", description = "Simulate a failure: which services stop and for how long, quorum, fencing and failover. "
+        + "Without an event, show where resources run.",
         mixinStandardHelpOptions = true)
 final class SimulateCommand implements Callable<Integer> {
 
@@ -49,29 +52,33 @@ final class SimulateCommand implements Callable<Integer> {
     private final Streams streams;
     private final DesignFiles files;
 
-    @Parameters(paramLabel = "DESIGN", arity = "1..*", description = "a design, or a CIB and its corosync.conf; - is standard input")
+    @Parameters(paramLabel = "DESIGN", arity = "1..*", description = "A design file, or a CIB and its corosync.conf. Use - for standard input.")
     private List<String> inputs = List.of();
 
-    @Option(names = "--fail", paramLabel = "NAME,...", description = "what fails, all at one instant: any element; host1/bmc, host1/psu1, host1/port1, node1/link0 for parts")
+    @Option(names = "--fail", paramLabel = "NAME,...", description = "Fail these objects at the same time. Components: host1/bmc, host1/psu1, host1/port1, node1/link0.")
     private List<String> failures = List.of();
 
-    @Option(names = "--do", paramLabel = "EVENT,...", description = "what happens, all at one instant: fail:NAME, crash:NAME[@NODE], return:NAME, standby:NODE, unstandby:NODE, "
-            + "maintenance:NODE, unmaintenance:NODE, shutdown:NODE, start-fails:RESOURCE@NODE, stop-fails:RESOURCE, grant:TICKET, revoke:TICKET, split:NODE+NODE/NODE, join")
+    @Option(names = "--do", paramLabel = "EVENT,...", description = "Apply these events at the same time: fail:NAME, crash:NAME[@NODE], return:NAME, standby:NODE, unstandby:NODE, "
+            + "maintenance:NODE, unmaintenance:NODE, shutdown:NODE, start-fails:RESOURCE@NODE, stop-fails:RESOURCE, grant:TICKET, revoke:TICKET, split:NODE+NODE/NODE, join.")
     private List<String> events = List.of();
 
-    @Option(names = "--then", paramLabel = "EVENT,...", description = "what happens once the cluster has settled; repeatable")
+    @Option(names = "--then", paramLabel = "EVENT,...", description = "Apply these events after the cluster is stable again. Repeatable.")
     private List<String> later = List.of();
 
-    @Option(names = "--scenario", paramLabel = "NAME", description = "plays a scenario of the design; the exit code is 1 when its outcome is not the expected one")
+    @Option(names = "--scenario", paramLabel = "NAME", description = "Simulate a scenario saved in the design. Exit with 1 if the result is not as expected.")
     private @Nullable String scenario;
 
-    @Option(names = "--rolling", description = "takes out all nodes for an update, one after the other; the exit code is 1 when quorum is lost or something stops meanwhile")
+    @Option(names = "--rolling", description = "Simulate a rolling upgrade. Exit with 1 if quorum is lost or a resource stays stopped during a step.")
     private boolean rolling;
 
-    @Option(names = "--engine", defaultValue = "builtin", description = "who says where everything runs: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
+    @Option(names = "--why", paramLabel = "RESOURCE", description = "Explain where this resource, clone instance or guest node runs, or why it "
+            + "is stopped. With events, explain the result of the last step.")
+    private @Nullable String why;
+
+    @Option(names = "--engine", defaultValue = "builtin", description = "Scheduler that places the resources: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private Placer placer = Placer.builtin;
 
-    @Option(names = "--format", defaultValue = "text", description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
+    @Option(names = "--format", defaultValue = "text", description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private Format format = Format.text;
 
     @Mixin
@@ -98,16 +105,21 @@ final class SimulateCommand implements Callable<Integer> {
         try {
             named = beginning.reading(partly.reading(files)).logging(log).readOne(inputs);
         } finally {
-            log.print("prediction", format == Format.json ? streams.err() : streams.out());
+            log.printShortfall("prediction", format == Format.json ? streams.errorText() : streams.text());
+            log.printMessages();
         }
         Checker checker = profile.checkerForPrediction(named.design(), named.name());
         Design design = checker.described(assuming.in(named.design()));
         Optional<Scenario> played = scenario == null ? Optional.empty() : Optional.of(named(design, scenario));
         if (played.isPresent() && (!failures.isEmpty() || !events.isEmpty() || !later.isEmpty())) {
-            throw new Refusal("--scenario says itself what happens; leave out --fail, --do and --then");
+            throw new Refusal("--scenario defines its own events. Remove --fail, --do and --then.");
         }
         if (rolling && (played.isPresent() || !failures.isEmpty() || !events.isEmpty() || !later.isEmpty())) {
-            throw new Refusal("--rolling says itself what happens; leave out --fail, --do, --then and --scenario");
+            throw new Refusal("--rolling defines its own events. Remove --fail, --do, --then and --scenario.");
+        }
+        if (why != null && (rolling || placer != Placer.builtin)) {
+            throw new Refusal(rolling ? "--why cannot explain a rolling upgrade. Use --do standby:NODE instead of --rolling."
+                    : "--why explains the built-in scheduler. Remove --engine.");
         }
         Facts told = Facts.of(design.topology());
         CompletableFuture<List<Finding>> doubts = Caveats.seek(checker, design, told);
@@ -120,16 +132,21 @@ final class SimulateCommand implements Callable<Integer> {
             if (format == Format.json) {
                 report.json(streams.out());
             } else {
-                report.text(streams.out());
+                report.text(streams.text());
             }
             return update.isHarmless() ? ExitCode.FINE : ExitCode.FOUND;
         }
         try {
             ScenarioRun run = ScenarioRun.of(whatIf, wanted);
             Caveats caveats = Caveats.of(doubts, whatIf, run.outcomes());
-            OutcomeReport report = format == Format.json ? new OutcomeJson(whatIf.words(), caveats)
-                    : new OutcomeText(whatIf, caveats, design.topology().intentions());
-            report.write(run, streams.out());
+            Optional<Explanation> explanation = why == null ? Optional.empty() : Optional.of(explained(facts, run, why));
+            if (format == Format.json) {
+                new OutcomeJson(whatIf.words(), caveats).write(run, explanation, streams.out());
+            } else if (explanation.isPresent()) {
+                new ExplanationText(caveats, streams.text()).write(explanation.get(), run);
+            } else {
+                new OutcomeText(facts, whatIf, caveats, streams.text()).write(run);
+            }
             return caveats.refusal().isEmpty() && run.checks().stream().allMatch(ScenarioRun.Check::isMet) ? ExitCode.FINE : ExitCode.FOUND;
         } catch (UnclearEventException unclear) {
             throw new Refusal(unclear.getMessage());
@@ -138,14 +155,22 @@ final class SimulateCommand implements Callable<Integer> {
         }
     }
 
+    private static Explanation explained(Facts facts, ScenarioRun run, String name) throws Refusal {
+        Explainer explainer = Explainer.after(facts, run.outcomes().getLast());
+        return explainer.explain(name).orElseThrow(() -> new Refusal(facts.nodes().find(name).isPresent()
+                ? "%s is a cluster node. Give --why the name of a resource.".formatted(name)
+                : "Resource %s does not exist.%s".formatted(name, Similar.to(name, explainer.names().keySet()).map(" Did you mean %s?"::formatted)
+                        .orElse(" Run simulate with --verbose and without --why to list the resources."))));
+    }
+
     private Engine engine() throws Refusal {
         return placer == Placer.builtin ? Engine.BUILT_IN : Engine.crmSimulate(CrmSimulate.find(PATIENCE_SECONDS).orElseThrow(() ->
-                new Refusal("crm_simulate is not installed, and --engine crm_simulate needs it (Debian: apt install pacemaker-cli-utils)")));
+                new Refusal("crm_simulate is not installed. Install it (Debian: apt install pacemaker-cli-utils), or use --engine builtin.")));
     }
 
     private static Scenario named(Design design, String name) throws Refusal {
-        return design.scenarios().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow(() -> new Refusal("there is no scenario %s; %s"
-                .formatted(name, design.scenarios().isEmpty() ? "the design has none" : "there are " + design.scenarios().stream().map(Scenario::name)
+        return design.scenarios().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow(() -> new Refusal("Scenario %s does not exist. %s"
+                .formatted(name, design.scenarios().isEmpty() ? "The design has no scenarios." : "Available scenarios: " + design.scenarios().stream().map(Scenario::name)
                         .collect(Collectors.joining("; ")))));
     }
 

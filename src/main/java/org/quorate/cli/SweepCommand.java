@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `quorate sweep`
-@Command(name = "sweep", description = "Tries every failure of a part, and finds the smallest ones that lose quorum, prevent fencing or stop a service.",
+@Command(name = "sweep", description = "Simulate the failure of every component, and list the failures that stop services, lose quorum or prevent fencing.",
         mixinStandardHelpOptions = true)
 final class SweepCommand implements Callable<Integer> {
 
@@ -33,19 +33,19 @@ final class SweepCommand implements Callable<Integer> {
     private final Streams streams;
     private final DesignFiles files;
 
-    @Parameters(paramLabel = "DESIGN", arity = "1..*", description = "a design, or a CIB and its corosync.conf; - is standard input")
+    @Parameters(paramLabel = "DESIGN", arity = "1..*", description = "A design file, or a CIB and its corosync.conf. Use - for standard input.")
     private List<String> inputs = List.of();
 
-    @Option(names = "--order", defaultValue = "1", description = "how many parts fail at once, at most: 1, 2 or 3 (default: ${DEFAULT-VALUE})")
+    @Option(names = "--order", defaultValue = "1", description = "Maximum number of simultaneous failures: 1, 2 or 3 (default: ${DEFAULT-VALUE}).")
     private int order = 1;
 
-    @Option(names = "--all", description = "power supplies, networks and links, too")
+    @Option(names = "--all", description = "Also fail power supplies, networks and Corosync links.")
     private boolean all;
 
-    @Option(names = "--returns", description = "also fail each node, bring it back, and list the resources that its return interrupts")
+    @Option(names = "--returns", description = "Also list the resources that are interrupted when a failed node returns.")
     private boolean returns;
 
-    @Option(names = "--format", defaultValue = "text", description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
+    @Option(names = "--format", defaultValue = "text", description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private Format format = Format.text;
 
     @Mixin
@@ -65,7 +65,7 @@ final class SweepCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Refusal, IOException, UnusableFileException {
         if (order < 1 || order > 3) {
-            throw new Refusal("--order is 1, 2 or 3, and not " + order);
+            throw new Refusal("Invalid value for --order: " + order + ". Use 1, 2 or 3.");
         }
         DesignFiles.Named named = beginning.reading(files).readOne(inputs);
         Checker checker = profile.checkerForPrediction(named.design(), named.name());
@@ -74,7 +74,7 @@ final class SweepCommand implements Callable<Integer> {
         CompletableFuture<List<Finding>> doubts = Caveats.seek(checker, design, facts);
         WhatIf whatIf = beginning.of(facts, design.info(), Engine.BUILT_IN, named);
         SweepResult result;
-        try (ProgressLine progress = new ProgressLine(streams, "trying failures")) {
+        try (ProgressLine progress = new ProgressLine(streams, "simulating failures")) {
             result = Sweep.of(facts, whatIf, all).run(order, progress::show, () -> Thread.currentThread().isInterrupted());
         }
         SweepReport report = new SweepReport(facts, design.info(), whatIf, Caveats.of(doubts, whatIf, List.of()),
@@ -82,7 +82,7 @@ final class SweepCommand implements Callable<Integer> {
         if (format == Format.json) {
             report.json(result, streams.out());
         } else {
-            report.text(result, streams.out());
+            report.text(result, streams.text());
         }
         return ExitCode.FINE;
     }

@@ -17,7 +17,8 @@ final class Unsaved {
         try {
             Optional<Path> gone = Optional.of(Path.of(file).toAbsolutePath().normalize());
             return RecoveryNote.in(places.recovery()).stream().anyMatch(note -> note.original().map(Path::normalize).equals(gone))
-                    ? " A recovery file has this design: unless a window still shows it, quorate without a file offers to restore it."
+                    ? " A recovery file contains this design. "
+                            + "To restore it, close any window that shows it and run quorate without arguments."
                     : "";
         } catch (InvalidPathException none) {
             return "";

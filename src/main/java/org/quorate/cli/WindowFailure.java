@@ -1,43 +1,70 @@
 package org.quorate.cli;
 
-import java.io.PrintStream;
-import java.util.Objects;
+import java.lang.foreign.Arena;
+import java.lang.foreign.SymbolLookup;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.quorate.cli.output.Streams;
 import org.quorate.rules.UnusableRulesException;
 
 /// Tells the shell why no window has opened.
 public final class WindowFailure {
 
+    private static final String GTK_TOOLKIT = "com.sun.glass.ui.gtk.";
+
+    /// Names something that the window needs.
+    enum Lack {
+        DISPLAY("There is no display for the window. Use a desktop session, or a subcommand (see quorate --help)."),
+        USABLE_DISPLAY("The display in DISPLAY cannot be opened. Use a desktop session, ssh -X,"
+                + " or a subcommand (see quorate --help)."),
+        LIBRARY("GTK 3 or another library that the window needs is missing. Install it"
+                + " (Debian: apt install libgtk-3-0 libxtst6; RHEL: dnf install gtk3 libXtst).");
+
+        private final String advice;
+
+        Lack(String advice) {
+            this.advice = advice;
+        }
+    }
+
     private WindowFailure() {
     }
 
-    /// JavaFX says what it lacks in words only.
-    ///
-    /// @return the exit code
+    /// Prints the cause and returns the exit code.
     public static int tell(Exception failure) {
-        PrintStream err = Streams.standard().err();
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            String message = Objects.toString(cause.getMessage(), "");
             if (cause instanceof UnusableRulesException jar) {
                 return Commands.ended(jar, Streams.standard());
             }
-            if (message.contains("DISPLAY") && System.getenv().getOrDefault("DISPLAY", "").isEmpty()) {
-                err.println(
-                        "quorate: there is no display for the window; run it in a desktop session, or use a subcommand (quorate --help).");
-                return ExitCode.UNUSABLE;
+        }
+        Optional<Lack> lack = lack(failure, !System.getenv().getOrDefault("DISPLAY", "").isEmpty(), WindowFailure::hasGtk);
+        Streams.standard().err().println(lack.map(each -> "quorate: " + each.advice).orElseGet(() -> Defect.report(failure)));
+        return lack.isPresent() ? ExitCode.UNUSABLE : ExitCode.DEFECT;
+    }
+
+    /// JavaFX throws the same exception for a missing display and for missing GTK, so the environment decides.
+    ///
+    /// @return empty: the failure is a defect
+    static Optional<Lack> lack(Throwable failure, boolean namesDisplay, BooleanSupplier hasGtk) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof UnsatisfiedLinkError) {
+                return Optional.of(Lack.LIBRARY);
             }
-            if (message.contains("DISPLAY")) {
-                err.println("quorate: the display that DISPLAY names cannot be opened; run the window in a desktop session or by ssh -X,"
-                        + " or use a subcommand (quorate --help).");
-                return ExitCode.UNUSABLE;
-            }
-            if (cause instanceof UnsatisfiedLinkError || message.contains("GTK")) {
-                err.println("quorate: GTK 3 or another library that the window needs is missing: install it"
-                        + " (Debian: apt install libgtk-3-0 libxtst6; RHEL: dnf install gtk3 libXtst).");
-                return ExitCode.UNUSABLE;
+            if (cause instanceof UnsupportedOperationException
+                    && Stream.of(cause.getStackTrace()).limit(1).anyMatch(frame -> frame.getClassName().startsWith(GTK_TOOLKIT))) {
+                return Optional.of(!namesDisplay ? Lack.DISPLAY : hasGtk.getAsBoolean() ? Lack.USABLE_DISPLAY : Lack.LIBRARY);
             }
         }
-        err.println(Defect.report(failure));
-        return ExitCode.DEFECT;
+        return Optional.empty();
+    }
+
+    @SuppressWarnings("restricted")
+    private static boolean hasGtk() {
+        try {
+            return SymbolLookup.libraryLookup("libgtk-3.so.0", Arena.global()).find("gtk_init").isPresent();
+        } catch (IllegalArgumentException missing) {
+            return false;
+        }
     }
 }

@@ -29,7 +29,7 @@ final class AddressRow {
             number++;
         }
         if (number > LAST_HOST) {
-            throw new IllegalArgumentException("There are not enough free addresses from " + first + " on.");
+            throw new IllegalArgumentException("There are not enough free addresses starting at " + first + ".");
         }
         return parts.group(1) + number;
     }
@@ -43,7 +43,7 @@ final class AddressRow {
         Matcher parts = IPV4.matcher(address);
         if (!parts.matches() || Stream.of(address.split("\\.")).anyMatch(part -> Integer.parseInt(part) > 255)) {
             throw new IllegalArgumentException(
-                    "An address such as 10.0.0.11 is expected, not " + (address.isEmpty() ? "nothing" : address) + ".");
+                    (address.isEmpty() ? "" : address + " is not an IPv4 address. ") + "Enter an address such as 10.0.0.11.");
         }
         return parts;
     }

@@ -31,7 +31,7 @@ public final class AgentChange {
                 .filter(old -> !old.agent().equals(now.agent()) && !old.operationSet().equals(now.operationSet())
                         && of(old, now.agent()).operationSet().equals(now.operationSet())).isPresent()).toList();
         return followed.stream().collect(Collectors.groupingBy(Primitive::agent, LinkedHashMap::new, Collectors.toList())).values().stream()
-                .map(alike -> new Assumed("Operations", "%s for %s, as %s advises".formatted(
+                .map(alike -> new Assumed("operations", "%s for %s, as recommended by %s".formatted(
                         Names.listed(alike.getFirst().operationSet().list().stream().map(AgentChange::words).toList()),
                         Names.listed(alike.stream().map(Primitive::name).toList(), 3), alike.getFirst().agent().type())))
                 .toList();
@@ -39,6 +39,6 @@ public final class AgentChange {
 
     private static String words(Operation operation) {
         return operation.name() + (operation.interval().equals("0s") ? "" : " every " + operation.interval())
-                + Optional.ofNullable(operation.options().get("timeout")).map(timeout -> " within " + timeout).orElse("");
+                + Optional.ofNullable(operation.options().get("timeout")).map(timeout -> " with timeout " + timeout).orElse("");
     }
 }

@@ -18,22 +18,22 @@ import org.quorate.model.edit.Edit;
 /// What a CIB or a corosync.conf alone leaves open, and somebody can say. The names are those of the options in `/etc/sysconfig/sbd`,
 /// corosync.conf and the CIB.
 public enum Assumption {
-    SBD_DEVICE("SBD_DEVICE", Form.TEXT, "the disks of sbd, with commas between; empty: none"),
-    SBD_WATCHDOG_TIMEOUT("SBD_WATCHDOG_TIMEOUT", Form.NUMBER, "seconds after which a watchdog resets its node"),
-    MSGWAIT("msgwait", Form.NUMBER, "seconds after which a message on the disks of sbd counts as read"),
-    TWO_NODE("two_node", Form.BOOLEAN, "of two nodes one is enough for quorum"),
-    WAIT_FOR_ALL("wait_for_all", Form.BOOLEAN, "the first quorum needs all nodes"),
-    AUTO_TIE_BREAKER("auto_tie_breaker", Form.BOOLEAN, "half of the votes may be enough"),
-    LAST_MAN_STANDING("last_man_standing", Form.BOOLEAN, "the expected votes shrink as nodes leave"),
-    EXPECTED_VOTES("expected_votes", Form.NUMBER, "the votes of the whole cluster"),
-    TOKEN("token", Form.NUMBER, "ms without a sign of life after which corosync looks for a node"),
-    TRANSPORT("transport", Form.TRANSPORT, "how corosync sends"),
-    CONCURRENT_FENCING("concurrent-fencing", Form.BOOLEAN, "several nodes are fenced at once"),
-    HAVE_WATCHDOG("have-watchdog", Form.BOOLEAN, "sbd runs on the nodes"),
-    STONITH_WATCHDOG_TIMEOUT("stonith-watchdog-timeout", Form.TIME, "after what time a lost node counts as reset by its watchdog"),
-    STONITH_ENABLED("stonith-enabled", Form.BOOLEAN, "failed nodes are fenced"),
-    NO_QUORUM_POLICY("no-quorum-policy", Form.TEXT, "what nodes without quorum do with their resources"),
-    REST("rest", Form.NONE, "none: of the parts that the files are silent about, such as constraints, the cluster has none");
+    SBD_DEVICE("SBD_DEVICE", Form.TEXT, "SBD disks, separated by commas; empty for diskless SBD"),
+    SBD_WATCHDOG_TIMEOUT("SBD_WATCHDOG_TIMEOUT", Form.NUMBER, "Watchdog timeout in seconds"),
+    MSGWAIT("msgwait", Form.NUMBER, "Seconds until a fencing message on the SBD disks is assumed delivered"),
+    TWO_NODE("two_node", Form.BOOLEAN, "Whether one node alone has quorum in a two-node cluster"),
+    WAIT_FOR_ALL("wait_for_all", Form.BOOLEAN, "Whether all nodes must join before the first quorum"),
+    AUTO_TIE_BREAKER("auto_tie_breaker", Form.BOOLEAN, "Whether the partition with the tie-breaker node keeps quorum in an even split"),
+    LAST_MAN_STANDING("last_man_standing", Form.BOOLEAN, "Whether the expected votes decrease as nodes leave"),
+    EXPECTED_VOTES("expected_votes", Form.NUMBER, "Total votes of the cluster"),
+    TOKEN("token", Form.NUMBER, "Corosync token timeout in milliseconds"),
+    TRANSPORT("transport", Form.TRANSPORT, "Corosync transport"),
+    CONCURRENT_FENCING("concurrent-fencing", Form.BOOLEAN, "Whether several nodes can be fenced at the same time"),
+    HAVE_WATCHDOG("have-watchdog", Form.BOOLEAN, "Whether SBD runs on the nodes"),
+    STONITH_WATCHDOG_TIMEOUT("stonith-watchdog-timeout", Form.TIME, "Time until an unreachable node is assumed fenced by its watchdog"),
+    STONITH_ENABLED("stonith-enabled", Form.BOOLEAN, "Whether fencing is enabled"),
+    NO_QUORUM_POLICY("no-quorum-policy", Form.TEXT, "What a partition without quorum does with its resources"),
+    REST("rest", Form.NONE, "Set to none if the cluster has nothing that the files omit, such as constraints");
 
     private final String option;
     private final Form form;
@@ -51,7 +51,7 @@ public enum Assumption {
         TIME("a time such as 10s", "-?\\d{1,9}\\s*[a-z]*"),
         TRANSPORT("knet, udp or udpu", "knet|udpu?"),
         NONE("none", "none"),
-        TEXT("a text", ".*");
+        TEXT("text", ".*");
 
         private final String words;
         private final Pattern pattern;
@@ -81,7 +81,7 @@ public enum Assumption {
     /// @throws IllegalArgumentException with a sentence for people if the option cannot have the value
     public Edit of(String value) {
         if (!form.pattern.matcher(value.strip()).matches()) {
-            throw new IllegalArgumentException("%s is %s, and not \"%s\"".formatted(option, form.words, value));
+            throw new IllegalArgumentException("%s must be %s, but is \"%s\".".formatted(option, form.words, value));
         }
         return Edit.of("Set " + option + "=" + value.strip(), change(value.strip()));
     }

@@ -127,11 +127,11 @@ final class Closure {
         return !targets.isEmpty() && targets.stream().allMatch(node -> ids.contains(node.element()));
     }
 
-    /// Whether it is the device of a PDU among them and fences a node among them, whomever else it fences, or none yet.
+    /// Whether it is the device of a PDU among them and fences a node among them, whomever else it fences.
     private boolean switchesOneOf(Primitive primitive, Set<ElementId> ids) {
         return facts.fencing().device(primitive.name()).filter(device -> device.agent() == FenceAgent.OUTLET
                 && facts.fencePaths().wiring().pdu(device).map(Pdu::id).filter(ids::contains).isPresent()
-                && (device.targets().isEmpty() || device.targets().stream().anyMatch(name -> isAmong(name, ids)))).isPresent();
+                && device.targets().stream().anyMatch(name -> isAmong(name, ids))).isPresent();
     }
 
     private boolean isAmong(String node, Set<ElementId> ids) {

@@ -59,12 +59,12 @@ final class ColocationsOnMove {
         if (against.isEmpty()) {
             return withFollowers(alone, node);
         }
-        String obstacle = "%s cannot %s %s on %s".formatted(resource.name(), against.getFirst().together() ? "be with" : "keep away from",
+        String obstacle = "%s cannot %s %s on %s".formatted(resource.name(), against.getFirst().together() ? "run with" : "run apart from",
                 against.getFirst().with().name(), node.name());
-        String why = against.getFirst().together() ? ", which cannot run there" : ", which it has had to avoid";
+        String why = against.getFirst().together() ? ", which cannot run there" : ", which runs there";
         List<Offer> offers = new ArrayList<>();
         for (Offer offer : alone) {
-            offers.add(offer.and("let go of " + names(against) + (offers.isEmpty() ? why : ""), released(against)));
+            offers.add(offer.and("lose its colocation with " + names(against) + (offers.isEmpty() ? why : ""), released(against)));
         }
         offers.add(1, along(node, stating));
         offers.removeIf(offer -> !mayRun(offer.edit(), node));
@@ -85,8 +85,8 @@ final class ColocationsOnMove {
         Facts after = Facts.of(release.apply(draft.design()).topology());
         Map<Boolean, List<String>> come = held.stream().collect(Collectors.partitioningBy(other -> after.locations().allows(other, node),
                 Collectors.mapping(Resource::name, Collectors.toList())));
-        String words = said(come.getOrDefault(true, List.of()), "; %s will leave the cluster nodes too")
-                + said(come.getOrDefault(false, List.of()), "; %s must run with it and cannot run there");
+        String words = said(come.getOrDefault(true, List.of()), "; %s will also be allowed outside the cluster nodes")
+                + said(come.getOrDefault(false, List.of()), "; the colocated %s cannot run there");
         return new Verdict.Offers(
                 offers.stream().map(offer -> new Offer(offer.effect() + words, offer.edit().then(release), offer.shows())).toList());
     }
@@ -111,7 +111,7 @@ final class ColocationsOnMove {
                 .filter(other -> !draft.facts().locations().allows(other, node)).toList();
         Edit edit = taken.stream().flatMap(other -> stating.apply(other, fresh).stream().limit(1)).map(Offer::edit)
                 .reduce(Edit.of("", design -> design), Edit::then);
-        return own.and("take along " + Names.listed(taken.stream().map(Resource::name).toList(), 3), edit);
+        return own.and("move together with " + Names.listed(taken.stream().map(Resource::name).toList(), 3), edit);
     }
 
     /// It runs with another resource, instead of the services that it has followed. Empty: it does already, or it could not.
@@ -129,10 +129,10 @@ final class ColocationsOnMove {
         Edit edit = Linking.colocation(draft, resource, other, Score.INFINITY).edit().then(released(left))
                 .then(reordered(followed, other));
         String effect = resource.name() + " will run with " + other.name() + (followed.isEmpty() ? "" : " instead of " + names(followed))
-                + (shunned.isEmpty() ? "" : ", and let go of " + names(shunned));
+                + (shunned.isEmpty() ? "" : ", and lose its anti-colocation with " + names(shunned));
         if (!draft.facts().locations().allows(resource, node)) {
             edit = edit.then(new Location(draft, resource.name(), draft.fresh()).freeing(node));
-            effect += ", and lose what keeps it off " + node.name();
+            effect += ", and lose the constraints that ban it from " + node.name();
         }
         return Optional.of(new Offer(effect, edit, List.of(shows))).filter(offer -> mayRun(offer.edit(), node));
     }
@@ -141,7 +141,8 @@ final class ColocationsOnMove {
     Offer freed(Offer offer, Node node) {
         List<Bond> against = against(node);
         return against.isEmpty() ? offer
-                : new Offer(offer.effect() + " and lets go of " + names(against), offer.edit().then(released(against)), offer.shows());
+                : new Offer(offer.effect() + " and loses its colocation with " + names(against), offer.edit().then(released(against)),
+                        offer.shows());
     }
 
     /// What comes from a set, a tag or a template speaks of others too, and stays.

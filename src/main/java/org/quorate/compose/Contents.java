@@ -51,7 +51,7 @@ public record Contents(List<Element> places, List<Element> inside, List<Element>
 
     /// Puts what is inside into what is around the place, where it stands on the drawing already.
     public Edit moveOut() {
-        return Edit.of("Move out", design -> {
+        return Edit.of("Move contents out", design -> {
             List<Element> moved = new ArrayList<>();
             Map<ElementId, Spot> spots = new LinkedHashMap<>();
             for (Element element : inside) {

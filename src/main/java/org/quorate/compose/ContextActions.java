@@ -22,7 +22,7 @@ public final class ContextActions {
     private final Draft draft;
     private final Element element;
 
-    /// @param words `Fence it by its controller`
+    /// @param words `Add BMC fence device`
     public record Deed(PaletteItem item, String words) {
     }
 
@@ -38,17 +38,17 @@ public final class ContextActions {
 
     private Stream<Deed> usual() {
         return switch (element) {
-            case Site _ -> Stream.of(new Deed(PaletteItem.RACK, "Add a rack"), new Deed(PaletteItem.CLUSTER_NODE, "Add a cluster node"));
-            case Rack _ -> Stream.of(new Deed(PaletteItem.CLUSTER_NODE, "Add a cluster node"),
-                    new Deed(PaletteItem.REMOTE_NODE, "Add a remote node"),
-                    new Deed(PaletteItem.PDU, "Add a PDU"));
-            case Pdu _ -> Stream.of(new Deed(PaletteItem.FENCE_DEVICE, "Fence by its outlets"));
+            case Site _ -> Stream.of(new Deed(PaletteItem.RACK, "Add rack"), new Deed(PaletteItem.CLUSTER_NODE, "Add cluster node"));
+            case Rack _ -> Stream.of(new Deed(PaletteItem.CLUSTER_NODE, "Add cluster node"),
+                    new Deed(PaletteItem.REMOTE_NODE, "Add remote node"),
+                    new Deed(PaletteItem.PDU, "Add PDU"));
+            case Pdu _ -> Stream.of(new Deed(PaletteItem.FENCE_DEVICE, "Add PDU fence device"));
             case Machine machine when draft.role(machine) == MachineRole.OUTSIDE ->
-                    Stream.of(new Deed(PaletteItem.CLUSTER_NODE, "Make it a cluster node"),
-                            new Deed(PaletteItem.REMOTE_NODE, "Make it a remote node"));
+                    Stream.of(new Deed(PaletteItem.CLUSTER_NODE, "Use as cluster node"),
+                            new Deed(PaletteItem.REMOTE_NODE, "Use as remote node"));
             case Machine machine ->
-                    Stream.concat(fencing(machine), Stream.of(new Deed(PaletteItem.VIRTUAL_MACHINE, "Add a virtual machine"),
-                            new Deed(PaletteItem.SERVICE, "Add a service")));
+                    Stream.concat(fencing(machine), Stream.of(new Deed(PaletteItem.VIRTUAL_MACHINE, "Add virtual machine"),
+                            new Deed(PaletteItem.SERVICE, "Add service")));
             default -> Stream.empty();
         };
     }
@@ -59,6 +59,6 @@ public final class ContextActions {
         Optional<Node> open = draft.nodeOn(machine).filter(node -> draft.facts().fencing().devices().stream()
                 .noneMatch(device -> device.agent() == agent && device.targets().contains(node.name())));
         return open.stream().map(_ -> new Deed(PaletteItem.FENCE_DEVICE,
-                machine instanceof Host ? "Fence it by its controller" : "Fence it by its hypervisor"));
+                machine instanceof Host ? "Add BMC fence device" : "Add hypervisor fence device"));
     }
 }

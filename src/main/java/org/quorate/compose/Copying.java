@@ -57,24 +57,29 @@ public final class Copying {
         return paste(design, clip(design, ids), spared, "Duplicate ");
     }
 
-    /// To choose how many copies: two, three...
-    public static List<Offer> counts(Design design, Collection<ElementId> ids, Design spared) {
-        return PaletteDrop.COUNTS.stream().flatMap(count -> several(design, ids, count, spared).stream()).toList();
+    /// The ways to create several copies: spread over racks or nodes, where that makes a difference, and beside the original.
+    public static List<Repetition> repetitions(Design design, Collection<ElementId> ids, Design spared) {
+        Repetition spread = new Repetition("Spread over the least used nodes or racks", count -> several(design, ids, count, spared, true));
+        Repetition same = new Repetition("Same place as the original", count -> several(design, ids, count, spared, false));
+        return new Spreading(design).canMove(clip(design, ids)) ? List.of(spread, same) : List.of(same);
     }
 
-    private static Optional<Offer> several(Design design, Collection<ElementId> ids, int count, Design spared) {
+    private static Verdict several(Design design, Collection<ElementId> ids, int count, Design spared, boolean spread) {
         Design clip = clip(design, ids);
+        Spreading spreading = new Spreading(design);
         List<Offer> offers = new ArrayList<>();
         Design present = design;
         for (int i = 0; i < count; i++) {
             Optional<Offer> offer = paste(present, clip, spared, "Duplicate ");
             if (offer.isEmpty()) {
-                return Optional.empty();
+                return Verdict.refused("The cluster can have only one such object");
             }
-            offers.add(offer.get());
-            present = offer.get().edit().apply(present);
+            Edit copy = offer.get().edit();
+            Edit edit = spread ? copy.then(spreading.of(present, copy.apply(present))) : copy;
+            offers.add(new Offer(offer.get().effect(), edit, offer.get().shows()));
+            present = edit.apply(present);
         }
-        return Optional.of(Offer.together("Duplicate %d times".formatted(count), count + " copies", offers));
+        return Verdict.of(Offer.together("Duplicate " + Count.of(count, "time"), count + Count.form(count, " copy", " copies"), offers));
     }
 
     /// What a copy of elements consists of: a design of these elements alone, and the feeds that they draw from.

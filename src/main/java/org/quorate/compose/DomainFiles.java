@@ -26,7 +26,7 @@ final class DomainFiles {
         return now.parameter("config").filter(_ -> now.machine().isPresent() || AgentDescriptions.of(after).of(now).is(AgentTrait.LIBVIRT))
                 .filter(path -> before.find(now.id(), Primitive.class).stream().flatMap(old -> names(old, before))
                         .anyMatch(name -> isNamed(path, name) && names(now, after).noneMatch(name::equals)))
-                .map(path -> new Assumed("Libvirt definition", now.name() + " still has " + path));
+                .map(path -> new Assumed("libvirt definition", now.name() + " still uses " + path));
     }
 
     /// of the machine, its guest node and its resource

@@ -85,6 +85,6 @@ public final class FenceAll {
             offers.add(new Offer(device.effect(), Edit.put("", host.withController(Optional.of(controller))).then(device.edit()),
                     device.shows()));
         }
-        return Offer.together("Fence all hosts", hosts.size() + " hosts are fenced by their controllers", offers);
+        return Offer.together("Add fencing for all hosts", hosts.size() + " hosts get a BMC fence device", offers);
     }
 }

@@ -34,28 +34,28 @@ final class FenceLinking {
             return Verdict.of(drives(pdu));
         }
         return draft.nodeOf(target).map(this::fences)
-                .orElseGet(() -> Verdict.refused("A fence device fences nodes; " + target.name() + " is " + Words.a(draft, target) + ", not a node of the cluster"));
+                .orElseGet(() -> Verdict.refused("A fence device can target only nodes; " + target.name() + " is " + Words.a(draft, target)));
     }
 
     private Offer drives(Pdu pdu) {
         Optional<Primitive.Wiring> wiring = device.wiring().map(present -> present.withUnit(Optional.of(pdu.id())))
                 .or(() -> Optional.of(new Primitive.Wiring(Optional.of(pdu.id()), Optional.empty(), Optional.empty())));
-        return Offer.changing("Let " + device.name() + " drive " + pdu.name(), device.name() + " switches the outlets of " + pdu.name(),
+        return Offer.changing("Connect " + device.name() + " to " + pdu.name(), device.name() + " controls the outlets of " + pdu.name(),
                 device.withWiring(wiring));
     }
 
     private Verdict fences(Node node) {
         if (node.kind() == Node.Kind.GUEST) {
-            return Verdict.refused("A guest node is fenced by recovering its VM; it needs no fence device");
+            return Verdict.refused("A guest node needs no fence device: Pacemaker fences it by recovering its VM");
         }
         boolean listed = names("pcmk_host_list").anyMatch(node.name()::equals) || hasPort(node);
         List<Offer> offers = new ArrayList<>();
         if (!listed) {
-            offers.add(Offer.changing("Let " + device.name() + " fence " + node.name(), device.name() + " fences " + node.name(), aimedAt(node)));
+            offers.add(Offer.changing("Fence " + node.name() + " with " + device.name(), device.name() + " fences " + node.name(), aimedAt(node)));
         }
         offers.add(level(node, listed));
         boolean inLevel = levels(node).anyMatch(level -> level.devices().contains(device.name()));
-        return inLevel && listed ? Verdict.refused(device.name() + " fences " + node.name() + " already") : new Verdict.Offers(offers);
+        return inLevel && listed ? Verdict.refused(device.name() + " already fences " + node.name()) : new Verdict.Offers(offers);
     }
 
     private boolean hasPort(Node node) {
@@ -90,8 +90,8 @@ final class FenceLinking {
         if (!listed) {
             made.add(aimedAt(node));
         }
-        String what = device.name() + " fences " + node.name() + " at level " + index;
-        return new Offer(what, Edit.put("Let " + what.replace(" fences ", " fence "), made), List.of(device.id()));
+        return new Offer(device.name() + " fences " + node.name() + " at level " + index,
+                Edit.put("Add " + device.name() + " to fencing level " + index + " of " + node.name(), made), List.of(device.id()));
     }
 
     private static FencingLevel newLevel(Fresh fresh, Node node, int index, List<String> devices) {

@@ -47,7 +47,7 @@ public final class Gathering {
                 ? new ColocationConstraint(fresh.id(ColocationConstraint.class, name), name, resources.getLast().name(), Optional.empty(), resources.getFirst().name(),
                         Optional.empty(), Optional.of(Score.INFINITY), Optional.empty(), Optional.empty(), Foreign.NONE)
                 : new ColocationSetConstraint(fresh.id(ColocationSetConstraint.class, name), name, Optional.of(Score.INFINITY), Optional.empty(), set(), Foreign.NONE);
-        return Offer.adding("Keep " + names(", ") + " together", names(", ") + " run on one node", List.of(constraint));
+        return Offer.adding("Colocate " + names(", "), names(", ") + " run on the same node", List.of(constraint));
     }
 
     /// Each starts after the one before it, and stops before it.
@@ -58,7 +58,7 @@ public final class Gathering {
                 ? new OrderConstraint(fresh.id(OrderConstraint.class, name), name, resources.getFirst().name(), Optional.empty(), resources.getLast().name(),
                         Optional.empty(), Optional.empty(), Optional.empty(), Foreign.NONE)
                 : new OrderSetConstraint(fresh.id(OrderSetConstraint.class, name), name, Optional.empty(), Optional.empty(), set(), Foreign.NONE);
-        return Offer.adding("Start " + names(", then "), names(", then ") + " start one after the other", List.of(constraint));
+        return Offer.adding("Start " + names(", then "), names(", then ") + " start in this order", List.of(constraint));
     }
 
     public Offer tagged() {

@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.ColocationConstraint;
-import org.quorate.model.Components;
 import org.quorate.model.ConstraintNames;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -32,18 +31,22 @@ public final class Linking {
         Optional<Element> start = design.topology().find(from);
         Optional<Element> end = design.topology().find(to);
         return start.isPresent() && end.isPresent() ? of(new Draft(design, facts), start.get(), end.get())
-                : Verdict.refused("A link has two ends");
+                : Verdict.refused("A line must connect two objects");
     }
 
     static Verdict of(Draft draft, Element from, Element to) {
         if (from.id().equals(to.id())) {
-            return Verdict.refused("A link has two different ends");
+            return Verdict.refused("A line must connect two different objects");
         }
         if (from instanceof Primitive device && device.isFenceDevice()) {
             return new FenceLinking(draft, device).to(to);
         }
         if (to instanceof Primitive device && device.isFenceDevice()) {
             return backwards(draft, from, device);
+        }
+        Optional<Verdict> storage = StorageLinking.of(draft, from, to);
+        if (storage.isPresent()) {
+            return storage.get();
         }
         if (from instanceof Site here && to instanceof Site there) {
             return sites(draft, here, there);
@@ -52,12 +55,12 @@ public final class Linking {
         if (resource.isPresent()) {
             return ofResource(draft, from, resource.get(), to);
         }
-        return new Wiring(draft).of(from, to).orElseGet(() -> Verdict.refused("No link leads from " + Words.a(draft, from) + " to " + Words.a(draft, to)));
+        return new Wiring(draft).of(from, to).orElseGet(() -> Verdict.refused("You cannot connect " + Words.a(draft, from) + " to " + Words.a(draft, to)));
     }
 
     private static Verdict backwards(Draft draft, Element from, Primitive device) {
         boolean guest = draft.nodeOf(from).filter(node -> node.kind() == Node.Kind.GUEST).isPresent();
-        return guest ? Verdict.refused("A guest node cannot run a fence device: fencing is the cluster nodes' work")
+        return guest ? Verdict.refused("A guest node cannot run a fence device. Only cluster nodes perform fencing")
                 : new FenceLinking(draft, device).to(from);
     }
 
@@ -70,14 +73,18 @@ public final class Linking {
             new Wiring(draft).of(from, to).ifPresent(verdict -> offers.addAll(verdict.choices()));
         }
         if (offers.isEmpty()) {
-            return Verdict.refused(draft.placedWith(to).isPresent() ? from.name() + " and " + to.name() + " are placed together already"
-                    : "No link leads from " + Words.a(draft, from) + " to " + Words.a(draft, to));
+            return Verdict.refused(draft.placedWith(to).isPresent() ? from.name() + " and " + to.name() + " are already placed together"
+                    : "You cannot connect " + Words.a(draft, from) + " to " + Words.a(draft, to));
         }
         return new Verdict.Offers(offers);
     }
 
     /// what a drop would offer, and the opposite
     private static List<Offer> locations(Draft draft, Element from, Resource resource, Node node) {
+        FurtherNode further = new FurtherNode(draft, resource, node);
+        if (further.hasNodes()) {
+            return further.linkOffers(from.name(), from.id());
+        }
         Verdict dropped = Relocation.of(draft.design(), draft.facts(), List.of(from.id()), Optional.of(node.machine().orElse(node.element())));
         Location location = new Location(draft, resource.name(), draft.fresh());
         return Stream.concat(dropped.choices().stream(), Stream.of(location.avoiding(from.name(), node.name(), from.id()))).toList();
@@ -102,9 +109,9 @@ public final class Linking {
         String name = fresh.wanted(ConstraintNames.colocation(List.of(resource.name(), with.name()), score));
         String effect = together ? resource.name() + " runs where " + with.name() + " runs" : resource.name() + " never runs where " + with.name() + " runs";
         if (together && draft.topology().elements().contains(resource.id()) && draft.facts().locations().areApart(resource, with)) {
-            effect += " (it would stop: they have no node in common)";
+            effect += " (it would stop: no node is eligible for both)";
         }
-        return Offer.adding(together ? "Keep " + resource.name() + " with " + with.name() : "Keep " + resource.name() + " apart from " + with.name(), effect,
+        return Offer.adding(together ? "Colocate " + resource.name() + " with " + with.name() : "Keep " + resource.name() + " apart from " + with.name(), effect,
                 List.of(new ColocationConstraint(fresh.id(ColocationConstraint.class, name), name, resource.name(), Optional.empty(), with.name(),
                         Optional.empty(), Optional.of(score), Optional.empty(), Optional.empty(), Foreign.NONE)));
     }
@@ -113,11 +120,11 @@ public final class Linking {
         boolean linked = draft.all(SiteLink.class).anyMatch(link -> link.from().equals(from.id()) && link.to().equals(to.id())
                 || link.from().equals(to.id()) && link.to().equals(from.id()));
         if (linked) {
-            return Verdict.refused(from.name() + " and " + to.name() + " are linked already");
+            return Verdict.refused(from.name() + " and " + to.name() + " are already connected");
         }
         Fresh fresh = draft.fresh();
         String name = fresh.wanted(from.name() + "-" + to.name());
-        return Verdict.of(Offer.adding("Link " + from.name() + " and " + to.name(), from.name() + " and " + to.name() + " are connected",
+        return Verdict.of(Offer.adding("Connect " + from.name() + " and " + to.name(), from.name() + " and " + to.name() + " are connected",
                 List.of(new SiteLink(fresh.id(SiteLink.class, name), name, from.id(), to.id(), Optional.empty()))));
     }
 }

@@ -45,6 +45,11 @@ final class Location {
     ///
     /// @param shown who moves, as the user sees it
     List<Offer> on(String shown, Node node, ElementId shows) {
+        Optional<FurtherNode> list = draft.facts().resources().find(resource).map(each -> new FurtherNode(draft, each, node))
+                .filter(FurtherNode::hasList);
+        if (list.isPresent()) {
+            return list.get().dropOffers(shown, shows);
+        }
         Offer prefers = preferring(shown, node.name(), shows);
         Offer confined = confining(shown, node.name(), shows);
         if (!node.isClusterNode()) {
@@ -70,7 +75,7 @@ final class Location {
 
     /// An offer that puts it on a remote or guest node, without the rule that keeps it on cluster nodes.
     Offer released(Offer offer) {
-        return keeping().isEmpty() ? offer : offer.and("leave the cluster nodes", Edit.remove("", keeping()));
+        return keeping().isEmpty() ? offer : offer.and("no longer be restricted to cluster nodes", Edit.remove("", keeping()));
     }
 
     /// The constraints that keep it or a member of it on cluster nodes and say nothing else. A VM needs its own.
@@ -90,20 +95,20 @@ final class Location {
         String rival = stated().stream().skip(1).filter(other -> other.discovery().isEmpty() && score(other) > PREFERENCE.orZero())
                 .flatMap(other -> other.place() instanceof OnNode on && !on.node().equals(node) ? Stream.of(on) : Stream.empty()).findFirst()
                 .map(on -> ", but less than " + on.node() + " (score " + on.score().text() + ")").orElse("");
-        return stating("Let " + shown + " prefer " + node, shown + " will prefer " + node + " (score " + PREFERENCE.text() + ")" + rival,
+        return stating("Prefer " + node + " for " + shown, shown + " will prefer " + node + " (score " + PREFERENCE.text() + ")" + rival,
                 new OnNode(node, PREFERENCE), Optional.empty(), shows);
     }
 
     /// A mere preference would let a service start on a hypervisor as well.
     private Offer confining(String shown, String node, ElementId shows) {
-        return stating("Confine " + shown + " to " + node, shown + " will run only on " + node, new OnNode(node, Score.INFINITY),
+        return stating("Restrict " + shown + " to " + node, shown + " will run only on " + node, new OnNode(node, Score.INFINITY),
                 Optional.of(EXCLUSIVE), shows);
     }
 
     Offer avoiding(String shown, String node, ElementId shows) {
         List<ElementId> contrary = onNode(node).map(LocationConstraint::id).toList();
         LocationConstraint ban = fresh(new OnNode(node, Score.MINUS_INFINITY), Optional.empty());
-        String label = "Keep " + shown + " off " + node;
+        String label = "Ban " + shown + " from " + node;
         return new Offer(shown + " will never run on " + node, replaced(label, contrary, ban), List.of(shows));
     }
 
@@ -123,6 +128,11 @@ final class Location {
     /// A new preference, for a resource that has none yet.
     LocationConstraint preference(String node) {
         return fresh(new OnNode(node, PREFERENCE), Optional.empty());
+    }
+
+    /// A new constraint for one of the only nodes on which the resource may run.
+    LocationConstraint exclusive(String node) {
+        return fresh(new OnNode(node, PREFERENCE), Optional.of(EXCLUSIVE));
     }
 
     /// The constraint by whose rule the resource may never run on such a node, and that no drop takes away.
@@ -180,7 +190,7 @@ final class Location {
         return draft.all(LocationConstraint.class).filter(location -> location.role().isEmpty() && location.subject().equals(new Named(resource)));
     }
 
-    private Stream<LocationConstraint> onNode(String node) {
+    Stream<LocationConstraint> onNode(String node) {
         return mine().filter(location -> location.place() instanceof OnNode on && on.node().equals(node));
     }
 

@@ -19,6 +19,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.RemoteNodeEntry;
+import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
@@ -46,20 +47,20 @@ public final class Naming {
     private static Verdict of(Design design, ElementId id, String name, boolean asOne) {
         Optional<Element> found = design.topology().find(id);
         if (found.isEmpty()) {
-            return Verdict.refused("There is nothing to rename");
+            return Verdict.refused("Select an object to rename");
         }
         if (name.isBlank()) {
-            return Verdict.refused("A name is needed");
+            return Verdict.refused("A name is required");
         }
         Element element = found.get();
         List<ElementId> together = asOne ? together(design, element) : List.of(id);
         if (SEPARATOR.matcher(name).find() && isNode(design, together)) {
-            return Verdict.refused("A node's name has no blank, comma, colon, semicolon or equals sign");
+            return Verdict.refused("A node name cannot contain a space, comma, colon, semicolon or equals sign");
         }
         Optional<Element> clash = design.topology().elements().stream()
                 .filter(other -> !together.contains(other.id()) && clashes(element, other, name)).findFirst();
-        return clash.map(other -> Verdict.refused("There is another " + name)).orElseGet(() ->
-                Verdict.of(new Offer(element.name() + " is called " + name,
+        return clash.map(other -> Verdict.refused("The name " + name + " is already in use")).orElseGet(() ->
+                Verdict.of(new Offer(element.name() + " is renamed to " + name,
                         withDomainFiles(design, withConstraints(edit(design, together, element.name(), name, asOne))), List.of(id))));
     }
 
@@ -103,7 +104,18 @@ public final class Naming {
                 && primitive.machine().filter(together::contains).isPresent()).findFirst();
         Edit renamed = guest.map(primitive -> edit.then(Renaming.guestNode(primitive.id(), name)).then(following(primitive, old, name))).orElse(edit)
                 .then(hostOf(design, together.getFirst(), name));
+        for (Element partner : asOne ? partners(design, together) : List.<Element>of()) {
+            renamed = renamed.then(following(partner, old, name));
+        }
         return guest.isPresent() || isNode(design, together) ? fencing(design, old).map(each -> following(each, old, name)).reduce(renamed, Edit::then) : renamed;
+    }
+
+    /// The resource that starts a VM which is not a node, or the VM of such a resource.
+    private static List<Element> partners(Design design, List<ElementId> renamed) {
+        return design.topology().all(Primitive.class).filter(resource -> !resource.isRemoteConnection() && !resource.isFenceDevice() && resource.guestNode().isEmpty())
+                .flatMap(resource -> design.topology().find(resource.machine(), VirtualMachine.class).stream().<Element>flatMap(vm ->
+                        renamed.contains(vm.id()) ? Stream.of(resource) : Stream.of(vm).filter(_ -> renamed.contains(resource.id())).map(Element.class::cast)))
+                .toList();
     }
 
     /// A constraint whose name is made of what it speaks of stays so, where that name is free.

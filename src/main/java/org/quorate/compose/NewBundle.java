@@ -24,8 +24,8 @@ final class NewBundle {
         return switch (onto.orElse(null)) {
             case null -> Verdict.of(adding(fresh.next(draft.all(Bundle.class).map(Bundle::name), "bundle1"), Optional.empty()));
             case Primitive primitive when isFree(primitive) -> Verdict.of(adding(fresh.wanted(primitive.name() + "-bundle"), Optional.of(primitive.name())));
-            case Primitive primitive -> Verdict.refused(primitive.name() + " cannot run in a bundle: only a service that stands in nothing else can");
-            default -> Verdict.refused("A bundle is put around a service, or onto the empty canvas");
+            case Primitive primitive -> Verdict.refused(primitive.name() + " cannot run in a bundle. Choose a service that is not in a group, clone or bundle");
+            default -> Verdict.refused("Drop a bundle on a service or on the empty canvas");
         };
     }
 

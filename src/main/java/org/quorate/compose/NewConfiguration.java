@@ -36,13 +36,13 @@ final class NewConfiguration {
         return switch (onto.orElse(null)) {
             case null -> {
                 String name = fresh.next(draft.all(Template.class).map(Template::name), "template1");
-                yield Verdict.of(Offer.adding("Add template " + name, name + " becomes a template, for primitives to be made from", List.of(new Template(
+                yield Verdict.of(Offer.adding("Add template " + name, name + " becomes a resource template", List.of(new Template(
                         fresh.id(Template.class, name), name, AgentName.ocf("pacemaker", "Dummy"), Optional.empty(), List.of(), List.of(), List.of(), Operations.NONE,
                         Foreign.NONE))));
             }
-            case Primitive primitive when primitive.template().isPresent() -> Verdict.refused(primitive.name() + " is made from " + primitive.template().get() + " already");
+            case Primitive primitive when primitive.template().isPresent() -> Verdict.refused(primitive.name() + " already uses the template " + primitive.template().get());
             case Primitive primitive -> Verdict.of(extracted(primitive));
-            default -> Verdict.refused("A template is made of a service, or on the empty canvas");
+            default -> Verdict.refused("Drop a template on a service or on the empty canvas");
         };
     }
 
@@ -52,13 +52,13 @@ final class NewConfiguration {
                 primitive.utilization(), primitive.operationSet(), Foreign.NONE);
         Primitive made = new Primitive(primitive.id(), primitive.name(), AgentName.OF_TEMPLATE, Optional.of(name), primitive.description(), List.of(),
                 primitive.metaAttributes(), List.of(), Operations.NONE, primitive.machine(), primitive.wiring(), primitive.foreign());
-        return new Offer(primitive.name() + " is made from the new template " + name, Edit.put("Make template " + name, List.of(template, made)), List.of(template.id()));
+        return new Offer(primitive.name() + " uses the new template " + name, Edit.put("Create template " + name, List.of(template, made)), List.of(template.id()));
     }
 
     Verdict tag(Optional<Element> onto) {
         List<String> marked = onto.filter(NewConfiguration::hasCibId).map(Element::name).stream().toList();
         if (onto.isPresent() && marked.isEmpty()) {
-            return Verdict.refused("A tag marks resources and constraints, not " + Words.a(draft, onto.get()));
+            return Verdict.refused("You can tag only resources and constraints, not " + Words.a(draft, onto.get()));
         }
         return Verdict.of(tagging(marked));
     }
@@ -69,26 +69,26 @@ final class NewConfiguration {
 
     Offer tagging(List<String> names) {
         String name = fresh.next(draft.all(Tag.class).map(Tag::name), "tag1");
-        String effect = names.isEmpty() ? name + " becomes a tag" : name + " stands for " + String.join(", ", names);
+        String effect = names.isEmpty() ? name + " becomes a tag" : name + " tags " + String.join(", ", names);
         return Offer.adding("Add tag " + name, effect, List.of(new Tag(fresh.id(Tag.class, name), name, names, Foreign.NONE)));
     }
 
     Verdict ticket(Optional<Element> onto) {
         Optional<Resource> resource = onto.isPresent() ? onto.flatMap(draft::placedWith) : draft.facts().resources().topLevel().findFirst();
         return resource.map(needing -> Verdict.of(ticket(needing)))
-                .orElseGet(() -> Verdict.refused(onto.isPresent() ? "A ticket is needed by a resource, not by " + Words.a(draft, onto.get()) : "There is no resource that could need a ticket"));
+                .orElseGet(() -> Verdict.refused(onto.isPresent() ? "A ticket constraint applies to a resource, not to " + Words.a(draft, onto.get()) : "Add a resource before you add a ticket constraint"));
     }
 
     private Offer ticket(Resource resource) {
         String ticket = draft.all(TicketConstraint.class).map(TicketConstraint::ticket).reduce((_, last) -> last).orElse("ticketA");
         String name = fresh.wanted("ticket-" + ticket + "-" + resource.name());
-        return Offer.adding("Let " + resource.name() + " need " + ticket, resource.name() + " runs only while the site has the ticket " + ticket,
+        return Offer.adding("Require " + ticket + " for " + resource.name(), resource.name() + " runs only while the site has the ticket " + ticket,
                 List.of(new TicketConstraint(fresh.id(TicketConstraint.class, name), name, ticket, new TicketConstraint.Named(resource.name(), Optional.empty()),
                         Optional.of("stop"), Foreign.NONE)));
     }
 
     Verdict role() {
-        return Verdict.of(Offer.adding("Add ACL role", "A role that may read all of the configuration", List.of(newRole())));
+        return Verdict.of(Offer.adding("Add ACL role", "A role with read access to the whole configuration", List.of(newRole())));
     }
 
     private AclRole newRole() {
@@ -120,7 +120,7 @@ final class NewConfiguration {
 
     Verdict alert() {
         String name = fresh.next(draft.all(Alert.class).map(Alert::name), "alert1");
-        return Verdict.of(Offer.adding("Add alert " + name, name + " is called whenever something happens", List.of(new Alert(fresh.id(Alert.class, name), name,
+        return Verdict.of(Offer.adding("Add alert " + name, name + " is called for cluster events", List.of(new Alert(fresh.id(Alert.class, name), name,
                 Optional.empty(), "/usr/share/pacemaker/alerts/alert_file.sh", Optional.empty(), List.of(), List.of(),
                 List.of(new Alert.Recipient(Optional.empty(), "/var/log/pacemaker/alerts.log", Optional.empty(), List.of(), List.of())), Foreign.NONE))));
     }

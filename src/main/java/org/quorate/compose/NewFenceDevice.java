@@ -30,9 +30,9 @@ final class NewFenceDevice {
 
     Verdict on(Optional<Element> onto) {
         return switch (onto.orElse(null)) {
-            case Pdu pdu -> Verdict.of(outlets(pdu));
+            case Pdu pdu -> outlets(pdu);
             case Machine machine -> draft.nodeOn(machine).map(node -> onNode(machine, node)).orElseGet(() ->
-                    Verdict.refused(machine.name() + " is not in the cluster: there is nothing to fence"));
+                    Verdict.refused(machine.name() + " is not a node, so it cannot be fenced"));
             case null, default -> Verdict.of(unaimed());
         };
     }
@@ -40,7 +40,7 @@ final class NewFenceDevice {
     private Verdict onNode(Machine machine, Node node) {
         return switch (machine) {
             case VirtualMachine _ when node.kind() == Node.Kind.GUEST ->
-                    Verdict.refused("A guest node is fenced by recovering its VM; it needs no fence device");
+                    Verdict.refused("A guest node needs no fence device: Pacemaker fences it by recovering its VM");
             case VirtualMachine vm -> Verdict.of(hypervisor(vm, node));
             case Host host -> Verdict.of(controller(host, node));
         };
@@ -54,7 +54,7 @@ final class NewFenceDevice {
     Offer byController(Node node, Optional<String> address, List<Nv> credentials) {
         String name = fresh.wanted("fence-" + node.name());
         return adding(FenceDevices.byController(fresh.id(Primitive.class, name), name, node.name(), address, credentials),
-                name + " fences " + node.name() + " by its management controller");
+                name + " fences " + node.name() + " through its BMC");
     }
 
     private Offer hypervisor(VirtualMachine vm, Node node) {
@@ -66,15 +66,19 @@ final class NewFenceDevice {
         parameters.addAll(credentials(name, "fence_virsh"));
         parameters.add(Nv.of("pcmk_host_map", node.name() + ":" + vm.name()));
         return adding(FenceDevices.of(fresh.id(Primitive.class, name), name, "fence_virsh", parameters, host.map(Host::id)),
-                name + " fences " + node.name() + " by its hypervisor");
+                name + " fences " + node.name() + " through its hypervisor");
     }
 
-    private Offer outlets(Pdu pdu) {
+    /// A device without a host map would claim every node.
+    private Verdict outlets(Pdu pdu) {
         String name = fresh.wanted("fence-" + pdu.name());
         String map = draft.all(Host.class).flatMap(host -> draft.nodeOn(host).stream().flatMap(node -> outlet(host, pdu).stream()
                 .map(outlet -> node.name() + ":" + outlet))).collect(Collectors.joining(";"));
-        return adding(FenceDevices.byOutlets(fresh.id(Primitive.class, name), name, pdu, secret(name, "community"), map),
-                name + " fences by the outlets of " + pdu.name());
+        if (map.isEmpty()) {
+            return Verdict.refused("No node has an outlet number on " + pdu.name() + ". Enter the outlets in Cluster > Set up fencing");
+        }
+        return Verdict.of(adding(FenceDevices.byOutlets(fresh.id(Primitive.class, name), name, pdu, secret(name, "community"), map),
+                name + " fences through the outlets of " + pdu.name()));
     }
 
     private static Optional<String> outlet(Host host, Pdu pdu) {

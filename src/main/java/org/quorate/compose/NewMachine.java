@@ -42,7 +42,7 @@ final class NewMachine {
 
     Verdict host(Optional<Element> onto) {
         if (onto.isPresent() && draft.placeOf(onto.get()).isEmpty()) {
-            return Verdict.refused("A host cannot stand in " + Words.a(draft, onto.get()));
+            return Verdict.refused("A host cannot be placed in " + Words.a(draft, onto.get()));
         }
         String name = fresh.next(draft.all(Host.class).map(Host::name), "host1");
         Optional<Element> place = onto.flatMap(draft::placeOf);
@@ -52,12 +52,12 @@ final class NewMachine {
 
     Verdict clusterNode(Optional<Element> onto) {
         if (onto.isPresent() && onto.get() instanceof Machine machine) {
-            return spare(machine, MachineRole.MEMBER).orElseGet(() -> Verdict.of(named(Offer.adding("Make " + machine.name() + " a cluster node",
+            return spare(machine, MachineRole.MEMBER).orElseGet(() -> Verdict.of(named(Offer.adding("Use " + machine.name() + " as cluster node",
                     machine.name() + " becomes a cluster node with 1 vote", List.of(node(fresh.forNode(machine.name()), machine.id(), addresses()))))));
         }
         Optional<Element> place = onto.flatMap(draft::placeOf);
         if (onto.isPresent() && place.isEmpty()) {
-            return Verdict.refused("A cluster node cannot stand in " + Words.a(draft, onto.get()));
+            return Verdict.refused("A cluster node cannot be placed in " + Words.a(draft, onto.get()));
         }
         String name = fresh.next(draft.all(ClusterNode.class).map(ClusterNode::name), "node1");
         List<String> addresses = addresses();
@@ -69,7 +69,7 @@ final class NewMachine {
     /// The address of a new host's controller is a guess, and a wrong one fences another machine.
     private static Offer adding(String label, String effect, Host host, Element... onIt) {
         List<Assumed> assumed = host.controller().flatMap(ManagementController::address)
-                .map(address -> new Assumed("Management controller", host.name() + " at " + address)).stream().toList();
+                .map(address -> new Assumed("BMC address", host.name() + " at " + address)).stream().toList();
         return Offer.adding(label, effect, Stream.concat(Stream.of(host), Stream.of(onIt)).toList()).assuming(assumed);
     }
 
@@ -83,12 +83,12 @@ final class NewMachine {
 
     Verdict remoteNode(Optional<Element> onto) {
         if (onto.isPresent() && onto.get() instanceof Machine machine) {
-            return spare(machine, MachineRole.REMOTE).orElseGet(() -> Verdict.of(Offer.adding("Make " + machine.name() + " a remote node",
+            return spare(machine, MachineRole.REMOTE).orElseGet(() -> Verdict.of(Offer.adding("Use " + machine.name() + " as remote node",
                     machine.name() + " becomes a remote node: no vote", List.of(connection(fresh.forNode(machine.name()), machine.id())))));
         }
         Optional<Element> place = onto.flatMap(draft::placeOf);
         if (onto.isPresent() && place.isEmpty()) {
-            return Verdict.refused("A remote node cannot stand in " + Words.a(draft, onto.get()));
+            return Verdict.refused("A remote node cannot be placed in " + Words.a(draft, onto.get()));
         }
         String name = fresh.next(draft.all(Primitive.class).filter(Primitive::isRemoteConnection).map(Primitive::name), "remote1");
         Host host = newHost(name, place, MachineRole.REMOTE, List.of());
@@ -103,7 +103,7 @@ final class NewMachine {
             return Optional.empty();
         }
         String present = Words.aRole(role);
-        return Optional.of(Verdict.refused(role == wanted ? machine.name() + " is " + present + " already"
+        return Optional.of(Verdict.refused(role == wanted ? machine.name() + " is already " + present
                 : machine.name() + " is " + present + "; it cannot be " + Words.aRole(wanted) + " as well"));
     }
 
@@ -118,10 +118,14 @@ final class NewMachine {
     /// Source: Pacemaker Remote, "Remote Nodes"; the times are what `pcs cluster node add-remote` writes
     Primitive connection(String name, ElementId machine) {
         List<String> row = draft.all(Primitive.class).filter(Primitive::isRemoteConnection).flatMap(p -> p.parameter("server").stream()).toList();
+        return connection(fresh.id(Primitive.class, name), name, machine, fresh.address(row));
+    }
+
+    static Primitive connection(ElementId id, String name, ElementId machine, Optional<String> server) {
         List<Nv> parameters = new ArrayList<>();
-        fresh.address(row).ifPresent(address -> parameters.add(Nv.of("server", address)));
+        server.ifPresent(address -> parameters.add(Nv.of("server", address)));
         parameters.add(Nv.of("reconnect_interval", "60s"));
-        return new Primitive(fresh.id(Primitive.class, name), name, AgentName.ocf("pacemaker", "remote"), Optional.empty(), List.of(NvSet.of(parameters)), List.of(), List.of(),
+        return new Primitive(id, name, AgentName.ocf("pacemaker", "remote"), Optional.empty(), List.of(NvSet.of(parameters)), List.of(), List.of(),
                 List.of(Operation.of("monitor", "30s", Map.of("timeout", "30s")), Operation.of("start", "0s", Map.of("timeout", "60s")),
                         Operation.of("stop", "0s", Map.of("timeout", "60s"))),
                 Optional.of(machine), Optional.empty(), Foreign.NONE);
@@ -183,7 +187,7 @@ final class NewMachine {
 
     private String where(Optional<Element> place) {
         List<Pdu> pdus = pdus(place).stream().limit(2).toList();
-        String power = pdus.isEmpty() ? "" : ", fed by " + pdus.stream().map(Pdu::name).collect(Collectors.joining(" and "));
+        String power = pdus.isEmpty() ? "" : ", powered by " + pdus.stream().map(Pdu::name).collect(Collectors.joining(" and "));
         return place.map(each -> " in " + each.name()).orElse("") + power;
     }
 }

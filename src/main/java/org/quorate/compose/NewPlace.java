@@ -18,14 +18,17 @@ import org.quorate.model.Network;
 import org.quorate.model.Note;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
+import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
 import org.quorate.model.Switch;
+import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
+import org.quorate.model.edit.VolumeUse;
 import org.quorate.text.Names;
 
 /// Places and what surrounds the machines, from the palette.
@@ -41,7 +44,7 @@ final class NewPlace {
 
     Verdict site(Optional<Element> onto) {
         if (onto.isPresent()) {
-            return Verdict.refused("A site cannot stand in " + Words.a(draft, onto.get()));
+            return Verdict.refused("A site cannot be placed in " + Words.a(draft, onto.get()));
         }
         String name = fresh.next(names(Site.class), "site1");
         return Verdict.of(Offer.adding("Add site " + name, name + " becomes a site", List.of(new Site(fresh.id(Site.class, name), name))));
@@ -49,7 +52,7 @@ final class NewPlace {
 
     Verdict rack(Optional<Element> onto) {
         if (onto.isPresent() && !(onto.get() instanceof Site)) {
-            return Verdict.refused("A rack cannot stand in " + Words.a(draft, onto.get()));
+            return Verdict.refused("A rack cannot be placed in " + Words.a(draft, onto.get()));
         }
         String name = fresh.next(names(Rack.class), "rack-1");
         return Verdict.of(Offer.adding("Add rack " + name, name + " becomes a rack" + in(onto),
@@ -63,7 +66,7 @@ final class NewPlace {
         return switch (place.orElse(null)) {
             case Rack rack -> Verdict.of(pdu(rack));
             case Site site -> Verdict.of(feed(site));
-            case null, default -> Verdict.refused("A PDU stands in a rack, a power feed belongs to a site");
+            case null, default -> Verdict.refused("Drop this item on a rack to add a PDU, or on a site to add a power feed");
         };
     }
 
@@ -112,7 +115,7 @@ final class NewPlace {
     Verdict networkSwitch(Optional<Element> onto) {
         Optional<Element> place = onto.flatMap(draft::placeOf);
         if (onto.isPresent() && place.isEmpty()) {
-            return Verdict.refused("A switch stands in a rack or a site");
+            return Verdict.refused("A switch must be in a rack or a site");
         }
         List<Element> made = new ArrayList<>();
         Links links = draft.facts().links();
@@ -149,7 +152,7 @@ final class NewPlace {
                 old.stream().filter(each -> each.number() == number).findFirst().map(Corosync.Link::options).orElse(Map.of()));
         List<Corosync.Link> links = Stream.concat(old.stream().filter(each -> each.number() != number), Stream.of(link))
                 .sorted(Comparator.comparingInt(Corosync.Link::number)).toList();
-        Edit linked = Edit.of("Change corosync", design -> Changes.corosync(design, corosync -> corosync.withLinks(links)));
+        Edit linked = Edit.of("Change Corosync links", design -> Changes.corosync(design, corosync -> corosync.withLinks(links)));
         return new Offer(offer.effect(), offer.edit().then(linked), offer.shows());
     }
 
@@ -157,10 +160,40 @@ final class NewPlace {
         return draft.all(Switch.class).filter(device -> device.networks().contains(network.id())).count();
     }
 
+    /// A network of each purpose. The switch that it is dropped on carries it.
+    Verdict network(Optional<Element> onto) {
+        Optional<Switch> carrier = onto.flatMap(each -> draft.find(each.id(), Switch.class));
+        return new Verdict.Offers(Stream.of(Network.Purpose.values()).map(purpose -> {
+            String word = purpose.name().toLowerCase(java.util.Locale.ROOT);
+            String name = fresh.wanted(word + "-net");
+            Network network = new Network(fresh.id(Network.class, name), name, purpose, Optional.empty(), false);
+            List<Element> made = new ArrayList<>(List.of(network));
+            carrier.ifPresent(device -> made.add(device.withNetworks(Stream.concat(device.networks().stream(), Stream.of(network.id())).toList())));
+            return Offer.adding("Add network " + name,
+                    name + " becomes a " + word + " network" + carrier.map(device -> " on " + device.name()).orElse(""), made);
+        }).toList());
+    }
+
+    /// New storage that holds the disks of these VMs and the devices of these resources; empty unless each object is one of those.
+    Optional<Offer> storageFor(List<Element> users) {
+        List<Primitive> resources = users.stream().flatMap(user -> switch (user) {
+            case VirtualMachine vm -> draft.resourceOf(vm).filter(_ -> draft.role(vm).isManaged()).stream();
+            case Primitive primitive when !primitive.isFenceDevice() && primitive.parameter(VolumeUse.DEVICE).isPresent() -> Stream.of(primitive);
+            default -> Stream.<Primitive>empty();
+        }).toList();
+        if (users.isEmpty() || resources.size() < users.size()) {
+            return Optional.empty();
+        }
+        Offer plain = storage(Optional.empty()).choices().getFirst();
+        SharedStorage storage = plain.edit().apply(draft.design()).topology().find(plain.shows().getFirst(), SharedStorage.class).orElseThrow();
+        return Optional.of(new Offer(storage.name() + " becomes the shared storage of " + Names.listed(users.stream().map(Element::name).toList(), 4),
+                plain.edit().then(VolumeUse.store(storage, resources)), plain.shows()));
+    }
+
     Verdict storage(Optional<Element> onto) {
         Optional<Element> place = onto.flatMap(draft::placeOf);
         if (onto.isPresent() && place.isEmpty()) {
-            return Verdict.refused("Shared storage stands in a rack or a site");
+            return Verdict.refused("Shared storage must be in a rack or a site");
         }
         String name = fresh.next(names(SharedStorage.class), "san-1");
         return Verdict.of(Offer.adding("Add storage " + name, name + " becomes shared storage" + in(place),
@@ -174,23 +207,29 @@ final class NewPlace {
     Verdict quorumDevice(Optional<Element> onto) {
         Optional<QuorumDevice> present = draft.topology().quorumDevice();
         if (present.isPresent()) {
-            return Verdict.refused("The cluster has a quorum device already: " + present.get().name());
+            return Verdict.refused("The cluster already has a quorum device: " + present.get().name());
         }
         if (onto.isPresent() && onto.get() instanceof Machine machine && draft.role(machine) != MachineRole.OUTSIDE) {
-            return Verdict.refused("A quorum device must not run on a machine of the cluster that it judges");
+            return Verdict.refused("The qnetd host must be outside the cluster that uses the quorum device");
         }
         Optional<Element> place = onto.filter(Machine.class::isInstance).or(() -> onto.flatMap(draft::placeOf));
-        String algorithm = draft.facts().nodes().clusterNodes().size() % 2 == 0 ? "ffsplit" : "lms";
         String name = fresh.wanted("qnetd1");
-        return Verdict.of(Offer.adding("Add quorum device " + name, name + " becomes the quorum device, with " + algorithm,
-                List.of(new QuorumDevice(fresh.id(QuorumDevice.class, name), name, place.map(Element::id), "net",
-                        algorithm.equals("ffsplit") ? Map.of("votes", "1") : Map.of(),
-                        new TreeMap<>(Map.of("algorithm", algorithm, "host", name)), Map.of()))).assuming(List.of(Assumed.quorumHost(name))));
+        QuorumDevice device = quorumDevice(fresh.id(QuorumDevice.class, name), name, place.map(Element::id),
+                draft.facts().nodes().clusterNodes().size());
+        return Verdict.of(Offer.adding("Add quorum device " + name,
+                name + " becomes the quorum device, with " + device.algorithm().orElseThrow(), List.of(device))
+                .assuming(List.of(Assumed.quorumHost(name))));
+    }
+
+    static QuorumDevice quorumDevice(ElementId id, String name, Optional<ElementId> place, long clusterNodes) {
+        String algorithm = clusterNodes % 2 == 0 ? "ffsplit" : "lms";
+        return new QuorumDevice(id, name, place, "net", algorithm.equals("ffsplit") ? Map.of("votes", "1") : Map.of(),
+                new TreeMap<>(Map.of("algorithm", algorithm, "host", name)), Map.of());
     }
 
     Verdict note() {
         String name = fresh.next(names(Note.class), "note1");
-        return Verdict.of(Offer.adding("Add note", "A note, without effect on anything",
+        return Verdict.of(Offer.adding("Add note", "A note that does not affect the cluster",
                 List.of(new Note(fresh.id(Note.class, name), name, ""))));
     }
 

@@ -9,7 +9,9 @@ import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Node;
 import org.quorate.model.AgentName;
+import org.quorate.model.Clone;
 import org.quorate.model.Element;
+import org.quorate.model.ElementId;
 import org.quorate.model.Foreign;
 import org.quorate.model.Group;
 import org.quorate.model.Operations;
@@ -19,14 +21,16 @@ import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
 
 /// A service from the palette. Until an agent is chosen it has a stand-in that runs everywhere.
-final class NewService {
+public final class NewService {
+
+    private static final AgentName STAND_IN = AgentName.ocf("pacemaker", "Dummy");
 
     private final Draft draft;
     private final Fresh fresh;
     private final Primitive service;
 
     NewService(Draft draft) {
-        this(draft, name(draft), draft.agent().orElse(AgentName.ocf("pacemaker", "Dummy")));
+        this(draft, name(draft), draft.agent().orElse(STAND_IN));
     }
 
     /// `nginx1`, `ip1`; `service1` where the agent is not chosen yet
@@ -41,12 +45,24 @@ final class NewService {
         this.draft = draft;
         this.fresh = draft.fresh();
         fresh.reserve(List.of(name));
-        this.service = Primitive.of(fresh.id(Primitive.class, name), name, agent).withOperationSet(Operations.of(AdvisedOperations.of(agent)));
+        this.service = of(fresh.id(Primitive.class, name), name, Optional.of(agent));
+    }
+
+    /// A primitive with the operations that its agent recommends.
+    public static Primitive of(ElementId id, String name, Optional<AgentName> agent) {
+        return Primitive.of(id, name, agent.orElse(STAND_IN)).withOperationSet(Operations.of(AdvisedOperations.of(agent.orElse(STAND_IN))));
+    }
+
+    Primitive primitive() {
+        return service;
     }
 
     Verdict on(Optional<Element> onto) {
         if (onto.isEmpty()) {
             return Verdict.of(adding(service.name() + " becomes a service; the cluster chooses where it runs"));
+        }
+        if (onto.get() instanceof Clone clone) {
+            return beside(clone, clone);
         }
         if (onto.get() instanceof Group group) {
             return Verdict.of(into(group));
@@ -55,7 +71,7 @@ final class NewService {
             return beside(other, draft.placedWith(other).orElseThrow());
         }
         return draft.nodeOf(onto.get()).map(this::onNode).orElseGet(() ->
-                Verdict.refused("A service runs on a node of the cluster, not in " + Words.a(draft, onto.get())));
+                Verdict.refused("A service must run on a node, not in " + Words.a(draft, onto.get())));
     }
 
     private Verdict onNode(Node node) {
@@ -64,17 +80,28 @@ final class NewService {
     }
 
     /// @param placed the other service, or the outermost resource around it
-    private Verdict beside(Primitive other, Resource placed) {
+    private Verdict beside(Resource other, Resource placed) {
         Offer colocation = Linking.colocation(draft, service, placed, Score.INFINITY);
         Offer alone = adding(service.name() + " will run where " + placed.name() + " runs");
         Offer with = new Offer(alone.effect(), alone.edit().then(colocation.edit()), alone.shows());
-        if (!placed.equals(other)) {
+        if (placed instanceof Clone clone && clone.isPromotable()) {
+            return Verdict.of(withPromoted(clone), with);
+        }
+        if (!placed.equals(other) || other instanceof Clone) {
             return draft.all(Group.class).filter(group -> group.members().contains(other.name())).findFirst()
                     .map(group -> Verdict.of(into(group), with)).orElseGet(() -> Verdict.of(with));
         }
         String name = fresh.wanted(other.name() + "-group");
         Group both = new Group(fresh.id(Group.class, name), name, Optional.empty(), List.of(other.name()), List.of(), List.of(), Foreign.NONE);
         return Verdict.of(with, new Offer(service.name() + " starts after " + other.name() + " in a new group", into(both).edit(), alone.shows()));
+    }
+
+    private Offer withPromoted(Clone clone) {
+        Offer alone = adding(service.name() + " will run where " + clone.name() + " is promoted");
+        ResourceSelection added = new ResourceSelection(draft.next(alone.edit().apply(draft.design())), List.of(service));
+        List<String> primary = List.of(clone.name());
+        return new Offer(alone.effect(), alone.edit().then(new ColocatedWith(added).add(primary)).then(new StartsAfter(added).add(primary)),
+                alone.shows());
     }
 
     private Offer into(Group group) {

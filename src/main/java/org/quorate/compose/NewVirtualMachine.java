@@ -32,13 +32,13 @@ final class NewVirtualMachine {
             return Verdict.of(guest(Optional.empty()), opaque(Optional.empty()));
         }
         if (!(onto.get() instanceof Host host)) {
-            return Verdict.refused("A virtual machine runs on a host, not in " + Words.a(draft, onto.get()));
+            return Verdict.refused("A virtual machine must run on a host, not in " + Words.a(draft, onto.get()));
         }
         return switch (draft.role(host)) {
             case MEMBER -> Verdict.of(guest(draft.nodeOn(host)), opaque(draft.nodeOn(host)), member(host), remote(host), unmanaged(host));
             case REMOTE -> Verdict.refused("Pacemaker never runs a guest node's VM on a remote node");
             case OUTSIDE -> Verdict.of(unmanaged(host), member(host), remote(host));
-            case GUEST, OPAQUE -> Verdict.refused("A virtual machine runs on a host");
+            case GUEST, OPAQUE -> Verdict.refused("A virtual machine must run on a host");
         };
     }
 
@@ -50,14 +50,14 @@ final class NewVirtualMachine {
         List<String> row = draft.all(Primitive.class).flatMap(primitive -> primitive.meta("remote-addr").stream()).toList();
         fresh.address(row).ifPresent(address -> remote.add(Nv.of("remote-addr", address)));
         Primitive resource = resource(fresh, fresh.wanted("vm-" + name), vm, remote);
-        return managed(fresh, vm, resource, node, "guest node: services may run in it");
+        return managed(fresh, vm, resource, node, "guest node that can run services");
     }
 
     private Offer opaque(Optional<Node> node) {
         Fresh fresh = draft.fresh();
         String name = fresh.next(machines(MachineRole.OPAQUE), "vm1");
         VirtualMachine vm = VirtualMachine.named(fresh.id(VirtualMachine.class, name), name);
-        return managed(fresh, vm, resource(fresh, name, vm, List.of()), node, "managed VM that the cluster does not see into");
+        return managed(fresh, vm, resource(fresh, name, vm, List.of()), node, "managed VM whose services the cluster does not monitor");
     }
 
     private Offer managed(Fresh fresh, VirtualMachine vm, Primitive resource, Optional<Node> node, String what) {
@@ -71,7 +71,7 @@ final class NewVirtualMachine {
     private Offer member(Host host) {
         NewMachine machines = new NewMachine(draft);
         VirtualMachine vm = standing(host, MachineRole.MEMBER, "vnode1");
-        return Offer.adding("Add virtual cluster node " + vm.name(), vm.name() + " becomes a cluster node with 1 vote, and shares the fate of " + host.name(),
+        return Offer.adding("Add virtual cluster node " + vm.name(), vm.name() + " becomes a cluster node with 1 vote, and depends on " + host.name(),
                 List.of(vm, machines.node(vm.name(), vm.id(), machines.addresses())));
     }
 
@@ -97,7 +97,7 @@ final class NewVirtualMachine {
     }
 
     /// Source: resource-agents, ocf:heartbeat:VirtualDomain
-    private Primitive resource(Fresh fresh, String name, VirtualMachine vm, List<Nv> remote) {
+    Primitive resource(Fresh fresh, String name, VirtualMachine vm, List<Nv> remote) {
         boolean migrates = draft.topology().intentions().liveMigration();
         List<Nv> parameters = new ArrayList<>(List.of(Nv.of("config", "/etc/libvirt/qemu/" + vm.name() + ".xml"), Nv.of("hypervisor", "qemu:///system")));
         List<Nv> meta = new ArrayList<>(remote);

@@ -121,7 +121,7 @@ public final class Numbering {
         Topology after = edit.apply(draft.design()).topology();
         return rows.stream().flatMap(row -> row.elements().stream().flatMap(element -> row.read().apply(element)
                 .flatMap(old -> after.find(element.id()).flatMap(row.read()).filter(now -> !now.equals(old))
-                        .map(now -> "%s %s by %s".formatted(element.name(), old, now))).stream())).toList();
+                        .map(now -> "%s %s with %s".formatted(element.name(), old, now))).stream())).toList();
     }
 
     /// @param kept by its place, whether a row keeps the addresses that it has
@@ -141,7 +141,7 @@ public final class Numbering {
                 .flatMap(node -> draft.topology().find(node.machine(), Machine.class).map(machine -> connected(machine, node)).stream())
                 .toList();
         machines.forEach(machine -> changed.put(machine.id(), machine));
-        return Edit.put("Number addresses", List.copyOf(changed.values()));
+        return Edit.put("Assign IP addresses", List.copyOf(changed.values()));
     }
 
     /// The machine's ports on the links' networks have its node's addresses.

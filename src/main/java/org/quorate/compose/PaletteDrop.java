@@ -1,6 +1,7 @@
 package org.quorate.compose;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -12,8 +13,6 @@ import org.quorate.model.ElementId;
 
 /// What it means to drop something from the palette onto an element.
 public final class PaletteDrop {
-
-    static final List<Integer> COUNTS = List.of(2, 3, 4, 5, 6, 7, 8, 12, 16);
 
     private PaletteDrop() {
     }
@@ -31,6 +30,7 @@ public final class PaletteDrop {
             case RACK -> new NewPlace(draft).rack(element);
             case PDU -> new NewPlace(draft).power(element);
             case SWITCH -> new NewPlace(draft).networkSwitch(element);
+            case NETWORK -> new NewPlace(draft).network(element);
             case STORAGE -> new NewPlace(draft).storage(element);
             case QUORUM_DEVICE -> new NewPlace(draft).quorumDevice(element);
             case NOTE -> new NewPlace(draft).note();
@@ -40,6 +40,9 @@ public final class PaletteDrop {
             case VIRTUAL_MACHINE -> new NewVirtualMachine(draft).on(element);
             case SERVICE -> new NewService(draft).on(element);
             case FENCE_DEVICE -> new NewFenceDevice(draft).on(element);
+            case LOCATION -> new NewNodeSetting(draft).location(element);
+            case FENCING_LEVEL -> new NewNodeSetting(draft).level(element);
+            case NODE_ATTRIBUTES -> new NewNodeSetting(draft).attributes(element);
             case BUNDLE -> new NewBundle(draft).on(element);
             case TEMPLATE -> new NewConfiguration(draft).template(element);
             case TAG -> new NewConfiguration(draft).tag(element);
@@ -51,6 +54,11 @@ public final class PaletteDrop {
         };
     }
 
+    /// New shared storage for selected VMs and file systems; empty if anything else is selected.
+    public static Optional<Offer> storageFor(Draft draft, Collection<ElementId> users) {
+        return new NewPlace(draft).storageFor(users.stream().flatMap(id -> draft.topology().find(id).stream()).toList());
+    }
+
     /// The same several times, each time the best that is offered, as one edit.
     ///
     /// @param count at least one
@@ -58,9 +66,9 @@ public final class PaletteDrop {
         return each(draft, item, Collections.nCopies(count, onto));
     }
 
-    /// To choose how many: twice, three times...
-    public static List<Offer> counts(Draft draft, PaletteItem item, Optional<ElementId> onto) {
-        return COUNTS.stream().flatMap(count -> several(draft, item, onto, count).choices().stream()).toList();
+    /// The same for a number that the user still has to enter.
+    public static Repetition repetition(Draft draft, PaletteItem item, Optional<ElementId> onto) {
+        return new Repetition(item.title(), count -> several(draft, item, onto, count));
     }
 
     /// One onto each of several elements, each time the best that is offered, as one edit.

@@ -6,6 +6,7 @@ public enum PaletteItem {
     RACK(Section.PLACES, "Rack"),
     PDU(Section.PLACES, "PDU and feed"),
     SWITCH(Section.PLACES, "Network switch"),
+    NETWORK(Section.PLACES, "Network"),
     STORAGE(Section.PLACES, "Shared storage"),
     CLUSTER_NODE(Section.MACHINES, "Cluster node"),
     REMOTE_NODE(Section.MACHINES, "Remote node"),
@@ -15,10 +16,13 @@ public enum PaletteItem {
     FENCE_DEVICE(Section.CLUSTER, "Fence device"),
     QUORUM_DEVICE(Section.CLUSTER, "Quorum device"),
     NOTE(Section.CLUSTER, "Note"),
+    LOCATION(Section.CONFIGURATION, "Location constraint"),
+    FENCING_LEVEL(Section.CONFIGURATION, "Fencing level"),
+    NODE_ATTRIBUTES(Section.CONFIGURATION, "Node attributes"),
     BUNDLE(Section.CONFIGURATION, "Bundle"),
-    TEMPLATE(Section.CONFIGURATION, "Template"),
+    TEMPLATE(Section.CONFIGURATION, "Resource template"),
     TAG(Section.CONFIGURATION, "Tag"),
-    TICKET(Section.CONFIGURATION, "Ticket"),
+    TICKET(Section.CONFIGURATION, "Ticket constraint"),
     ACL_ROLE(Section.CONFIGURATION, "ACL role"),
     ACL_USER(Section.CONFIGURATION, "ACL user"),
     ACL_GROUP(Section.CONFIGURATION, "ACL group"),
@@ -26,7 +30,7 @@ public enum PaletteItem {
 
     /// How the palette groups its items.
     public enum Section {
-        PLACES("Places and power"), MACHINES("Machines"), CLUSTER("Cluster"), CONFIGURATION("Configuration");
+        PLACES("Infrastructure"), MACHINES("Nodes and hosts"), CLUSTER("Cluster"), CONFIGURATION("Configuration");
 
         private final String title;
 

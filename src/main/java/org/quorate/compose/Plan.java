@@ -5,6 +5,7 @@ import org.quorate.model.AgentName;
 
 /// A cluster in a few numbers. [PlannedCluster] draws it.
 ///
+/// @param sites        share the racks; 0: the racks are in no site
 /// @param feeds        power feeds; each rack has a PDU on each
 /// @param secondLink   the first address on a second corosync link
 /// @param service      runs in each guest node; without any, once on the cluster nodes
@@ -13,7 +14,8 @@ import org.quorate.model.AgentName;
 /// @param user         with which the controllers are asked
 /// @param watchdogs    whether hosts are fenced by their watchdogs where that is safe
 /// @param quorumDevice its host, outside of the racks; empty: there is none
-public record Plan(String name, int racks, int feeds, Machines nodes, Optional<String> secondLink, Machines remotes, Machines guests,
+public record Plan(String name, int sites, int racks, int feeds, Machines nodes, Optional<String> secondLink, Machines remotes,
+        Machines guests,
         Optional<Service> service, Optional<String> floating, Optional<String> controllers, String user, boolean watchdogs,
         Optional<String> quorumDevice) {
 

@@ -8,9 +8,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.AgentName;
+import org.quorate.model.Components;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.Host;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -36,20 +38,25 @@ public final class PlannedCluster {
     /// @throws IllegalArgumentException when an answer makes no sense; the message says which
     public static Design of(Plan plan) {
         if (plan.name().isBlank()) {
-            throw new IllegalArgumentException("The cluster needs a name.");
+            throw new IllegalArgumentException("Enter a cluster name.");
         }
         PlannedCluster cluster = new PlannedCluster(plan);
-        List<ElementId> guests = cluster.machines(cluster.racks());
+        List<ElementId> guests = cluster.machines(cluster.places());
         cluster.services(guests);
         cluster.addresses();
         cluster.fencing();
         return Changes.cluster(cluster.design, each -> each.withName(plan.name().strip()).withResourceDefaults(STAYING));
     }
 
-    private List<ElementId> racks() {
-        List<ElementId> racks = drop(PaletteItem.RACK, plan.racks(), List.of());
+    /// @return the racks, or the sites if there are no racks
+    private List<ElementId> places() {
+        if (plan.racks() > 0 && plan.racks() < plan.sites()) {
+            throw new IllegalArgumentException("Enter at least one rack for each site.");
+        }
+        List<ElementId> sites = drop(PaletteItem.SITE, plan.sites(), List.of());
+        List<ElementId> racks = drop(PaletteItem.RACK, plan.racks(), sites);
         racks.forEach(rack -> drop(PaletteItem.PDU, plan.feeds(), List.of(rack)));
-        return racks;
+        return racks.isEmpty() ? sites : racks;
     }
 
     /// @return the guests
@@ -59,12 +66,16 @@ public final class PlannedCluster {
         List<ElementId> further = IntStream.range(0, racks.size()).mapToObj(i -> racks.get((hosts.size() + i) % racks.size())).toList();
         drop(PaletteItem.REMOTE_NODE, plan.remotes().count(), further);
         plan.quorumDevice().ifPresent(this::quorumDevice);
+        if (plan.guests().count() > 0) {
+            hosts.forEach(id -> design =
+                    Changes.element(design, id, Host.class, host -> Components.with(host, "hypervisor", Optional.of("KVM"))));
+        }
         return drop(PaletteItem.VIRTUAL_MACHINE, plan.guests().count(), hosts);
     }
 
     private void quorumDevice(String host) {
         if (!org.quorate.analysis.Addresses.isHost(host)) {
-            throw new IllegalArgumentException("The quorum device needs the name or the address of its host.");
+            throw new IllegalArgumentException("Enter the name or address of the qnetd host.");
         }
         ElementId id = drop(PaletteItem.QUORUM_DEVICE, 1, List.of()).getFirst();
         design = Changes.element(design, id, QuorumDevice.class,
@@ -109,7 +120,7 @@ public final class PlannedCluster {
     private void fencing() {
         plan.controllers().ifPresent(first -> {
             if (plan.user().isBlank()) {
-                throw new IllegalArgumentException("The management controllers need a user.");
+                throw new IllegalArgumentException("Enter the BMC user.");
             }
             FenceAll all = new FenceAll(design, facts());
             apply(all.offer(new FenceAll.Access(first, plan.user(), all.proposal().secret())).edit());

@@ -48,7 +48,7 @@ public final class Relinking {
         Optional<Element> element = design.topology().find(link);
         Optional<Element> old = design.topology().find(from);
         Optional<Element> next = design.topology().find(to);
-        return element.isEmpty() || old.isEmpty() || next.isEmpty() ? Verdict.refused("A link has two ends")
+        return element.isEmpty() || old.isEmpty() || next.isEmpty() ? Verdict.refused("A line must connect two objects")
                 : new Relinking(draft).put(element.get(), old.get(), next.get());
     }
 
@@ -58,28 +58,28 @@ public final class Relinking {
             case LocationConstraint location when location.place() instanceof LocationConstraint.OnNode(String node, var score)
                     && draft.nodeOf(from).map(Node::name).equals(Optional.of(node)) -> draft.nodeOf(to)
                             .map(next -> changed(location.withPlace(new LocationConstraint.OnNode(next.name(), score)), next.name()))
-                            .orElseGet(() -> Verdict.refused(to.name() + " is " + Words.a(draft, to) + ", not a node of the cluster"));
+                            .orElseGet(() -> Verdict.refused(to.name() + " is " + Words.a(draft, to) + ", not a node"));
             case Constraint constraint -> resource(constraint, from, to);
             case SiteLink sites when to instanceof Site ->
                     changed(new SiteLink(sites.id(), sites.name(), sites.from().equals(from.id()) ? to.id() : sites.from(),
                             sites.to().equals(from.id()) ? to.id() : sites.to(), sites.roundTrip()), to.name());
-            default -> Verdict.refused("This end cannot be put on " + Words.a(draft, to));
+            default -> Verdict.refused("This end of the line cannot be connected to " + Words.a(draft, to));
         };
     }
 
     private static Verdict changed(Element link, String to) {
-        return Verdict.of(Offer.changing("Put " + link.name() + " on " + to, link.name() + " leads to " + to, link));
+        return Verdict.of(Offer.changing("Connect " + link.name() + " to " + to, link.name() + " connects to " + to, link));
     }
 
     private Verdict resource(Constraint constraint, Element from, Element to) {
         Optional<Resource> next = draft.placedWith(to);
         if (next.isEmpty()) {
-            return Verdict.refused(to.name() + " is " + Words.a(draft, to) + ", and the constraint is about resources");
+            return Verdict.refused(to.name() + " is " + Words.a(draft, to) + ", but the constraint needs a resource");
         }
         Set<String> old =
                 Stream.concat(Stream.of(from.name()), draft.placedWith(from).map(Resource::name).stream()).collect(Collectors.toSet());
         Constraint moved = constraint.speakingOf(name -> old.contains(name) ? next.get().name() : name);
-        return moved.equals(constraint) ? Verdict.refused(constraint.name() + " does not name " + from.name() + " itself")
+        return moved.equals(constraint) ? Verdict.refused(constraint.name() + " does not refer to " + from.name() + " directly")
                 : changed(moved, next.get().name());
     }
 
@@ -87,7 +87,7 @@ public final class Relinking {
         if (level.devices().contains(from.name())) {
             boolean device = draft.facts().fencing().device(to.name()).isPresent();
             if (!device || level.devices().contains(to.name())) {
-                return Verdict.refused(device ? to.name() + " is in this level already"
+                return Verdict.refused(device ? to.name() + " is already in this fencing level"
                         : to.name() + " is " + Words.a(draft, to) + ", not a fence device");
             }
             UnaryOperator<String> swap = name -> name.equals(from.name()) ? to.name() : name;
@@ -96,7 +96,7 @@ public final class Relinking {
         Optional<Node> node = draft.nodeOf(to).filter(present -> present.kind() != Node.Kind.GUEST);
         return node
                 .map(next -> changed(level.withTarget(new FencingLevel.NodeTarget(next.name())).withIndex(free(next, level)), next.name()))
-                .orElseGet(() -> Verdict.refused(to.name() + " is no node that a fence device switches off"));
+                .orElseGet(() -> Verdict.refused(to.name() + " is not a cluster node or remote node, so it cannot be a fencing target"));
     }
 
     /// Its own number, or the first one after it that the node does not have.
@@ -115,16 +115,17 @@ public final class Relinking {
     /// @param number from 0
     public static Verdict supply(Design design, ElementId host, int number, ElementId to) {
         return design.topology().find(to).filter(source -> source instanceof Pdu || source instanceof PowerFeed)
-                .map(source -> Verdict.of(new Offer("supply " + (number + 1) + " draws from " + source.name(),
-                        supply("Plug supply " + (number + 1) + " into " + source.name(), host, number, Optional.of(to)), List.of(host))))
-                .orElseGet(() -> Verdict.refused("A power supply draws from a PDU or a power feed"));
+                .map(source -> Verdict.of(new Offer("power supply " + (number + 1) + " is connected to " + source.name(),
+                        supply("Connect power supply " + (number + 1) + " to " + source.name(), host, number, Optional.of(to)),
+                        List.of(host))))
+                .orElseGet(() -> Verdict.refused("Connect a power supply to a PDU or a power feed"));
     }
 
     /// A power supply that draws from nowhere known any more.
     ///
     /// @param number from 0
     public static Edit unplugged(ElementId host, int number) {
-        return supply("Unplug supply " + (number + 1), host, number, Optional.empty());
+        return supply("Disconnect power supply " + (number + 1), host, number, Optional.empty());
     }
 
     private static Edit supply(String label, ElementId host, int number, Optional<ElementId> source) {
@@ -139,14 +140,14 @@ public final class Relinking {
     public static Verdict controller(Design design, ElementId host, ElementId to) {
         return design.topology().find(to, Network.class)
                 .map(network -> Verdict.of(
-                        new Offer("the controller is on " + network.name(), controller("Connect the controller to " + network.name(), host,
+                        new Offer("the BMC is connected to " + network.name(), controller("Connect BMC to " + network.name(), host,
                                 port -> Optional.of(new Port(to, Optional.empty(), port.flatMap(Port::address)))), List.of(host))))
-                .orElseGet(() -> Verdict.refused("A management controller is connected to a network"));
+                .orElseGet(() -> Verdict.refused("Connect a BMC to a network"));
     }
 
     /// A management controller that is connected to no network.
     public static Edit disconnected(ElementId host) {
-        return controller("Disconnect the controller", host, _ -> Optional.empty());
+        return controller("Disconnect BMC", host, _ -> Optional.empty());
     }
 
     private static Edit controller(String label, ElementId host, UnaryOperator<Optional<Port>> port) {

@@ -56,7 +56,7 @@ public final class Relocation {
         Optional<Element> target = onto.flatMap(design.topology()::find);
         List<Verdict> verdicts = moved.stream().flatMap(id -> design.topology().find(id).stream())
                 .map(element -> relocation.of(element, target)).toList();
-        return verdicts.isEmpty() ? Verdict.refused("Nothing is moved") : Verdict.all("Move " + verdicts.size() + " elements", verdicts);
+        return verdicts.isEmpty() ? Verdict.refused("Select an object to move") : Verdict.all("Move " + verdicts.size() + " objects", verdicts);
     }
 
     /// Those among some elements that stand where they are put, and not in another one of them. The cluster places the others, or they
@@ -89,7 +89,7 @@ public final class Relocation {
             case PowerFeed feed -> intoSite(feed, feed::withSite, onto);
             case Pdu pdu -> onto.flatMap(draft::placeOf).filter(Rack.class::isInstance).isPresent()
                     ? placed(pdu, pdu::withRack, onto.flatMap(draft::placeOf))
-                    : Verdict.refused("A PDU is mounted in a rack");
+                    : Verdict.refused("A PDU must be in a rack");
             case Equipment equipment -> intoPlace(equipment, equipment::withPlace, onto);
             case QuorumDevice device -> quorumDevice(device, onto);
             case VirtualMachine vm when !draft.role(vm).isManaged() -> ontoHost(vm, onto);
@@ -112,7 +112,7 @@ public final class Relocation {
     private Verdict quorumDevice(QuorumDevice device, Optional<Element> onto) {
         if (onto.isPresent() && onto.get() instanceof Machine machine) {
             return draft.role(machine) == MachineRole.OUTSIDE ? placed(device, device::withPlace, onto)
-                    : Verdict.refused("A quorum device must not run on a machine of the cluster that it judges");
+                    : Verdict.refused("The qnetd host must be outside the cluster that uses the quorum device");
         }
         return intoPlace(device, device::withPlace, onto);
     }
@@ -120,18 +120,18 @@ public final class Relocation {
     private Verdict ontoHost(VirtualMachine vm, Optional<Element> onto) {
         return onto.filter(Host.class::isInstance).map(host -> Verdict.of(Offer.changing("Move " + vm.name() + " to " + host.name(),
                         vm.name() + " runs on " + host.name(), vm.withHost(Optional.of(host.id())))))
-                .orElseGet(() -> Verdict.refused("A virtual machine runs on a host"));
+                .orElseGet(() -> Verdict.refused("A virtual machine must run on a host"));
     }
 
     private static Verdict placed(Element moved, Function<Optional<ElementId>, Element> into, Optional<Element> place) {
-        String where = place.map(each -> "stands in " + each.name()).orElse("stands outside every place");
+        String where = place.map(each -> "moves to " + each.name()).orElse("is no longer in a rack or site");
         return Verdict.of(Offer.changing("Move " + moved.name() + place.map(each -> " to " + each.name()).orElse(""), moved.name() + " " + where,
                 into.apply(place.map(Element::id))));
     }
 
     private Verdict place(Element moved, Resource resource, Optional<Element> onto) {
         if (onto.isEmpty()) {
-            return Verdict.refused("The cluster places " + moved.name() + "; drop it on a node that it should prefer");
+            return Verdict.refused("The cluster chooses where " + moved.name() + " runs. Drop it on a node to set a preference");
         }
         if (onto.get() instanceof Group group && moved instanceof Primitive primitive) {
             return ontoGroup(primitive, resource, group);
@@ -142,7 +142,7 @@ public final class Relocation {
         }
         Optional<Node> node = draft.nodeOf(onto.get());
         return node.map(each -> onNode(moved, resource, each)).orElseGet(() -> Verdict.refused(
-                Words.upper(Words.a(draft, moved)) + " runs on a node of the cluster, not in " + Words.a(draft, onto.get())));
+                Words.upper(Words.a(draft, moved)) + " must run on a node, not in " + Words.a(draft, onto.get())));
     }
 
     private Optional<Node> runsOn(Resource resource) {
@@ -157,7 +157,7 @@ public final class Relocation {
     /// A service fills most of its node, so the node may be meant as well.
     private Verdict ontoService(Element moved, Resource resource, Primitive other, Node node) {
         if (draft.facts().colocations().followed(resource).contains(other) || draft.facts().colocations().followed(other).contains(resource)) {
-            return Verdict.refused(moved.name() + " and " + other.name() + " are placed together already");
+            return Verdict.refused(moved.name() + " and " + other.name() + " are already placed together");
         }
         ColocationsOnMove company = company(moved, resource);
         Verdict there = onNode(moved, resource, node);
@@ -181,7 +181,7 @@ public final class Relocation {
         }
         Optional<LocationConstraint> ban = new Location(draft, resource.name(), draft.fresh()).ruledOut(node);
         if (ban.isPresent()) {
-            return Verdict.refused(ban.get().name() + " keeps " + moved.name() + " off every " + node.kind().term());
+            return Verdict.refused(ban.get().name() + " bans " + moved.name() + " from every " + node.kind().term());
         }
         String shown = resource.name().equals(moved.name()) || moved instanceof VirtualMachine ? moved.name() : resource.name() + " with " + moved.name();
         return company(moved, resource).onNode(node, (placed, fresh) -> isBarred(placed, node) ? List.of()
@@ -197,7 +197,7 @@ public final class Relocation {
             return stays(member);
         }
         if (draft.facts().resources().parent(member.name()).isPresent()) {
-            return Verdict.refused(member.name() + " stands in " + draft.facts().resources().parent(member.name()).get().name() + " already");
+            return Verdict.refused(member.name() + " is already in " + draft.facts().resources().parent(member.name()).get().name());
         }
         if (draft.placedWith(member).isEmpty()) {
             return Verdict.refused(Words.upper(Words.a(draft, member)) + " cannot be a member of a group");
@@ -208,15 +208,15 @@ public final class Relocation {
                 Edit.put("Add " + member.name() + " to " + group.name(), group.withMembers(members)), List.of(member.id()));
         List<ElementId> keeping = new Location(draft, member.name(), draft.fresh()).keeping();
         return Verdict.of(keeping.isEmpty() || runsOn(group).filter(node -> !node.isClusterNode()).isEmpty() ? joins
-                : joins.and("leaves the cluster nodes", Edit.remove("", keeping)));
+                : joins.and("is no longer restricted to cluster nodes", Edit.remove("", keeping)));
     }
 
     /// a new position and nothing else
     private static Verdict stays(Element moved) {
-        return Verdict.of(new Offer(moved.name() + " is moved on the drawing", Edit.of("Move " + moved.name(), design -> design), List.of(moved.id())));
+        return Verdict.of(new Offer(moved.name() + " moves in the diagram only", Edit.of("Move " + moved.name(), design -> design), List.of(moved.id())));
     }
 
     private Verdict cannotStand(Element moved, Element onto) {
-        return Verdict.refused(Words.upper(Words.a(draft, moved)) + " cannot stand in " + Words.a(draft, onto));
+        return Verdict.refused(Words.upper(Words.a(draft, moved)) + " cannot be placed in " + Words.a(draft, onto));
     }
 }

@@ -34,7 +34,7 @@ public final class Replugging {
         Optional<Offer> outlets = outlets(before, now, power.map(Offer::shows).orElse(List.of()));
         return Stream.of(SiteCables.after(before, now), power, outlets).flatMap(Optional::stream)
                 .reduce((one, other) -> new Offer(one.effect() + ". " + other.effect(),
-                        Edit.of("Plug them in", one.edit().then(other.edit())::apply),
+                        Edit.of("Reconnect", one.edit().then(other.edit())::apply),
                         Stream.concat(one.shows().stream(), other.shows().stream()).toList()));
     }
 
@@ -54,9 +54,9 @@ public final class Replugging {
         String wanted = !oneRack ? "the PDUs of their racks" : taken.isEmpty() ? "the PDUs of this rack" : names(taken);
         boolean allLeave = hosts.stream().allMatch(host -> left.stream().anyMatch(pdu -> draws(host.supplies(), pdu)));
         String state = oneRack && allLeave ? " still " + Count.form(hosts.size(), "draws", "draw") + " power from " + names(left)
-                : Count.form(hosts.size(), " is", " are") + " not plugged into " + wanted;
+                : Count.form(hosts.size(), " is", " are") + " not connected to " + wanted;
         Edit edit = ids.stream().map(id -> Edit.of("", design -> replugged(design, id)))
-                .reduce(Edit.of("Take power from " + wanted, design -> design), Edit::then);
+                .reduce(Edit.of("Connect to " + wanted, design -> design), Edit::then);
         return Optional.of(new Offer(names(hosts) + state, edit, ids));
     }
 
@@ -73,9 +73,10 @@ public final class Replugging {
         Edit edit = hosts.stream().map(host -> Edit.of("", design -> design.topology().elements().contains(host.id())
                 ? numbered(replugged(design, host.id()), host.id(),
                         host.supplies().stream().flatMap(supply -> supply.source().stream()).toList())
-                : design)).reduce(Edit.of("Take the next free outlets", design -> design), Edit::then);
+                : design)).reduce(Edit.of("Assign free outlets", design -> design), Edit::then);
         return hosts.isEmpty() ? Optional.empty() : Optional.of(new Offer(names(hosts) + Count.form(hosts.size(), " has", " have")
-                + " no outlets, so no PDU fences " + Count.form(hosts.size(), "it", "them"), edit, hosts.stream().map(Host::id).toList()));
+                + " no outlet numbers, so no PDU can fence " + Count.form(hosts.size(), "it", "them"), edit,
+                hosts.stream().map(Host::id).toList()));
     }
 
     private static boolean isNew(Topology before, Host host, Pdu pdu) {
@@ -88,7 +89,7 @@ public final class Replugging {
     }
 
     /// Supplies that hang on nothing or on another rack go to the least used PDU, of those to one on the feed that they had.
-    private static List<PowerSupply> plugged(List<Pdu> all, Host host) {
+    static List<PowerSupply> plugged(List<Pdu> all, Host host) {
         List<Pdu> units = units(all, host);
         List<PowerSupply> supplies = new ArrayList<>(host.supplies());
         while (supplies.size() < Math.min(SUPPLIES, units.size())) {

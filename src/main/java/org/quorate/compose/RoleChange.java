@@ -39,7 +39,7 @@ public final class RoleChange {
             made.add(new RemoteNodeEntry(draft.fresh().id(RemoteNodeEntry.class, node.name()), node.name(), node.attributes(),
                     node.utilization(), Foreign.NONE));
         }
-        return new Offer(node.name() + " becomes a remote node: no vote", Edit.of("Make " + node.name() + " a remote node", design -> {
+        return new Offer(node.name() + " becomes a remote node: no vote", Edit.of("Convert " + node.name() + " to remote node", design -> {
             Topology topology = design.topology();
             return design.withTopology(topology.withElements(topology.elements().without(List.of(node.id())).with(made)));
         }), List.of(machine));

@@ -52,10 +52,10 @@ final class SiteCables {
     }
 
     private Offer offer(Topology before) {
-        String effect = "%s in %s still %s on %s of %s; the plugs would go to %s".formatted(names(changed), sites(changed),
-                Count.form(changed.size(), "hangs", "hang"), names(List.copyOf(left)), sites(List.copyOf(left)),
+        String effect = "%s in %s %s still connected to %s of %s. Suggested connections: %s".formatted(names(changed), sites(changed),
+                Count.form(changed.size(), "is", "are"), names(List.copyOf(left)), sites(List.copyOf(left)),
                 Names.listed(taken.stream().map(each -> (made.containsValue(each) ? "a new " : "") + each.name()).toList(), 6));
-        Edit edit = Edit.of("Plug in at " + sites(changed), design -> {
+        Edit edit = Edit.of("Reconnect in " + sites(changed), design -> {
             SiteCables present = new SiteCables(before, design.topology());
             return Edit.put("", Stream.concat(present.made.values().stream(), present.changed.stream()).toList()).apply(design);
         });

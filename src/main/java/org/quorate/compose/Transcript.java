@@ -34,9 +34,10 @@ import org.quorate.model.Primitive;
 import org.quorate.model.ResourceSet;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
+import org.quorate.model.VirtualMachine;
 
 /// Writes elements anew under other ids. What must not occur twice in a design gets the next value (addresses, node ids) or
-/// is left to be made (ids of the CIB's inner objects, outlets, devices and mount points). What is free in the design stays.
+/// is left to be made (ids of the CIB's inner objects, outlets, devices, disks and mount points). What is free in the design stays.
 final class Transcript {
 
     /// what has a CIB id of its own within an element
@@ -111,8 +112,13 @@ final class Transcript {
         return switch (element) {
             case ClusterNode node -> renumbered(node);
             case Primitive primitive -> renumbered(primitive);
+            case VirtualMachine vm -> vm.withDisks(vm.disks().stream().filter(this::isFreeDisk).toList());
             default -> element;
         };
+    }
+
+    private boolean isFreeDisk(String path) {
+        return into.all(VirtualMachine.class).noneMatch(other -> other.disks().contains(path));
     }
 
     private ClusterNode renumbered(ClusterNode node) {

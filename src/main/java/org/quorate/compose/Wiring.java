@@ -34,8 +34,8 @@ final class Wiring {
     private Optional<Verdict> directed(Element from, Element to) {
         return switch (to) {
             case Pdu pdu when from instanceof Equipment consumer -> Optional.of(power(consumer, pdu));
-            case PowerFeed feed when from instanceof Pdu pdu -> Optional.of(Verdict.of(Offer.changing("Feed " + pdu.name() + " from " + feed.name(),
-                    pdu.name() + " draws from " + feed.name(), pdu.withFeed(Optional.of(feed.id())))));
+            case PowerFeed feed when from instanceof Pdu pdu -> Optional.of(Verdict.of(Offer.changing("Connect " + pdu.name() + " to " + feed.name(),
+                    pdu.name() + " is connected to " + feed.name(), pdu.withFeed(Optional.of(feed.id())))));
             case PowerFeed feed when from instanceof Equipment consumer -> Optional.of(power(consumer, feed));
             case Network network when from instanceof Switch device -> Optional.of(carry(device, network));
             case Network network when hasPorts(from) -> Optional.of(Verdict.of(port(from, network, Optional.empty())));
@@ -60,17 +60,17 @@ final class Wiring {
         } else {
             supplies.add(plugged);
         }
-        return Verdict.of(Offer.changing("Feed " + consumer.name() + " from " + source.name(),
-                "supply " + (number + 1) + " of " + consumer.name() + " draws from " + source.name(), consumer.withSupplies(supplies)));
+        return Verdict.of(Offer.changing("Connect " + consumer.name() + " to " + source.name(),
+                "power supply " + (number + 1) + " of " + consumer.name() + " is connected to " + source.name(), consumer.withSupplies(supplies)));
     }
 
     private static Verdict carry(Switch device, Network network) {
         if (device.networks().contains(network.id())) {
-            return Verdict.refused(device.name() + " carries " + network.name() + " already");
+            return Verdict.refused(device.name() + " already carries " + network.name());
         }
         List<ElementId> networks = new ArrayList<>(device.networks());
         networks.add(network.id());
-        return Verdict.of(Offer.changing("Let " + device.name() + " carry " + network.name(), device.name() + " carries " + network.name(),
+        return Verdict.of(Offer.changing("Add " + network.name() + " to " + device.name(), device.name() + " carries " + network.name(),
                 device.withNetworks(networks)));
     }
 
@@ -102,16 +102,16 @@ final class Wiring {
             default -> throw new IllegalArgumentException(from.name() + " has no ports");
         };
         String end = through.map(device -> network.name() + " through " + device.name()).orElse(network.name());
-        return Offer.changing("Connect " + from.name() + " to " + network.name(), from.name() + " is on " + end, changed);
+        return Offer.changing("Connect " + from.name() + " to " + network.name(), from.name() + " is connected to " + end, changed);
     }
 
     private static Verdict disks(VirtualMachine vm, SharedStorage storage) {
         if (vm.storage().contains(storage.id())) {
-            return Verdict.refused("The disks of " + vm.name() + " are on " + storage.name() + " already");
+            return Verdict.refused("The disks of " + vm.name() + " are already on " + storage.name());
         }
         List<ElementId> all = new ArrayList<>(vm.storage());
         all.add(storage.id());
-        return Verdict.of(Offer.changing("Put " + vm.name() + " on " + storage.name(), "The disks of " + vm.name() + " are on " + storage.name(),
+        return Verdict.of(Offer.changing("Store " + vm.name() + " on " + storage.name(), "The disks of " + vm.name() + " are on " + storage.name(),
                 vm.withStorage(List.copyOf(all))));
     }
 }

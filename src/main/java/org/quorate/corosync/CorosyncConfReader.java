@@ -43,7 +43,7 @@ public final class CorosyncConfReader {
 
     private CorosyncConf read(String text) throws UnusableFileException {
         if (text.length() > LONGEST_TEXT) {
-            throw unusable(0, 0, "it is larger than 4 MiB, which no corosync.conf is");
+            throw unusable(0, 0, "The file is larger than 4 MiB, the limit for corosync.conf");
         }
         String[] lines = text.split("\n", -1);
         for (int i = 0; i < lines.length; i++) {
@@ -51,7 +51,7 @@ public final class CorosyncConfReader {
         }
         Open last = open.pop();
         if (!open.isEmpty()) {
-            throw unusable(lines.length, 1, "section %s of line %d is not closed; a line with } is missing".formatted(last.name(), last.line()));
+            throw unusable(lines.length, 1, "Section %s, opened on line %d, is not closed. Add a line with }".formatted(last.name(), last.line()));
         }
         return new CorosyncConf(last.items());
     }
@@ -59,10 +59,10 @@ public final class CorosyncConfReader {
     private void readLine(int number, String line) throws UnusableFileException {
         int control = indexOfControl(line);
         if (control >= 0) {
-            throw unusable(number, control + 1, "a control character stands here; corosync.conf is plain text");
+            throw unusable(number, control + 1, "This line has a control character. Remove it: corosync.conf must be plain text");
         }
         if (line.getBytes(StandardCharsets.UTF_8).length > LONGEST_LINE) {
-            throw unusable(number, LONGEST_LINE + 1, "the line is longer than 510 bytes, which corosync does not read");
+            throw unusable(number, LONGEST_LINE + 1, "The line is longer than 510 bytes, the limit of Corosync");
         }
         String content = Syntax.strip(line);
         if (content.startsWith("#")) {
@@ -74,25 +74,25 @@ public final class CorosyncConfReader {
         } else if (content.equals("}")) {
             closeSection(number, line);
         } else if (content.indexOf('}') >= 0) {
-            throw unusable(number, line.indexOf('}') + 1, "} stands alone on its line");
+            throw unusable(number, line.indexOf('}') + 1, "} must be alone on its line");
         } else if (!content.isEmpty()) {
-            throw unusable(number, Syntax.indexOfContent(line) + 1, "neither 'section {' nor 'option: value' nor '}'");
+            throw unusable(number, Syntax.indexOfContent(line) + 1, "Expected 'section {', 'option: value' or '}'");
         }
     }
 
     private void openSection(int number, String line, int brace) throws UnusableFileException {
         String name = Syntax.name(line.substring(0, brace));
         if (name.isEmpty()) {
-            throw unusable(number, brace + 1, "a section's name is missing before {");
+            throw unusable(number, brace + 1, "The section name is missing before {");
         }
         if (!Syntax.strip(line.substring(brace + 1)).isEmpty()) {
-            throw unusable(number, brace + 2, "nothing may follow { on its line");
+            throw unusable(number, brace + 2, "Nothing may follow { on the same line");
         }
         if (open.size() > DEEPEST) {
-            throw unusable(number, brace + 1, "sections are nested more than %d deep".formatted(DEEPEST));
+            throw unusable(number, brace + 1, "Sections are nested more than %d deep".formatted(DEEPEST));
         }
         if (++sections > MOST_SECTIONS) {
-            throw unusable(number, 1, "it has more than %d sections, which no corosync.conf has".formatted(MOST_SECTIONS));
+            throw unusable(number, 1, "The file has more than %d sections, the limit for corosync.conf".formatted(MOST_SECTIONS));
         }
         open.push(new Open(name, number, new ArrayList<>()));
     }
@@ -100,32 +100,32 @@ public final class CorosyncConfReader {
     private void readOption(int number, String line, int colon) throws UnusableFileException {
         String key = Syntax.name(line.substring(0, colon));
         if (key.isEmpty()) {
-            throw unusable(number, colon + 1, "an option's name is missing before the colon");
+            throw unusable(number, colon + 1, "The option name is missing before the colon");
         }
         Optional<String> odd = open.stream().map(Open::name).filter(name -> !name.isEmpty() && !CorosyncConf.Option.isName(name)).findFirst();
         if (odd.isPresent()) {
             throw unusable(number, Syntax.indexOfContent(line) + 1,
-                    "the name of a section around this option has other characters than letters, digits, '.', '_', '-' and '/': " + odd.get());
+                    "This option is in a section with an invalid name. Use only letters, digits, '.', '_', '-' and '/': " + odd.get());
         }
         int hidden = IntStream.range(0, colon).filter(at -> isInvisible(line.charAt(at))).findFirst().orElse(-1);
         if (hidden >= 0) {
-            throw unusable(number, hidden + 1, "an invisible character stands here (U+%04X, %s); corosync takes it for a part of the name"
+            throw unusable(number, hidden + 1, "This line has an invisible character (U+%04X, %s), which Corosync reads as part of the name. Remove it"
                     .formatted((int) line.charAt(hidden), Character.getName(line.charAt(hidden)).toLowerCase(Locale.ROOT)));
         }
         if (!CorosyncConf.Option.isName(key)) {
             throw unusable(number, Syntax.indexOfContent(line) + 1,
-                    "the name of an option has letters, digits, '.', '_', '-' and '/'; corosync takes no other characters");
+                    "The option name is not valid. Corosync accepts only letters, digits, '.', '_', '-' and '/'");
         }
         if (path() + key.length() >= LONGEST_PATH) {
             throw unusable(number, Syntax.indexOfContent(line) + 1,
-                    "the option's name is too long: with the names of its sections it may have %d characters".formatted(LONGEST_PATH - 1));
+                    "The option name is too long. The limit is %d characters, including the section names".formatted(LONGEST_PATH - 1));
         }
         items().add(new CorosyncConf.Option(key, Syntax.strip(line.substring(colon + 1)), number));
     }
 
     private void closeSection(int number, String line) throws UnusableFileException {
         if (open.size() == 1) {
-            throw unusable(number, line.indexOf('}') + 1, "} closes a section, and none is open");
+            throw unusable(number, line.indexOf('}') + 1, "This } has no matching {");
         }
         Open closed = open.pop();
         items().add(new CorosyncConf.Section(closed.name(), "", closed.items(), closed.line()));

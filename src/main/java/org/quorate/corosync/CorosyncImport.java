@@ -48,7 +48,7 @@ public final class CorosyncImport {
         }
         CorosyncImport reading = new CorosyncImport(SharedKey.hidden(text, keys));
         reading.problems.add(new FileProblem(Severity.INFO, keys.getFirst().line(), 0,
-                "The key that the nodes share is left out of the design; " + SharedKey.PLACEHOLDER + " stands for it."));
+                "The Corosync authentication key is not imported. The design has the placeholder " + SharedKey.PLACEHOLDER + " instead."));
         return reading.read(CorosyncConfReader.read(file, SharedKey.hidden(text, keys)));
     }
 
@@ -114,7 +114,7 @@ public final class CorosyncImport {
         Optional<Integer> number = LinkNumber.of(section::value);
         if (number.isEmpty()) {
             problems.add(new FileProblem(Severity.WARNING, section.line(), 0, "linknumber is \"" + LinkNumber.written(section::value)
-                    + "\"; a number from 0 to 7 is expected. The section is kept as it stands."));
+                    + "\"; expected a number from 0 to 7. The section is preserved."));
             return;
         }
         Map<String, Option> options = interfaces.computeIfAbsent(number.get(), _ -> new LinkedHashMap<>());
@@ -126,7 +126,7 @@ public final class CorosyncImport {
         Optional<String> name = section.value("subsys").filter(text -> !text.isEmpty());
         if (name.isEmpty()) {
             problems.add(new FileProblem(Severity.WARNING, section.line(), 0,
-                    "This logger_subsys does not say which subsystem it is for (subsys), and corosync refuses it. It is kept as it stands."));
+                    "This logger_subsys section has no subsys option, so Corosync rejects it. The section is preserved."));
             return;
         }
         Map<String, Option> options = subsystems.computeIfAbsent(name.get(), _ -> new LinkedHashMap<>());

@@ -62,7 +62,7 @@ final class NodeList {
         Optional<String> name = written.or(() -> addresses.stream().flatMap(Optional::stream).findFirst()).map(Option::value);
         if (name.isEmpty()) {
             problems.add(new FileProblem(Severity.WARNING, section.line(), 0,
-                    "This node has neither name nor address. It is kept as it stands, and is no node of the design."));
+                    "This node has no name and no address. Its section is preserved, but is not a node in the design."));
             return;
         }
         ElementId id = NaturalId.free(taken::contains, ClusterNode.class, name.get());
@@ -94,7 +94,7 @@ final class NodeList {
             notes.slot(rest.remove("quorum_votes"), Integer.toString(votes.get()));
         } else {
             written.ifPresent(option -> problems.add(new FileProblem(Severity.WARNING, option.line(), 0,
-                    "quorum_votes of node " + name + " is \"" + option.value() + "\"; a number is expected.")));
+                    "quorum_votes of node " + name + " is \"" + option.value() + "\"; expected a number.")));
         }
         return votes;
     }

@@ -22,7 +22,7 @@ final class QuorumDeviceReading {
     void take(Section section, List<FileProblem> problems) {
         if (!sections.isEmpty()) {
             problems.add(new FileProblem(Severity.WARNING, section.line(), 0,
-                    "This is a second section device; corosync takes both as one, with the last value of each option."));
+                    "This is a second device section. Corosync merges both and uses the last value of each option."));
         }
         sections.add(section);
     }

@@ -29,7 +29,7 @@ final class UnknownOptions {
         UnknownOptions unknown = new UnknownOptions();
         unknown.look("", conf.items());
         if (unknown.more > 0) {
-            unknown.problems.add(new FileProblem(Severity.INFO, 0, 0, unknown.more + " more options and sections are not known; they are kept."));
+            unknown.problems.add(new FileProblem(Severity.INFO, 0, 0, unknown.more + " more unknown options and sections are preserved."));
         }
         return unknown.problems;
     }
@@ -46,10 +46,10 @@ final class UnknownOptions {
 
     private void look(String path, Option option) {
         if (path.isEmpty()) {
-            tell(option.line(), "corosync has no use for the option " + option.key() + ", which stands outside of any section; it is kept.");
+            tell(option.line(), "Corosync ignores the option " + option.key() + ", because it is outside any section. It is preserved.");
         } else if (CorosyncCatalogue.find(path, option.key()).isEmpty()) {
-            String meant = nearest(path, option.key()).map(name -> " Is " + name + " meant?").orElse("");
-            tell(option.line(), "corosync is not known to have the option " + option.key() + " in " + path + "; it is kept." + meant);
+            String meant = nearest(path, option.key()).map(name -> " Did you mean " + name + "?").orElse("");
+            tell(option.line(), "Unknown Corosync option " + option.key() + " in " + path + " is preserved." + meant);
         }
     }
 
@@ -66,7 +66,7 @@ final class UnknownOptions {
         if (known) {
             look(whole, section.items());
         } else {
-            tell(section.line(), "corosync is not known to have the section " + whole + "; it is kept.");
+            tell(section.line(), "Unknown Corosync section " + whole + " is preserved.");
         }
     }
 

@@ -29,82 +29,82 @@ final class ConstraintForms {
     private static final Form<String> DISCOVERY = Forms.described(Forms.TEXT, Schema.type("string").with("examples", List.of("always", "never", "exclusive")));
 
     private static final RecordForm<ResourceSet> SET = RecordForm.of(ResourceSet.class, "a resource set", "Several resources in one constraint.",
-            Field.list("resources", Forms.TEXT, "The names of resources, templates or tags, in their order."),
+            Field.list("resources", Forms.TEXT, "The names of resources, templates or tags, in order."),
             Field.texts("options", "`sequential`, `require-all`, `action`, `role`, `score`, `kind`, `ordering`."),
-            Field.optional("id", Forms.TEXT, "The CIB id, where it is not the one that an exporter would make."),
-            Field.optional("reference", Forms.TEXT, "The CIB id of the set that this one stands for; it has nothing of its own then.").as("sameAs"));
+            Field.optional("id", Forms.TEXT, "The CIB ID, if it differs from the generated ID."),
+            Field.optional("reference", Forms.TEXT, "The CIB ID of another set to reuse (id-ref). Other keys must then be omitted.").as("sameAs"));
 
     private static final Form<List<ResourceSet>> SETS = Forms.lines(SET);
 
     private static final Choice<LocationConstraint.Subject> SUBJECT = Choice.of(
             RecordForm.of(LocationConstraint.Sets.class, "resource sets", "",
-                    Field.required("sets", SETS, "The sets of resources that are placed.")).defined("LocationSets"),
+                    Field.required("sets", SETS, "The resource sets that the constraint applies to.")).defined("LocationSets"),
             RecordForm.of(LocationConstraint.Named.class, "a resource", "",
-                    Field.required("resource", Forms.TEXT, "The name of the resource that is placed.")),
+                    Field.required("resource", Forms.TEXT, "The resource that the constraint applies to.")),
             RecordForm.of(LocationConstraint.Pattern.class, "a pattern", "",
-                    Field.required("regex", Forms.TEXT, "Every resource whose name this extended regular expression finds; a leading `!` inverts it.").as("pattern")));
+                    Field.required("regex", Forms.TEXT, "Applies to every resource whose name matches this extended regular expression. A leading `!` inverts the match.").as("pattern")));
 
     private static final Choice<LocationConstraint.Place> PLACE = Choice.of(
             RecordForm.of(LocationConstraint.OnNode.class, "a node", "",
                     Field.required("node", Forms.TEXT, "The name of the node."),
-                    Field.required("score", SCORE, "How much it is preferred (or avoided, when negative): a number, INFINITY, -INFINITY.")),
+                    Field.required("score", SCORE, "The score: a number, INFINITY or -INFINITY. A positive score prefers the node; a negative score avoids it.")),
             RecordForm.of(LocationConstraint.ByRules.class, "rules", "",
-                    Field.required("rules", Forms.list(NvForms.RULE), "The rules that say where, with their scores.")));
+                    Field.required("rules", Forms.list(NvForms.RULE), "The rules that select nodes, with their scores.")));
 
     private static final RecordForm<LocationConstraint> LOCATION = RecordForm.element(LocationConstraint.class, "location",
-            "Where a resource may, should or must not run.",
+            "A location constraint: where a resource should, must or must not run.",
             SUBJECT.within("subject"), PLACE.within("place"),
             Field.optional("role", Forms.TEXT, "`Started`, `Promoted` or `Unpromoted`."),
-            Field.optional("discovery", DISCOVERY, "Whether Pacemaker looks for the resource on those nodes: `always`, `never`, `exclusive`."),
+            Field.optional("discovery", DISCOVERY, "Whether Pacemaker probes the resource on these nodes (resource-discovery): `always`, `never`, `exclusive`."),
             NvForms.FOREIGN);
 
     private static final RecordForm<ColocationConstraint> COLOCATION = RecordForm.element(ColocationConstraint.class, "colocation",
-            "A resource runs (or does not run) where another one does.",
+            "A colocation constraint: a resource runs with, or apart from, another resource.",
             Field.required("resource", Forms.TEXT, "The dependent resource."),
-            Field.optional("role", Forms.TEXT, "Its role."),
-            Field.required("with", Forms.TEXT, "The resource that is placed first."),
-            Field.optional("withRole", Forms.TEXT, "Its role."),
-            Field.optional("score", SCORE, "How much they belong together (or apart, when negative): INFINITY, or a number. Without it the constraint has no effect."),
-            Field.optional("nodeAttribute", Forms.TEXT, "What must be equal instead of the node, for instance a rack."),
-            Field.optional("influence", Forms.TEXT, "Whether the dependent resource has a say in where the other one runs."),
+            Field.optional("role", Forms.TEXT, "The role of the dependent resource."),
+            Field.required("with", Forms.TEXT, "The primary resource, which is placed first."),
+            Field.optional("withRole", Forms.TEXT, "The role of the primary resource."),
+            Field.optional("score", SCORE, "The score: a number, INFINITY or -INFINITY. A negative score keeps the resources apart. Without a score, the constraint has no effect."),
+            Field.optional("nodeAttribute", Forms.TEXT, "Colocate on nodes with the same value of this node attribute (for example, a rack) instead of on the same node."),
+            Field.optional("influence", Forms.TEXT, "Whether the dependent resource influences the placement of the primary resource."),
             NvForms.FOREIGN);
 
     private static final RecordForm<OrderConstraint> ORDER = RecordForm.element(OrderConstraint.class, "order",
-            "An action of one resource comes before an action of another.",
-            Field.required("first", Forms.TEXT, "The resource that comes first."),
-            Field.optional("firstAction", Forms.TEXT, "Its action: `start` (the default), `promote`, `stop`, `demote`."),
-            Field.required("then", Forms.TEXT, "The resource that comes after it."),
-            Field.optional("thenAction", Forms.TEXT, "Its action; that of the first without it."),
+            "An ordering constraint: an action of one resource precedes an action of another.",
+            Field.required("first", Forms.TEXT, "The resource that acts first."),
+            Field.optional("firstAction", Forms.TEXT, "The action of the first resource: `start` (the default), `promote`, `stop`, `demote`."),
+            Field.required("then", Forms.TEXT, "The resource that acts second."),
+            Field.optional("thenAction", Forms.TEXT, "The action of the second resource. Default: the same as the first action."),
             Field.optional("kind", Forms.TEXT, "`Mandatory` (the default), `Optional` or `Serialize`."),
-            Field.optional("symmetrical", Forms.TEXT, "Whether the opposite holds for the opposite actions; true without it."),
+            Field.optional("symmetrical", Forms.TEXT, "Whether the reverse order applies to the opposite actions. Default: true."),
             NvForms.FOREIGN);
 
     private static final RecordForm<ColocationSetConstraint> COLOCATION_SETS = RecordForm.element(ColocationSetConstraint.class, "colocationSet",
-            "Resources in sets run together, or apart.",
-            Field.optional("score", SCORE, "How much they belong together (or apart, when negative): INFINITY, or a number. Without it the constraint has no effect."),
-            Field.optional("influence", Forms.TEXT, "Whether dependent resources have a say in where the others run."),
+            "A colocation constraint with resource sets.",
+            Field.optional("score", SCORE, "The score: a number, INFINITY or -INFINITY. A negative score keeps the resources apart. Without a score, the constraint has no effect."),
+            Field.optional("influence", Forms.TEXT, "Whether dependent resources influence the placement of the others."),
             Field.withDefault("sets", SETS, List.of(), "The sets."),
             NvForms.FOREIGN).inLines();
 
     private static final RecordForm<OrderSetConstraint> ORDER_SETS = RecordForm.element(OrderSetConstraint.class, "orderSet",
-            "Resources in sets act one set after the other.",
+            "An ordering constraint with resource sets.",
             Field.optional("kind", Forms.TEXT, "`Mandatory` (the default), `Optional` or `Serialize`."),
-            Field.optional("symmetrical", Forms.TEXT, "Whether the opposite holds for the opposite actions; true without it."),
+            Field.optional("symmetrical", Forms.TEXT, "Whether the reverse order applies to the opposite actions. Default: true."),
             Field.withDefault("sets", SETS, List.of(), "The sets."),
             NvForms.FOREIGN).inLines();
 
     private static final Choice<TicketConstraint.Subject> TICKET_SUBJECT = Choice.of(
             RecordForm.of(TicketConstraint.Named.class, "a resource", "",
                     Field.required("resource", Forms.TEXT, "The name of the resource that needs the ticket."),
-                    Field.optional("role", Forms.TEXT, "The role in which it does.")).defined("TicketNamed"),
+                    Field.optional("role", Forms.TEXT, "The role that needs the ticket.")).defined("TicketNamed"),
             RecordForm.of(TicketConstraint.Sets.class, "resource sets", "",
                     Field.required("sets", SETS, "The sets of resources that need the ticket.")).defined("TicketSets"));
 
     private static final RecordForm<TicketConstraint> TICKET = RecordForm.element(TicketConstraint.class, "ticketConstraint",
-            "Resources need a ticket to run.",
+            "A ticket constraint: resources run only while the ticket is granted.",
             Field.required("ticket", Forms.TEXT, "The ticket's name."),
             TICKET_SUBJECT.within("subject"),
-            Field.optional("lossPolicy", Forms.TEXT, "What happens when it is revoked: `stop` (the default), `demote`, `fence`, `freeze`."),
+            Field.optional("lossPolicy", Forms.TEXT, "The action when the ticket is revoked: `stop` (the default), `demote`, `fence`, `freeze`."),
             NvForms.FOREIGN);
 
     static final Choice<ClusterElement> CONSTRAINTS = Choice.of(LOCATION, COLOCATION, COLOCATION_SETS, ORDER, ORDER_SETS, TICKET,
@@ -112,18 +112,18 @@ final class ConstraintForms {
 
     private static final Choice<FencingLevel.Target> TARGET = Choice.of(
             RecordForm.of(FencingLevel.NodeTarget.class, "a node", "",
-                    Field.required("node", Forms.TEXT, "The name of the node that it is for.")),
+                    Field.required("node", Forms.TEXT, "The name of the target node.")),
             RecordForm.of(FencingLevel.PatternTarget.class, "a pattern", "",
-                    Field.required("regex", Forms.TEXT, "Every node whose name this extended regular expression finds.").as("pattern")),
+                    Field.required("regex", Forms.TEXT, "Targets every node whose name matches this extended regular expression.").as("pattern")),
             RecordForm.of(FencingLevel.AttributeTarget.class, "an attribute", "",
-                    Field.required("attribute", Forms.TEXT, "Every node that has this attribute ..."),
-                    Field.required("value", Forms.TEXT, "... with this value.")));
+                    Field.required("attribute", Forms.TEXT, "Targets every node on which this node attribute equals `value`."),
+                    Field.required("value", Forms.TEXT, "The value that the node attribute must have.")));
 
     private static final RecordForm<FencingLevel> LEVEL = RecordForm.element(FencingLevel.class, "level",
-            "One step of how a node is fenced: all devices of a level must succeed, levels are tried in ascending order.",
+            "A fencing level. Levels are tried in ascending order; all devices in a level must succeed.",
             TARGET.within("target"),
-            Field.required("index", Forms.TEXT, "The order in which levels are tried, 1 to 9."),
-            Field.list("devices", Forms.TEXT, "The names of the fence devices, in their order."),
+            Field.required("index", Forms.TEXT, "The level number, 1 to 9."),
+            Field.list("devices", Forms.TEXT, "The names of the fence devices, in order."),
             NvForms.FOREIGN);
 
     static final Choice<ClusterElement> FENCING_LEVELS = Choice.of(LEVEL, NodeForms.unmodelled("fencing-topology"));

@@ -130,7 +130,7 @@ record DesignDocument(int quorate, Info design, Intentions intentions, Physical 
 
     static DesignDocument of(Design design) {
         Topology topology = design.topology();
-        return new DesignDocument(FormatVersion.of(design), design.info(), topology.intentions(), Physical.of(topology.elements()), Configuration.of(topology),
+        return new DesignDocument(FormatVersion.NEWEST, design.info(), topology.intentions(), Physical.of(topology.elements()), Configuration.of(topology),
                 design.diagram().spots(), design.settings(), design.scenarios());
     }
 

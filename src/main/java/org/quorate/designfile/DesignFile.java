@@ -118,7 +118,7 @@ public final class DesignFile {
                 throw new IOException(file + " cannot be read: it is a directory.");
             }
             if (Files.size(file) > MAX_BYTES) {
-                throw unusable(file, 0, "The file has more than %d million bytes, which no design needs.".formatted(MAX_BYTES / 1_000_000));
+                throw unusable(file, 0, "The file is larger than the limit of %d million bytes.".formatted(MAX_BYTES / 1_000_000));
             }
             return decoded(file, Files.readAllBytes(file));
         } catch (FileSystemException wrong) {
@@ -153,7 +153,7 @@ public final class DesignFile {
         Matcher mark = text.contains("<<<<<<< ") ? CONFLICT.matcher(text) : null;
         if (mark != null && mark.find()) {
             throw unusable(file, 1 + (int) text.substring(0, mark.start()).chars().filter(c -> c == '\n').count(),
-                    "Here begins a merge conflict that is not settled (%s); keep one of its two sides, and remove the marks.".formatted(mark.group()));
+                    "An unresolved merge conflict starts here (%s). Keep one version, and remove the conflict markers.".formatted(mark.group()));
         }
     }
 

@@ -50,11 +50,6 @@ public final class DesignText {
                     .map(message -> new FileProblem(Severity.WARNING, place.line(), place.column(), message)).toList();
         }
 
-        /// The version of the text, or the one that has the keys for what it says once.
-        int versionOfKeys() {
-            return shortForms.isEmpty() ? version : Math.max(version, FormatVersion.OF_SHORT_FORMS);
-        }
-
         /// Whether the design is written in a newer version than that of the text.
         public boolean isMigrated() {
             return version < FormatVersion.of(design);
@@ -174,19 +169,29 @@ public final class DesignText {
         }
         YamlReader.Document document = YamlReader.read(parsed.comments().text(), new Problems()).orElseThrow();
         Mapping tree = parsed.shortForms().isEmpty() ? tree(parsed.design())
-                : parsed.shortForms().shortened(tree(parsed.design(), parsed.versionOfKeys()), (Mapping) document.root());
+                : parsed.shortForms().shortened(tree(parsed.design(), FormatVersion.of(parsed.design(), parsed.shortForms())),
+                        (Mapping) document.root());
         return YamlPrinter.print(tree, CommentFitting.fitWhole(document, parsed.comments().text(), tree,
                 parsed.shortForms().labels(), problems));
     }
 
     /// The design as the program writes it.
     static Mapping tree(Design design) {
-        return tree(design, FormatVersion.of(design));
+        Mapping written = written(design);
+        return inVersion(written, design, FormatVersion.of(written));
     }
 
     /// @param version in which it is written: the design's own or a later one
     static Mapping tree(Design design, int version) {
-        Mapping tree = ((Mapping) DocumentForms.DOCUMENT.write(DesignDocument.of(design))).with("quorate", Scalar.bare(version));
+        return inVersion(written(design), design, version);
+    }
+
+    private static Mapping written(Design design) {
+        return (Mapping) DocumentForms.DOCUMENT.write(DesignDocument.of(design));
+    }
+
+    private static Mapping inVersion(Mapping written, Design design, int version) {
+        Mapping tree = written.with("quorate", Scalar.bare(version));
         return version < FormatVersion.OF_SHORT_FORMS ? tree : ShortForms.denied(tree, design.topology());
     }
 }

@@ -35,21 +35,21 @@ import org.quorate.model.Unmodelled;
 /// The document and those of its parts that have no identity.
 final class DocumentForms {
 
-    static final RecordForm<Info> INFO = RecordForm.of(Info.class, "design", "What the design says about itself.",
+    static final RecordForm<Info> INFO = RecordForm.of(Info.class, "design", "The title, author and target versions of the design.",
             Field.withDefault("title", Forms.TEXT, "", "The title."),
-            Field.withDefault("author", Forms.TEXT, "", "Who made it."),
-            Field.withDefault("revision", Forms.TEXT, "", "Which revision this is."),
-            Field.optional("pacemaker", Forms.TEXT, "The version of Pacemaker that it is for: \"2.1\" (the default) or \"3.0\"."),
-            Field.optional("pcs", Forms.TEXT, "The version of pcs that it is for: \"0.10\", \"0.11\" (the default) or \"0.12\"."),
-            Field.withDefault("notes", Forms.TEXT, "", "What else there is to say.")).inLines();
+            Field.withDefault("author", Forms.TEXT, "", "The author."),
+            Field.withDefault("revision", Forms.TEXT, "", "The revision of the design."),
+            Field.optional("pacemaker", Forms.TEXT, "The target Pacemaker version: \"2.1\" (the default) or \"3.0\"."),
+            Field.optional("pcs", Forms.TEXT, "The target pcs version: \"0.10\", \"0.11\" (the default) or \"0.12\"."),
+            Field.withDefault("notes", Forms.TEXT, "", "Free-text notes.")).inLines();
 
-    static final RecordForm<Intentions> INTENTIONS = RecordForm.of(Intentions.class, "intentions", "What is asked of the cluster.",
-            Field.optional("survive", Forms.WHOLE_NUMBER, "How many cluster nodes may fail at once."),
-            Field.optional("failOver", Forms.WHOLE_NUMBER, "The time within which a failed host's services run again, in seconds."),
-            Field.flag("liveMigration", "Whether virtual machines are to be moved without stopping them."),
-            Field.flag("siteFailOver", "Whether the loss of a site is to be survived without a human.")).inLines();
+    static final RecordForm<Intentions> INTENTIONS = RecordForm.of(Intentions.class, "intentions", "The availability goals of the cluster.",
+            Field.optional("survive", Forms.WHOLE_NUMBER, "The number of simultaneous cluster node failures to tolerate."),
+            Field.optional("failOver", Forms.WHOLE_NUMBER, "The maximum failover time after any failure, also of a rack or site, in seconds."),
+            Field.flag("liveMigration", "Whether virtual machines must support live migration."),
+            Field.flag("siteFailOver", "Whether failover must be automatic when a site is lost.")).inLines();
 
-    private static final RecordForm<Physical> TOPOLOGY = RecordForm.of(Physical.class, "topology", "The machine room.",
+    private static final RecordForm<Physical> TOPOLOGY = RecordForm.of(Physical.class, "topology", "The physical infrastructure.",
             list("sites", PhysicalForms.SITE, "The sites."),
             list("siteLinks", PhysicalForms.SITE_LINK, "The connections between sites."),
             list("racks", PhysicalForms.RACK, "The racks."),
@@ -58,113 +58,117 @@ final class DocumentForms {
             list("networks", PhysicalForms.NETWORK, "The networks."),
             list("switches", PhysicalForms.SWITCH, "The network switches."),
             list("storage", PhysicalForms.STORAGE, "The shared storage."),
-            list("hosts", PhysicalForms.HOST, "The physical machines."),
+            list("hosts", PhysicalForms.HOST, "The physical hosts."),
             list("virtualMachines", PhysicalForms.VIRTUAL_MACHINE, "The virtual machines."),
-            list("notes", PhysicalForms.NOTE, "Remarks on the drawing.")).inLines();
+            list("notes", PhysicalForms.NOTE, "Notes on the diagram.")).inLines();
 
-    private static final RecordForm<Corosync.Link> LINK = RecordForm.of(Corosync.Link.class, "a link", "A corosync link.",
-            Field.required("number", Forms.WHOLE_NUMBER, "Its number, 0 to 7."),
-            Field.optional("network", Forms.reference(Network.class), "The network it runs over."),
-            Field.texts("options", "Options of its `interface` section: `knet_link_priority`, `mcastport` and the like."));
+    private static final RecordForm<Corosync.Link> LINK = RecordForm.of(Corosync.Link.class, "a link", "A Corosync link.",
+            Field.required("number", Forms.WHOLE_NUMBER, "The link number, 0 to 7."),
+            Field.optional("network", Forms.reference(Network.class), "The network that carries the link."),
+            Field.texts("options", "Options of the link's `interface` section, such as `knet_link_priority` and `mcastport`."));
 
     private static final RecordForm<Corosync.Subsystem> SUBSYSTEM = RecordForm.of(Corosync.Subsystem.class, "a subsystem",
             "A `logger_subsys` section.",
-            Field.required("name", Forms.TEXT, "Its `subsys`: `QUORUM`, `TOTEM` and the like."),
-            Field.texts("options", "Its other options."));
+            Field.required("name", Forms.TEXT, "The `subsys` value, such as `QUORUM` or `TOTEM`."),
+            Field.texts("options", "The other options of the section."));
 
     private static final RecordForm<Corosync.Section> SECTION = RecordForm.of(Corosync.Section.class, "a section",
-            "A section of corosync.conf that has no field of its own.",
-            Field.required("path", Forms.TEXT, "The names of the sections that lead to it, with dots between: `system`, `resources.system`."),
-            Field.texts("options", "Its options."));
+            "A corosync.conf section that has no dedicated key.",
+            Field.required("path", Forms.TEXT, "The section names, joined by dots: `system`, `resources.system`."),
+            Field.texts("options", "The options of the section."));
 
     private static final RecordForm<Corosync> COROSYNC = RecordForm.of(Corosync.class, "corosync",
-            "What corosync.conf says beside nodes and quorum device. Option names are corosync's.",
+            "The settings of corosync.conf, except nodes and the quorum device. Options have their Corosync names.",
             Field.optional("transport", Forms.TEXT, "`knet` (the default), `udp` or `udpu`."),
             Field.list("links", LINK, "The links."),
-            Field.texts("totem", "Options of the totem section: `token` (in milliseconds), `crypto_cipher` and the like."),
-            Field.texts("quorum", "Options of the quorum section: `two_node`, `wait_for_all` and the like."),
-            Field.texts("logging", "Options of the logging section; what pcs writes without it."),
-            Field.list("subsystems", SUBSYSTEM, "What is logged otherwise for a part of corosync."),
+            Field.texts("totem", "Options of the totem section, such as `token` (in milliseconds) and `crypto_cipher`."),
+            Field.texts("quorum", "Options of the quorum section, such as `two_node` and `wait_for_all`."),
+            Field.texts("logging", "Options of the logging section. Default: the options that pcs writes."),
+            Field.list("subsystems", SUBSYSTEM, "Logging settings for individual Corosync subsystems."),
             Field.list("sections", SECTION, "Options of every other section."),
             Field.withDefault("layout", Forms.TEXT, "",
-                    "The lines of an imported corosync.conf, with `{}` where the design has the value. As pcs lays it out without it.")).inLines();
+                    "The lines of an imported corosync.conf, with `{}` where the design holds the value. Default: the layout of pcs.")).inLines();
 
-    private static final RecordForm<Sbd> SBD = RecordForm.of(Sbd.class, "sbd", "Storage-based death. Without disks it is watchdog-only.",
+    private static final RecordForm<Sbd> SBD = RecordForm.of(Sbd.class, "sbd", "SBD (storage-based death). Without disks, SBD is watchdog-only.",
             Field.list("disks", Forms.TEXT, "The device paths, one to three."),
             Field.texts("options", "Options of /etc/sysconfig/sbd: `SBD_WATCHDOG_TIMEOUT`, `SBD_DELAY_START`; times in seconds."),
             Field.withDefault("header", Forms.map(key -> Optional.of(key), key -> key, Forms.WHOLE_NUMBER, Style.FLOW), Map.of(),
-                    "What `sbd create` wrote to the disks, in seconds: `watchdog`, `allocate`, `loop`, `msgwait`."));
+                    "The timeouts in the SBD disk headers, in seconds: `watchdog`, `allocate`, `loop`, `msgwait`."));
 
     private static final RecordForm<Unmodelled> OTHER = RecordForm.element(Unmodelled.class, "unmodelled",
-            "An object of a CIB section that the design has no words for, carried along.",
-            Field.required("section", Forms.TEXT, "The section."),
-            Field.required("xml", Forms.TEXT, "The object's element of the CIB.")).defined("UnmodelledOther");
+            "An object in a CIB section that Quorate does not support, preserved as XML.",
+            Field.required("section", Forms.TEXT, "The name of the CIB section."),
+            Field.required("xml", Forms.TEXT, "The XML of the object.")).defined("UnmodelledOther");
 
     private static final RecordForm<Configuration> CLUSTER = RecordForm.of(Configuration.class, "cluster", "The cluster's configuration.",
-            Field.withDefault("name", Forms.TEXT, "", "The name of the cluster (corosync's `cluster_name`)."),
-            Field.optional("validateWith", Forms.TEXT, "The schema that an imported CIB came with; that of the target without it."),
-            Field.texts("cibAttributes", "Other attributes that an imported CIB came with."),
-            Field.list("sections", Forms.TEXT, "The sections of an imported CIB, where they are not the usual ones in their order."),
-            Field.list("unknown", Forms.word(ClusterPart.class), "What the imported files did not say. Rules that need it do not judge."),
-            Field.withDefault("corosync", COROSYNC, Corosync.DEFAULT, "Corosync's options."),
-            list("quorumDevices", NodeForms.QUORUM_DEVICE, "The quorum device. Only one counts."),
-            Field.optional("sbd", SBD, "Storage-based death."),
-            list("nodes", NodeForms.NODES, "The cluster nodes, and what the configuration says of other nodes."),
+            Field.withDefault("name", Forms.TEXT, "", "The name of the cluster (`cluster_name` in corosync.conf)."),
+            Field.optional("validateWith", Forms.TEXT, "The schema of an imported CIB (validate-with). Default: the schema of the target version."),
+            Field.texts("cibAttributes", "Other attributes of an imported `<cib>` element."),
+            Field.list("sections", Forms.TEXT, "The sections of an imported CIB, if they differ from the usual sections or order."),
+            Field.list("unknown", Forms.word(ClusterPart.class), "The parts of the cluster that were missing from the import. Rules that need them are skipped.")
+                    .since(2),
+            Field.withDefault("corosync", COROSYNC, Corosync.DEFAULT, "The Corosync options."),
+            list("quorumDevices", NodeForms.QUORUM_DEVICE, "The quorum device. Only one is used."),
+            Field.optional("sbd", SBD, "The SBD settings."),
+            list("nodes", NodeForms.NODES, "The cluster nodes, and the attributes of remote and guest nodes."),
             NvForms.field("properties", "The cluster properties."),
             NvForms.field("resourceDefaults", "Default meta attributes of resources."),
             NvForms.field("operationDefaults", "Default options of operations."),
-            list("resources", ResourceForms.RESOURCES, "The resources, in their order."),
-            list("constraints", ConstraintForms.CONSTRAINTS, "The constraints, in their order."),
-            Field.optional("fencing", HostFencing.FORM, "The hosts are fenced like this, without a device for each being written down."),
-            list("fencingLevels", ConstraintForms.FENCING_LEVELS, "The fencing levels, in their order."),
-            list("tags", AdministrationForms.TAGS, "Names for several objects, in their order."),
-            list("acls", AdministrationForms.ACLS, "Who may see and change what, in the order of the CIB."),
-            list("alerts", AdministrationForms.ALERTS, "Programs that are called when something happens, in their order."),
+            list("resources", ResourceForms.RESOURCES, "The resources, in order."),
+            list("constraints", ConstraintForms.CONSTRAINTS, "The constraints, in order."),
+            Field.optional("fencing", HostFencing.FORM, "Generates fence devices and fencing levels for all hosts, so that they need not be listed."),
+            list("fencingLevels", ConstraintForms.FENCING_LEVELS, "The fencing levels, in order."),
+            list("tags", AdministrationForms.TAGS, "The tags, in order."),
+            list("acls", AdministrationForms.ACLS, "The ACL roles, users and groups, in CIB order."),
+            list("alerts", AdministrationForms.ALERTS, "The alerts, in order."),
             list("other", OTHER, "Objects of other sections of an imported CIB.")).inLines();
 
-    private static final RecordForm<Diagram.Spot> SPOT = RecordForm.of(Diagram.Spot.class, "a spot", "Where and how an element is drawn.",
+    private static final RecordForm<Diagram.Spot> SPOT = RecordForm.of(Diagram.Spot.class, "a spot", "The position and appearance of an object in the diagram.",
             Field.optional("at", new PairForm<>(Diagram.Point::new, point -> List.of(point.x(), point.y())),
-                    "Its upper left corner, `[x, y]`, from that of the element that contains it, in pixels at 100 %; laid out by the program without it."),
+                    "The upper left corner, `[x, y]`, relative to the containing object, in pixels at 100 %. Default: automatic layout."),
             Field.optional("size", new PairForm<>(Diagram.Size::new, size -> List.of(size.width(), size.height())),
-                    "`[width, height]`, in pixels at 100 %; as its content asks without it."),
-            Field.flag("folded", "Whether its content is hidden."),
-            Field.flag("locked", "Whether it stays where it is."),
+                    "`[width, height]`, in pixels at 100 %. Default: fits the content."),
+            Field.flag("folded", "Whether the object is collapsed."),
+            Field.flag("locked", "Whether the position is locked."),
             Field.withDefault("lanes", Forms.map(Optional::of, line -> line, Forms.list(Forms.WHOLE_NUMBER), Style.FLOW), Map.of(),
-                    "Lines that start at it and were moved by hand: how many lanes to the right or down each part between its first and its last one is moved."),
+                    "Manually moved lines from this object: the offset of each inner segment, in lanes to the right or down.")
+                    .since(2),
             Field.withDefault("bends", Forms.map(Optional::of, line -> line, Forms.list(Forms.NUMBER), Style.FLOW), Map.of(),
-                    "Lines that start at it and were given further bends: where, counted in the parts that the line has by itself; 1.4 is 40 % along its second part."));
+                    "Extra bends in lines from this object, as positions on the automatic route: 1.4 is 40 % along the second segment.")
+                    .since(2));
 
-    private static final Form<LocalDate> DATE = Forms.scalar("a day such as 2030-12-31", DocumentForms::day, Scalar::bare,
+    private static final Form<LocalDate> DATE = Forms.scalar("a date such as 2030-12-31", DocumentForms::day, Scalar::bare,
             Schema.TEXT.with("pattern", "^\\d{4}-\\d{2}-\\d{2}$"));
 
-    static final RecordForm<Settings.Waiver> WAIVER = RecordForm.of(Settings.Waiver.class, "a waiver", "A finding that was looked at and accepted.",
-            Field.required("rule", Forms.TEXT, "The rule's id: FEN-03."),
-            Field.optional("object", Forms.ID, "The name or id of the element; all findings of the rule without it."),
-            Field.withDefault("reason", Forms.TEXT, "", "Why it is accepted."),
-            Field.withDefault("by", Forms.TEXT, "", "Who accepted it."),
-            Field.optional("until", DATE, "The day on which the finding comes back; never without it."));
+    static final RecordForm<Settings.Waiver> WAIVER = RecordForm.of(Settings.Waiver.class, "an accepted finding", "A finding that was reviewed and accepted.",
+            Field.required("rule", Forms.TEXT, "The rule ID, such as FEN-03."),
+            Field.optional("object", Forms.ID, "The name or ID of the object. Default: all findings of the rule."),
+            Field.withDefault("reason", Forms.TEXT, "", "The reason for accepting the finding."),
+            Field.withDefault("by", Forms.TEXT, "", "The person who accepted the finding.").since(2),
+            Field.optional("until", DATE, "The expiry date, on which the finding is reported again. Default: no expiry.").since(2));
 
-    static final RecordForm<Settings> SETTINGS = RecordForm.of(Settings.class, "settings", "How the design is judged.",
-            Field.withDefault("waivers", Forms.lines(WAIVER), List.of(), "Findings that are accepted."),
-            Field.texts("severities", "Rule ids to `error`, `warning`, `info` or `off`, where it differs from the rule's own."),
-            Field.optional("profile", Forms.TEXT, "The file with the team's rules and severities, from the folder of the design.")).inLines();
+    static final RecordForm<Settings> SETTINGS = RecordForm.of(Settings.class, "settings", "The settings for checking the design.",
+            Field.withDefault("waivers", Forms.lines(WAIVER), List.of(), "The accepted findings."),
+            Field.texts("severities", "Severity overrides: maps rule IDs to `error`, `warning`, `info` or `off`."),
+            Field.optional("profile", Forms.TEXT, "The file with custom rules and severities, relative to the folder of the design.")
+                    .since(2)).inLines();
 
     /// Editors begin a new file with the newest.
     private static final Form<Integer> VERSION =
             Forms.described(Forms.WHOLE_NUMBER, Schema.of("default", FormatVersion.NEWEST));
 
     /// The whole file.
-    static final RecordForm<DesignDocument> DOCUMENT = RecordForm.of(DesignDocument.class, "a design", "A design of Quorate: one cluster.",
+    static final RecordForm<DesignDocument> DOCUMENT = RecordForm.of(DesignDocument.class, "a design", "A Quorate design of one cluster.",
             Field.required("quorate", VERSION, "The version of this file format: %d, or up to %d for a design with newer keys."
                     .formatted(FormatVersion.LEAST, FormatVersion.NEWEST)),
-            Field.withDefault("design", INFO, Info.EMPTY, "What the design says about itself."),
-            Field.withDefault("intentions", INTENTIONS, Intentions.NONE, "What is asked of the cluster."),
-            Field.withDefault("topology", TOPOLOGY, Physical.NONE, "The machine room: sites, racks, power, networks, machines."),
-            Field.withDefault("cluster", CLUSTER, Configuration.NONE, "The cluster's configuration, in the terms of corosync and Pacemaker."),
+            Field.withDefault("design", INFO, Info.EMPTY, "The title, author and target versions of the design."),
+            Field.withDefault("intentions", INTENTIONS, Intentions.NONE, "The availability goals of the cluster."),
+            Field.withDefault("topology", TOPOLOGY, Physical.NONE, "The physical infrastructure: sites, racks, power, networks, hosts and virtual machines."),
+            Field.withDefault("cluster", CLUSTER, Configuration.NONE, "The Corosync and Pacemaker configuration."),
             Field.withDefault("diagram", Forms.map(DocumentForms::id, ElementId::value, SPOT, Style.BLOCK), Map.of(),
-                    "The picture, by the ids of elements; what is not here is laid out by the program."),
-            Field.withDefault("settings", SETTINGS, Settings.DEFAULT, "How the design is judged."),
-            Field.withDefault("scenarios", Forms.lines(ScenarioForms.SCENARIO), List.of(), "Failures that are tried on the design, and what is to come of them.")).inLines();
+                    "The diagram layout, by object ID. Objects that are not listed are placed automatically."),
+            Field.withDefault("settings", SETTINGS, Settings.DEFAULT, "The settings for checking the design."),
+            Field.withDefault("scenarios", Forms.lines(ScenarioForms.SCENARIO), List.of(), "Failure scenarios to simulate, with their expected results.")).inLines();
 
     private DocumentForms() {
     }

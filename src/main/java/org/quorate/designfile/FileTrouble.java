@@ -22,7 +22,7 @@ final class FileTrouble {
             case NoSuchFileException _ -> "its directory does not exist";
             case AccessDeniedException denied -> "permission is denied for " + denied.getFile();
             case NotDirectoryException other -> other.getFile() + " is not a directory";
-            case FileSystemLoopException _ -> "its links lead in a circle";
+            case FileSystemLoopException _ -> "its symbolic links form a loop";
             case ReadOnlyFileSystemException _ -> "the file system is read-only";
             case FileSystemException other when other.getReason() != null -> other.getReason();
             case IOException other when other.getMessage() != null -> other.getMessage();

@@ -48,15 +48,16 @@ record HostFencing(List<Way> by, String user, String secret, String community) {
     static final RecordForm<HostFencing> FORM = RecordForm.of(
             HostFencing.class,
             "fencing",
-            "Fence devices and levels for all hosts that are nodes. A device or level of the same name counts instead.",
+            "Fence devices and levels for all hosts that are nodes. A listed object with the same name takes precedence.",
             Field.required(
                     "by",
                     Forms.list(Forms.word(Way.class)),
-                    "By what, in this order: `controller` (fence_ipmilan), `pdus` (fence_apc_snmp), `watchdog` (of hosts that have one; "
-                            + "`sbd` and the property stonith-watchdog-timeout belong to it)."),
-            Field.withDefault("user", Forms.TEXT, "fencing", "The user name at the management controllers."),
-            Field.withDefault("secret", Forms.TEXT, "fencing-password", "The name of the secret that is the controllers' password."),
-            Field.withDefault("community", Forms.TEXT, "pdu-community", "The name of the secret that is the PDUs' SNMP community."));
+                    "Methods in level order: `controller` (fence_ipmilan), `pdus` (fence_apc_snmp), `watchdog` (if the host has one; "
+                            + "requires `sbd` and the property stonith-watchdog-timeout)."),
+            Field.withDefault("user", Forms.TEXT, "fencing", "The BMC user name."),
+            Field.withDefault("secret", Forms.TEXT, "fencing-password", "The name of the secret that holds the BMC password."),
+            Field.withDefault("community", Forms.TEXT, "pdu-community",
+                    "The name of the secret that holds the SNMP community of the PDUs."));
 
     private static final String AHEAD = "10s";
 
@@ -96,17 +97,17 @@ record HostFencing(List<Way> by, String user, String secret, String community) {
                 .map(Host::name).toList();
         topology.all(ClusterNode.class).filter(node -> node.machine().isEmpty()).map(ClusterNode::name)
                 .filter(name -> topology.all(Host.class).noneMatch(host -> host.name().equals(name)))
-                .forEach(name -> unmet.add(("No host is called %s, so no fence device or address follows for that node; add it to `hosts`, "
-                        + "or write `machine` at the node.%s").formatted(name, Similar.hint(name, free))));
+                .forEach(name -> unmet.add(("Host %s does not exist, so that node gets no fence device or address. Add it to `hosts`, "
+                        + "or set `machine` on the node.%s").formatted(name, Similar.hint(name, free))));
         if (!by.contains(Way.WATCHDOG) || hosts.isEmpty()) {
             return unmet;
         }
         if (hosts.stream().allMatch(each -> each.host().watchdog().isEmpty())) {
-            unmet.add("No host is fenced by its watchdog, since none has one; write `watchdog: /dev/watchdog` at the hosts.");
+            unmet.add("Watchdog fencing is selected, but no host has a watchdog. Add `watchdog: /dev/watchdog` to the hosts.");
         }
         if (Stream.of("stonith-watchdog-timeout", "fencing-watchdog-timeout").map(topology.cluster()::property)
                 .allMatch(Optional::isEmpty)) {
-            unmet.add("The watchdog fences only with SBD and a time to wait for it, twice that of SBD; write in `cluster`, for instance, "
+            unmet.add("Watchdog fencing needs SBD and a stonith-watchdog-timeout of twice the SBD timeout. In `cluster`, add for example "
                     + "`sbd: {options: {SBD_WATCHDOG_TIMEOUT: 35}}` and `properties: {stonith-watchdog-timeout: 70s}`.");
         }
         return unmet;

@@ -16,8 +16,8 @@ import org.quorate.designfile.yaml.Problems;
 /// places, so that problems are reported where they stand in the old file.
 final class Migrations {
 
-    /// the change at index n leads from version n to n + 1; version 2 has more keys than 1, and changes none
-    private static final List<UnaryOperator<Mapping>> STEPS = List.of(Migrations::from0, UnaryOperator.identity());
+    /// the change at index n leads from version n to n + 1; versions 2 and 3 add keys, and change none
+    private static final List<UnaryOperator<Mapping>> STEPS = List.of(Migrations::from0, UnaryOperator.identity(), UnaryOperator.identity());
 
     private Migrations() {
     }
@@ -30,14 +30,14 @@ final class Migrations {
     static Optional<Migrated> toCurrent(Node root, Problems problems) {
         Optional<Node> version = root instanceof Mapping mapping ? mapping.value("quorate") : Optional.empty();
         if (version.isEmpty()) {
-            problems.error(root.place(), "This is no design of Quorate: a design begins with the line quorate: %d.".formatted(FormatVersion.LEAST));
+            problems.error(root.place(), "This file is not a Quorate design. A design begins with the line 'quorate: %d'.".formatted(FormatVersion.LEAST));
             return Optional.empty();
         }
         Optional<Integer> number = version.get() instanceof Scalar scalar ? number(scalar.text()) : Optional.empty();
         if (number.isEmpty()) {
-            problems.error(version.get().place(), "quorate is the version of the file; a number up to %d is expected.".formatted(FormatVersion.NEWEST));
+            problems.error(version.get().place(), "The key quorate specifies the file format version. Expected a number up to %d.".formatted(FormatVersion.NEWEST));
         } else if (number.get() > FormatVersion.NEWEST) {
-            problems.error(version.get().place(), "The file was made by a newer Quorate (file version %d; this one reads up to %d)."
+            problems.error(version.get().place(), "The file was created by a newer Quorate (format version %d; this release reads up to %d). Upgrade Quorate."
                     .formatted(number.get(), FormatVersion.NEWEST));
         } else {
             return Optional.of(migrated((Mapping) root, number.get()));

@@ -19,42 +19,43 @@ import org.quorate.model.Unmodelled;
 final class NodeForms {
 
     private static final Field<?> ATTRIBUTES = NvForms.field("attributes", "The permanent node attributes.");
-    private static final Field<?> UTILIZATION = NvForms.field("utilization", "What the node offers, for placement by utilization.");
+    private static final Field<?> UTILIZATION = NvForms.field("utilization", "The capacity of the node (utilization attributes).");
 
     private static final RecordForm<ClusterNode> NODE = RecordForm.element(ClusterNode.class, "node",
-            "A cluster node: it runs corosync and all of Pacemaker, votes and fences.",
-            Field.optional("nodeId", Forms.TEXT, "Corosync's node id, a number from 1."),
-            Field.optional("machine", Forms.reference(Machine.class), "The host or virtual machine it runs on."),
-            Field.list("addresses", Forms.TEXT, "Its address on each corosync link, in the order of the links."),
-            Field.optional("votes", Forms.WHOLE_NUMBER, "Its quorum votes; one without it."),
-            Field.texts("corosync", "Other options of its entry in corosync's node list; its `name` there, where the CIB has another."),
+            "A cluster node: it runs Corosync and Pacemaker, votes in quorum and can execute fencing.",
+            Field.optional("nodeId", Forms.TEXT, "The Corosync node ID, 1 or higher."),
+            Field.optional("machine", Forms.reference(Machine.class), "The host or virtual machine that the node runs on."),
+            Field.list("addresses", Forms.TEXT, "The node's address on each Corosync link, in link order."),
+            Field.optional("votes", Forms.WHOLE_NUMBER, "The node's quorum votes. Default: 1."),
+            Field.texts("corosync", "Other options of the node in the Corosync node list, including `name` if it differs from the name in the CIB."),
             ATTRIBUTES, UTILIZATION,
-            Field.optional("platform", Forms.TEXT, "Its architecture, system and release of Pacemaker: x86_64, RHEL 9.6, Pacemaker 2.1.9."),
-            Field.list("deviations", Forms.TEXT, "The options that its own corosync.conf has otherwise, as an import has found."),
-            new Remark(NodesByHost.AS_WRITTEN, "Whether the node has nothing but what is written here. Without it, machine, addresses and "
-                    + "node id follow from the host of its name (from version 2 on)."),
+            Field.optional("platform", Forms.TEXT, "The architecture, operating system and Pacemaker version: x86_64, RHEL 9.6, Pacemaker 2.1.9.")
+                    .since(2),
+            Field.list("deviations", Forms.TEXT, "The options that differ in this node's own corosync.conf, as found by an import.").since(2),
+            new Remark(NodesByHost.AS_WRITTEN, "Whether to use only the keys specified here. Otherwise, machine, addresses and "
+                    + "node ID are derived from the host of the same name (since format version 2)."),
             NvForms.FOREIGN);
 
     private static final RecordForm<RemoteNodeEntry> ENTRY = RecordForm.element(RemoteNodeEntry.class, "entry",
-            "Attributes and utilization of a remote or guest node. The node itself follows from its resource.",
+            "Attributes and utilization of a remote or guest node. The node itself is defined by its resource.",
             ATTRIBUTES, UTILIZATION, NvForms.FOREIGN);
 
     static final Choice<ClusterElement> NODES = Choice.of(NODE, ENTRY, unmodelled("nodes"));
 
-    static final RecordForm<QuorumDevice> QUORUM_DEVICE = RecordForm.element(QuorumDevice.class, "name", "A quorum device. Option names are corosync's.",
-            Field.optional("place", Forms.reference(Site.class, Rack.class, Machine.class), "The site, rack or machine where its qnetd host stands."),
-            Field.withDefault("model", Forms.TEXT, "net", "`net` is the only model there is."),
+    static final RecordForm<QuorumDevice> QUORUM_DEVICE = RecordForm.element(QuorumDevice.class, "name", "A quorum device. Options have their Corosync names.",
+            Field.optional("place", Forms.reference(Site.class, Rack.class, Machine.class), "The site, rack, host or virtual machine where the qnetd host is located."),
+            Field.withDefault("model", Forms.TEXT, "net", "The model. Only `net` exists."),
             Field.texts("net", "Options of the model: `host`, `algorithm`, `tie_breaker`, `tls`."),
             Field.texts("options", "Options of the device: `votes`; `timeout` and `sync_timeout` in milliseconds."),
-            Field.texts("heuristics", "`mode`, `exec_NAME` and the like."));
+            Field.texts("heuristics", "Heuristics options, such as `mode` and `exec_NAME`."));
 
     private NodeForms() {
     }
 
     /// An object that the model has no type for, in the list that has the rest of its section.
     static RecordForm<Unmodelled> unmodelled(String section) {
-        return RecordForm.element(Unmodelled.class, "unmodelled", "An object of the CIB that the design has no words for, carried along in its place.",
+        return RecordForm.element(Unmodelled.class, "unmodelled", "A CIB object that Quorate does not support, preserved as XML.",
                 new Constant("section", section),
-                Field.required("xml", Forms.TEXT, "The object's element of the CIB."));
+                Field.required("xml", Forms.TEXT, "The XML of the object."));
     }
 }

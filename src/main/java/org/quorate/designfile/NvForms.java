@@ -32,73 +32,73 @@ import org.quorate.model.Value;
 final class NvForms {
 
     private static final RecordForm<Value.Secret> SECRET = RecordForm.of(Value.Secret.class, "a secret",
-            "A value that is not in the file: scripts ask for it by its name.",
+            "A value that is not stored in the file. Exported scripts ask for it by name.",
             Field.required("name", Forms.scalar("a name (letters, digits, '.', '_' and '-')", NvForms::secretName, Scalar::text,
                     Schema.TEXT.with("pattern", "^[A-Za-z0-9][A-Za-z0-9._-]{0,199}$")), "The name of the secret.").as("secret"));
 
     private static final RecordForm<Value.Shared> SHARED = RecordForm.of(Value.Shared.class, "a shared value",
             "The value of another name/value pair.",
-            Field.required("pair", Forms.TEXT, "The CIB id of the other pair.").as("sameAs"));
+            Field.required("pair", Forms.TEXT, "The CIB ID of the other pair.").as("sameAs"));
 
     private static final Choice<Value> MARKED = Choice.of(SECRET, SHARED);
 
     private static final Form<Value> VALUE = new ValueForm();
 
-    private static final RecordForm<Nv> PAIR = RecordForm.of(Nv.class, "a name/value pair", "A name/value pair with its CIB id.",
+    private static final RecordForm<Nv> PAIR = RecordForm.of(Nv.class, "a name/value pair", "A name/value pair with its CIB ID.",
             Field.required("name", Forms.TEXT, "The name."),
             Field.required("value", VALUE, "The value."),
-            Field.optional("id", Forms.TEXT, "The CIB id, where it is not the one that an exporter would make."));
+            Field.optional("id", Forms.TEXT, "The CIB ID, if it differs from the generated ID."));
 
     private static final RecordForm<CibRule.NodeExpression> NODE_EXPRESSION = RecordForm.of(CibRule.NodeExpression.class, "an expression",
             "A comparison with a node attribute.",
-            Field.required("attribute", Forms.TEXT, "The node attribute; `#uname`, `#kind` and the like are built in."),
+            Field.required("attribute", Forms.TEXT, "The node attribute. Built-in attributes include `#uname` and `#kind`."),
             Field.required("operation", Forms.TEXT, "`eq`, `ne`, `lt`, `lte`, `gt`, `gte`, `defined` or `not_defined`."),
-            Field.optional("value", Forms.TEXT, "What the attribute is compared with."),
-            Field.optional("type", Forms.TEXT, "How it is compared: `string`, `integer`, `number`, `version`."),
+            Field.optional("value", Forms.TEXT, "The value to compare with."),
+            Field.optional("type", Forms.TEXT, "The comparison type: `string`, `integer`, `number`, `version`."),
             Field.optional("valueSource", Forms.TEXT, "`literal`, `param` or `meta`."),
-            Field.optional("id", Forms.TEXT, "The CIB id, where it is not the one that an exporter would make."));
+            Field.optional("id", Forms.TEXT, "The CIB ID, if it differs from the generated ID."));
 
     private static final RecordForm<CibRule.TimeParts> TIME_PARTS = RecordForm.of(CibRule.TimeParts.class, "parts of a time", "Parts of a date or duration.",
-            Field.texts("parts", "`hours`, `weekdays`, `months` and the like, each a number or a range."),
-            Field.optional("id", Forms.TEXT, "The CIB id, where it is not the one that an exporter would make."));
+            Field.texts("parts", "Date fields such as `hours`, `weekdays` and `months`, each a number or a range."),
+            Field.optional("id", Forms.TEXT, "The CIB ID, if it differs from the generated ID."));
 
     private static final RecordForm<CibRule.DateExpression> DATE_EXPRESSION = RecordForm.of(CibRule.DateExpression.class, "an expression",
-            "A comparison with the present time.",
+            "A comparison with the current time.",
             Field.required("operation", Forms.TEXT, "`lt`, `gt`, `in_range` or `date_spec`.").as("date"),
-            Field.optional("start", Forms.TEXT, "The time after which it holds, in ISO 8601."),
-            Field.optional("end", Forms.TEXT, "The time until which it holds, in ISO 8601."),
-            Field.optional("spec", TIME_PARTS, "What the parts of the date must be."),
-            Field.optional("duration", TIME_PARTS, "How long it holds from its start."),
-            Field.optional("id", Forms.TEXT, "The CIB id, where it is not the one that an exporter would make."));
+            Field.optional("start", Forms.TEXT, "The start time, in ISO 8601."),
+            Field.optional("end", Forms.TEXT, "The end time, in ISO 8601."),
+            Field.optional("spec", TIME_PARTS, "The date fields that must match."),
+            Field.optional("duration", TIME_PARTS, "The duration from the start time."),
+            Field.optional("id", Forms.TEXT, "The CIB ID, if it differs from the generated ID."));
 
     private static final RecordForm<CibRule.AgentPattern> AGENT_PATTERN = RecordForm.of(CibRule.AgentPattern.class, "an agent pattern",
-            "Agents that have every part that is given.",
-            Field.optional("standard", Forms.TEXT, "`ocf`, `systemd`, `stonith` and the like."),
+            "Matches agents by all the specified fields.",
+            Field.optional("standard", Forms.TEXT, "The agent class, such as `ocf`, `systemd` or `stonith`."),
             Field.optional("provider", Forms.TEXT, "The provider of an `ocf` agent."),
             Field.optional("type", Forms.TEXT, "The agent's name."));
 
     private static final RecordForm<CibRule.ResourceExpression> RESOURCE_EXPRESSION = RecordForm.of(CibRule.ResourceExpression.class, "an expression",
-            "Whether a default is for a resource, by its agent.",
-            Field.required("agent", AGENT_PATTERN, "The parts of the agent.").as("resourceAgent"),
-            Field.optional("id", Forms.TEXT, "The CIB id, where it is not the one that an exporter would make."));
+            "Limits a set of defaults to resources with a matching agent.",
+            Field.required("agent", AGENT_PATTERN, "The agent to match.").as("resourceAgent"),
+            Field.optional("id", Forms.TEXT, "The CIB ID, if it differs from the generated ID."));
 
     private static final RecordForm<CibRule.OperationExpression> OPERATION_EXPRESSION = RecordForm.of(CibRule.OperationExpression.class, "an expression",
-            "Whether a default is for an operation.",
-            Field.required("name", Forms.TEXT, "The operation: `monitor`, `start` and the like.").as("operationName"),
-            Field.optional("interval", Forms.TEXT, "Its interval; every one without it."),
-            Field.optional("id", Forms.TEXT, "The CIB id, where it is not the one that an exporter would make."));
+            "Limits a set of defaults to matching operations.",
+            Field.required("name", Forms.TEXT, "The operation, such as `monitor` or `start`.").as("operationName"),
+            Field.optional("interval", Forms.TEXT, "The operation interval. Default: any interval."),
+            Field.optional("id", Forms.TEXT, "The CIB ID, if it differs from the generated ID."));
 
-    private static final RecordForm<CibRule.NestedRule> NESTED_RULE = RecordForm.of(CibRule.NestedRule.class, "a rule", "A rule within the rule.",
+    private static final RecordForm<CibRule.NestedRule> NESTED_RULE = RecordForm.of(CibRule.NestedRule.class, "a rule", "A nested rule.",
             Field.required("rule", Forms.later(NvForms::rule), "The rule."));
 
     private static final RecordForm<CibRule.ForeignExpression> FOREIGN_EXPRESSION = RecordForm.of(CibRule.ForeignExpression.class, "an expression",
-            "A condition that the design has no words for.",
-            Field.required("xml", Forms.TEXT, "The condition's element of the CIB."));
+            "A rule expression that Quorate does not support, preserved as XML.",
+            Field.required("xml", Forms.TEXT, "The XML of the expression."));
 
     /// A rule.
     static final RecordForm<CibRule> RULE = RecordForm.of(CibRule.class, "a rule", "A rule of the CIB.",
-            Field.optional("id", Forms.TEXT, "The CIB id, where it is not the one that an exporter would make."),
-            Field.optional("reference", Forms.TEXT, "The CIB id of the rule that this one stands for; it has nothing of its own then.").as("sameAs"),
+            Field.optional("id", Forms.TEXT, "The CIB ID, if it differs from the generated ID."),
+            Field.optional("reference", Forms.TEXT, "The CIB ID of another rule to reuse (id-ref). Other keys must then be omitted.").as("sameAs"),
             Field.optional("score", Forms.TEXT, "The score that applies where the rule matches."),
             Field.optional("scoreAttribute", Forms.TEXT, "The node attribute that has the score."),
             Field.optional("role", Forms.TEXT, "The role that the rule is for."),
@@ -106,25 +106,25 @@ final class NvForms {
             Field.list("expressions", Choice.<CibRule.Expression>of(NODE_EXPRESSION, DATE_EXPRESSION,
                     RESOURCE_EXPRESSION, OPERATION_EXPRESSION, NESTED_RULE, FOREIGN_EXPRESSION), "The conditions."));
 
-    private static final RecordForm<Foreign.Fragment> FRAGMENT = RecordForm.of(Foreign.Fragment.class, "a fragment", "An element of the CIB as text.",
-            Field.required("index", Forms.WHOLE_NUMBER, "Its place among the elements of its parent, counted from 0."),
-            Field.required("xml", Forms.TEXT, "The element."));
+    private static final RecordForm<Foreign.Fragment> FRAGMENT = RecordForm.of(Foreign.Fragment.class, "a fragment", "A preserved XML element.",
+            Field.required("index", Forms.WHOLE_NUMBER, "The position among the children of the parent element, counted from 0."),
+            Field.required("xml", Forms.TEXT, "The XML of the element."));
 
     private static final RecordForm<Foreign> FOREIGN_FORM = RecordForm.of(Foreign.class, "foreign",
-            "What an imported file says of this object that the design has no words for; it is written back in its place.",
+            "Imported XML that Quorate does not support. It is preserved and exported in its original position.",
             Field.texts("attributes", "Attributes by name."),
             Field.list("elements", FRAGMENT, "XML elements."),
-            Field.list("order", Forms.TEXT, "The order of the object's element children where it is not the usual one."));
+            Field.list("order", Forms.TEXT, "The order of the object's child elements, if it differs from the usual order."));
 
     /// What the model has no type for.
     static final Field<Foreign> FOREIGN = Field.withDefault("foreign", FOREIGN_FORM, Foreign.NONE,
-            "What an imported file says of this object that the design has no words for.");
+            "Imported XML of this object that Quorate does not support but preserves.");
 
-    private static final RecordForm<NvSet> SET = RecordForm.of(NvSet.class, "a set", "A set of name/value pairs with all that a CIB can say of it.",
-            Field.optional("id", Forms.TEXT, "The CIB id, where it is not the one that an exporter would make."),
-            Field.optional("reference", Forms.TEXT, "The CIB id of the set that this one stands for; it has nothing of its own then.").as("sameAs"),
-            Field.optional("score", Forms.TEXT, "The set with the highest score comes first when several have the same name."),
-            Field.optional("rule", RULE, "When the set applies; always without it."),
+    private static final RecordForm<NvSet> SET = RecordForm.of(NvSet.class, "a set", "A set of name/value pairs with its CIB ID, score and rule.",
+            Field.optional("id", Forms.TEXT, "The CIB ID, if it differs from the generated ID."),
+            Field.optional("reference", Forms.TEXT, "The CIB ID of another set to reuse (id-ref). Other keys must then be omitted.").as("sameAs"),
+            Field.optional("score", Forms.TEXT, "If several sets define the same name, the set with the highest score takes precedence."),
+            Field.optional("rule", RULE, "The rule that determines when the set applies. Default: always."),
             Field.withDefault("pairs", new PairsForm(), List.of(), "The names and values.").as("values"),
             FOREIGN).inLines();
 
@@ -173,14 +173,14 @@ final class NvForms {
         public Optional<Value> read(Node node, String what, Reading reading) {
             return switch (node) {
                 case Scalar scalar when scalar.isNothing() -> {
-                    reading.unexpected(node, what, "a text (\"\" for an empty one)");
+                    reading.unexpected(node, what, "text (\"\" for an empty value)");
                     yield Optional.empty();
                 }
                 case Scalar scalar -> Optional.of(Value.of(scalar.text()));
                 case Mapping mapping when mapping.value(ABSENT).isPresent() -> Optional.of(new Value.Absent());
                 case Mapping _ -> MARKED.read(node, what, reading);
                 case Sequence _ -> {
-                    reading.unexpected(node, what, "a text");
+                    reading.unexpected(node, what, "text");
                     yield Optional.empty();
                 }
             };
@@ -199,7 +199,7 @@ final class NvForms {
         public Schema schema(Definitions definitions) {
             return Schema.oneOf(Forms.TEXT.schema(definitions), SECRET.schema(definitions), SHARED.schema(definitions),
                     Schema.type("object").with("description", "A name without a value.").with("properties", Map.of(ABSENT, Schema.of("description",
-                            "The name stands there without a value.").with("const", true).keywords()))
+                            "The name is present but has no value.").with("const", true).keywords()))
                             .with("required", List.of(ABSENT)).with("additionalProperties", false));
         }
     }

@@ -27,14 +27,14 @@ record OperationOptions() implements Part {
 
     private static Map<String, String> known() {
         Map<String, String> known = new LinkedHashMap<>();
-        known.put("timeout", "How long it may take, with its unit: 20s.");
-        known.put("role", "The role in which it runs: `Started`, `Promoted`, `Unpromoted`, `Stopped`.");
-        known.put("on-fail", "What happens when it fails: `restart`, `fence`, `standby` and the like.");
-        known.put("start-delay", "How long the first one waits, with its unit.");
+        known.put("timeout", "The timeout, with its unit: 20s.");
+        known.put("role", "The role that the operation applies to: `Started`, `Promoted`, `Unpromoted`, `Stopped`.");
+        known.put("on-fail", "The action when the operation fails, such as `restart`, `fence` or `standby`.");
+        known.put("start-delay", "The delay before the first run, with its unit.");
         known.put("interval-origin", "The time from which intervals are counted.");
-        known.put("enabled", "Whether it is done at all.");
-        known.put("record-pending", "Whether its start is recorded.");
-        known.put("description", "What it is for.");
+        known.put("enabled", "Whether the operation is enabled.");
+        known.put("record-pending", "Whether the operation is recorded as pending when it starts.");
+        known.put("description", "A free-text description.");
         return known;
     }
 
@@ -89,6 +89,6 @@ record OperationOptions() implements Part {
     @Override
     public void describe(ObjectSchema schema, Definitions definitions) {
         KNOWN.forEach((name, description) -> schema.property(name, description, Forms.TEXT.schema(definitions)));
-        schema.property(REST, "Options beside these.", REST_FORM.schema(definitions));
+        schema.property(REST, "Other operation options.", REST_FORM.schema(definitions));
     }
 }

@@ -30,18 +30,18 @@ final class PhysicalForms {
     static final Form<ElementId> POWER = Forms.reference(Pdu.class, PowerFeed.class);
 
     private static final RecordForm<PowerSupply> SUPPLY = RecordForm.of(PowerSupply.class, "a power supply", "One power supply unit.",
-            Field.optional("source", POWER, "The PDU or power feed that feeds it; not known without it."),
+            Field.optional("source", POWER, "The PDU or power feed that the power supply is connected to. Unknown if omitted."),
             Field.optional("outlet", Forms.TEXT, "The outlet of the PDU."));
 
     static final RecordForm<Port> PORT = RecordForm.of(Port.class, "a port", "A connection to a network.",
             Field.required("network", Forms.reference(Network.class), "The network."),
-            Field.optional("through", Forms.reference(Switch.class), "The switch it is plugged into; not known without it."),
+            Field.optional("through", Forms.reference(Switch.class), "The switch that the port is connected to. Unknown if omitted."),
             Field.optional("address", Forms.TEXT, "The address on this network, or dhcp."));
 
     private static final Field<?> SUPPLIES = Field.list("supplies", SUPPLY, "The power supply units.");
     private static final Field<?> PORTS = Field.list("ports", PORT, "The connections to networks.");
 
-    static final RecordForm<Site> SITE = RecordForm.element(Site.class, "name", "A data centre or another place with a fate of its own.");
+    static final RecordForm<Site> SITE = RecordForm.element(Site.class, "name", "A data centre or other location that can fail independently.");
 
     static final RecordForm<SiteLink> SITE_LINK = RecordForm.element(SiteLink.class, "name", "The connection between two sites.",
             Field.required("from", Forms.reference(Site.class), "One site."),
@@ -49,71 +49,73 @@ final class PhysicalForms {
             Field.optional("roundTrip", Forms.NUMBER, "The round-trip time in milliseconds."));
 
     static final RecordForm<Rack> RACK = RecordForm.element(Rack.class, "name", "A rack.",
-            Field.optional("site", Forms.reference(Site.class), "The site it stands in."));
+            Field.optional("site", Forms.reference(Site.class), "The site where the rack is located."));
 
-    static final RecordForm<PowerFeed> FEED = RecordForm.element(PowerFeed.class, "name", "An independent supply of power.",
-            Field.optional("site", Forms.reference(Site.class), "The site it serves."),
-            Field.optional("letter", Forms.TEXT, "The short sign that stands for it in drawings: A or B."),
-            Field.optional("amperes", Forms.WHOLE_NUMBER, "What it can carry, in amperes."),
-            Field.flag("ups", "Whether an uninterruptible supply stands behind it."));
+    static final RecordForm<PowerFeed> FEED = RecordForm.element(PowerFeed.class, "name", "An independent power feed.",
+            Field.optional("site", Forms.reference(Site.class), "The site that the feed supplies."),
+            Field.optional("letter", Forms.TEXT, "The label of the feed in diagrams: A or B."),
+            Field.optional("amperes", Forms.WHOLE_NUMBER, "The rated current, in amperes."),
+            Field.flag("ups", "Whether the feed has an uninterruptible power supply."));
 
     static final RecordForm<Pdu> PDU = RecordForm.element(Pdu.class, "name", "A power distribution unit.",
-            Field.optional("rack", Forms.reference(Rack.class), "The rack it is mounted in."),
-            Field.optional("feed", Forms.reference(PowerFeed.class), "The power feed it draws from."),
-            Field.optional("address", Forms.TEXT, "The management address, by which a fence device reaches it."),
-            Field.optional("port", PORT, "How its management port is connected."),
+            Field.optional("rack", Forms.reference(Rack.class), "The rack that contains the PDU."),
+            Field.optional("feed", Forms.reference(PowerFeed.class), "The power feed that the PDU is connected to."),
+            Field.optional("address", Forms.TEXT, "The management address that fence devices connect to."),
+            Field.optional("port", PORT, "The network connection of the management port."),
             Field.optional("outlets", Forms.WHOLE_NUMBER, "The number of outlets."),
-            Field.optional("amperes", Forms.WHOLE_NUMBER, "What it can carry, in amperes."));
+            Field.optional("amperes", Forms.WHOLE_NUMBER, "The rated current, in amperes."));
 
     static final RecordForm<Network> NETWORK = RecordForm.element(Network.class, "name", "A network segment.",
-            Field.required("purpose", Forms.word(Network.Purpose.class), "What it is for; the cluster network carries corosync."),
+            Field.required("purpose", Forms.word(Network.Purpose.class), "The purpose of the network. The cluster network carries Corosync traffic."),
             Field.optional("subnet", Forms.TEXT, "The addresses, in CIDR form: 10.0.0.0/24."),
-            Field.flag("bonded", "Whether machines reach it over bonded interfaces on two switches."),
-            Field.list("openPorts", Forms.TEXT, "What firewalls on it let through: 5405/udp, 5405-5412/udp, high-availability; without it nothing is known."));
+            Field.flag("bonded", "Whether hosts connect through bonded interfaces on two switches."),
+            Field.list("openPorts", Forms.TEXT, "The ports that firewalls allow on this network: 5405/udp, 5405-5412/udp, high-availability. Unknown if omitted.")
+                    .since(2));
 
     static final RecordForm<Switch> SWITCH = RecordForm.element(Switch.class, "name", "A network switch.",
-            Field.optional("place", PLACE, "The rack or site it stands in."),
-            Field.list("networks", Forms.reference(Network.class), "The networks it carries."),
+            Field.optional("place", PLACE, "The rack or site where the object is located."),
+            Field.list("networks", Forms.reference(Network.class), "The networks that the switch carries."),
             SUPPLIES);
 
-    private static final RecordForm<ManagementController> CONTROLLER = RecordForm.of(ManagementController.class, "a management controller",
-            "A host's management controller (BMC, iLO, iDRAC).",
-            Field.optional("address", Forms.TEXT, "The address, by which a fence device reaches it."),
-            Field.optional("port", PORT, "How it is connected."),
-            Field.optional("power", POWER, "The PDU or power feed it has of its own; without it, it draws from the host's supplies."));
+    private static final RecordForm<ManagementController> CONTROLLER = RecordForm.of(ManagementController.class, "a BMC",
+            "The BMC of a host (IPMI, iLO, iDRAC).",
+            Field.optional("address", Forms.TEXT, "The address that fence devices connect to."),
+            Field.optional("port", PORT, "The network connection of the BMC."),
+            Field.optional("power", POWER, "The BMC's own PDU or power feed. Default: the power supplies of the host."));
 
-    static final RecordForm<Host> HOST = RecordForm.element(Host.class, "name", "A physical machine.",
-            Field.optional("place", PLACE, "The rack or site it stands in."),
+    static final RecordForm<Host> HOST = RecordForm.element(Host.class, "name", "A physical host.",
+            Field.optional("place", PLACE, "The rack or site where the object is located."),
             Field.optional("cores", Forms.WHOLE_NUMBER, "The number of processor cores."),
             Field.optional("memory", Forms.size("MiB"), "The memory, in MiB."),
-            Field.optional("hypervisor", Forms.TEXT, "What runs virtual machines on it (KVM); without it none do."),
-            Field.optional("watchdog", Forms.TEXT, "The device file of its hardware watchdog, or softdog."),
-            Field.optional("controller", CONTROLLER, "The management controller."),
+            Field.optional("hypervisor", Forms.TEXT, "The hypervisor (KVM). If omitted, the host runs no virtual machines."),
+            Field.optional("watchdog", Forms.TEXT, "The device file of the hardware watchdog, or softdog."),
+            Field.optional("controller", CONTROLLER, "The BMC of the host."),
             SUPPLIES, PORTS).inLines();
 
     static final RecordForm<VirtualMachine> VIRTUAL_MACHINE = RecordForm.element(VirtualMachine.class, "name", "A virtual machine.",
-            Field.optional("host", Forms.reference(Host.class), "The host it runs on; not for virtual machines that the cluster starts."),
+            Field.optional("host", Forms.reference(Host.class), "The host that runs the virtual machine. Omit for virtual machines that the cluster manages."),
             Field.optional("cores", Forms.WHOLE_NUMBER, "The number of virtual processors."),
             Field.optional("memory", Forms.size("MiB"), "The memory, in MiB."),
-            Field.list("storage", Forms.reference(SharedStorage.class), "The shared storage its disks are on; local or not known without it."),
-            Field.flag("drifting", "Whether the hypervisor may migrate it on its own account."),
-            Field.optional("reserved", Forms.FLAG, "Whether its processor and memory are reserved; not known without it."),
+            Field.list("storage", Forms.reference(SharedStorage.class), "The shared storage that holds the disks. Local or unknown if omitted."),
+            Field.list("disks", Forms.TEXT, "The paths of the image files and block devices on the host. Unknown if omitted.").since(3),
+            Field.flag("drifting", "Whether the hypervisor may migrate the virtual machine automatically."),
+            Field.optional("reserved", Forms.FLAG, "Whether CPU and memory are reserved. Unknown if omitted."),
             PORTS);
 
-    private static final RecordForm<SharedStorage.Lun> LUN = RecordForm.of(SharedStorage.Lun.class, "a volume", "A volume of a shared storage.",
+    private static final RecordForm<SharedStorage.Lun> LUN = RecordForm.of(SharedStorage.Lun.class, "a volume", "A volume on shared storage.",
             Field.required("name", Forms.TEXT, "The name."),
-            Field.optional("device", Forms.TEXT, "The path under which machines see it; an SBD disk is recognised by it."),
+            Field.optional("device", Forms.TEXT, "The device path on the hosts. SBD disks are matched by this path."),
             Field.optional("size", Forms.size("GiB"), "The size, in GiB."),
-            Field.list("users", Forms.reference(Machine.class), "The machines that see it; all without it."));
+            Field.list("users", Forms.reference(Machine.class), "The hosts and virtual machines that can access the volume. Default: all."));
 
-    static final RecordForm<SharedStorage> STORAGE = RecordForm.element(SharedStorage.class, "name", "Storage that several machines reach.",
-            Field.optional("place", PLACE, "The rack or site it stands in."),
-            Field.optional("protocol", Forms.TEXT, "iSCSI, FC, NFS and the like."),
+    static final RecordForm<SharedStorage> STORAGE = RecordForm.element(SharedStorage.class, "name", "Storage that several hosts share.",
+            Field.optional("place", PLACE, "The rack or site where the object is located."),
+            Field.optional("protocol", Forms.TEXT, "The protocol, such as iSCSI, FC or NFS."),
             Field.list("luns", LUN, "The volumes."),
             SUPPLIES, PORTS);
 
-    static final RecordForm<Note> NOTE = RecordForm.element(Note.class, "name", "A remark on the drawing. It has no effect on anything.",
-            Field.withDefault("text", Forms.TEXT, "", "What it says."));
+    static final RecordForm<Note> NOTE = RecordForm.element(Note.class, "name", "A note on the diagram. It does not affect the cluster.",
+            Field.withDefault("text", Forms.TEXT, "", "The text of the note."));
 
     private PhysicalForms() {
     }

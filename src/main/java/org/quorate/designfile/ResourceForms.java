@@ -30,64 +30,64 @@ import org.quorate.model.Template;
 /// Resources.
 final class ResourceForms {
 
-    private static final Field<?> DESCRIPTION = Field.optional("description", Forms.TEXT, "What it is for.");
+    private static final Field<?> DESCRIPTION = Field.optional("description", Forms.TEXT, "A free-text description.");
     private static final Field<?> PARAMETERS = NvForms.field("instanceAttributes", "The parameters (instance attributes).").as("parameters");
     private static final Field<?> META = NvForms.field("metaAttributes", "The meta attributes.").as("meta");
 
     private static final RecordForm<Operation> OPERATION = RecordForm.of(Operation.class, "an operation", "An operation of a primitive.",
-            Field.required("name", Forms.TEXT, "`monitor`, `start`, `stop` and the like."),
-            Field.withDefault("interval", Forms.TEXT, "0s", "How often it recurs, with its unit: 30s; 0s, the default, for operations that do not recur."),
+            Field.required("name", Forms.TEXT, "The action, such as `monitor`, `start` or `stop`."),
+            Field.withDefault("interval", Forms.TEXT, "0s", "The interval, with its unit: 30s. The default, 0s, is for non-recurring operations."),
             new OperationOptions(),
-            NvForms.field("attributes", "Its instance attributes, for instance `OCF_CHECK_LEVEL`."),
-            NvForms.field("meta", "Its meta attributes."),
-            Field.optional("id", Forms.TEXT, "The CIB id, where it is not the one that an exporter would make."),
+            NvForms.field("attributes", "The instance attributes of the operation, such as `OCF_CHECK_LEVEL`."),
+            NvForms.field("meta", "The meta attributes of the operation."),
+            Field.optional("id", Forms.TEXT, "The CIB ID, if it differs from the generated ID."),
             NvForms.FOREIGN);
 
-    private static final RecordForm<Operations> ALL_OPERATIONS = RecordForm.of(Operations.class, "operations", "Operations with their CIB id.",
-            Field.optional("id", Forms.TEXT, "The CIB id."),
-            Field.optional("reference", Forms.TEXT, "The CIB id of the operations that these stand for; they have nothing of their own then.").as("sameAs"),
+    private static final RecordForm<Operations> ALL_OPERATIONS = RecordForm.of(Operations.class, "operations", "Operations with their CIB ID.",
+            Field.optional("id", Forms.TEXT, "The CIB ID."),
+            Field.optional("reference", Forms.TEXT, "The CIB ID of other operations to reuse (id-ref). Other keys must then be omitted.").as("sameAs"),
             Field.list("list", OPERATION, "The operations."));
 
     private static final Field<Operations> OPERATIONS = Field.withDefault("operationSet", new OperationsForm(), Operations.NONE,
-            "All operations. Without the key those that the agent advises count (from version 2 on), with it none but these.").as("operations");
+            "The complete list of operations. If omitted, the operations that the agent recommends apply (since format version 2).").as("operations");
 
     private static final RecordForm<Primitive.Wiring> WIRING = RecordForm.of(Primitive.Wiring.class, "a wiring",
-            "Where a fence device draws its power and network from.",
-            Field.optional("unit", Forms.reference(Pdu.class, Machine.class), "The device behind the agent where it is another than the target's management controller."),
-            Field.optional("power", PhysicalForms.POWER, "The PDU or power feed; that of the unit without it."),
-            Field.optional("port", PhysicalForms.PORT, "The connection; that of the unit without it."));
+            "The power and network connections of a fence device.",
+            Field.optional("unit", Forms.reference(Pdu.class, Machine.class), "The hardware that the fence agent controls, if it is not the target's BMC."),
+            Field.optional("power", PhysicalForms.POWER, "The PDU or power feed. Default: the power source of `unit`."),
+            Field.optional("port", PhysicalForms.PORT, "The network connection. Default: the connection of `unit`."));
 
     private static final RecordForm<Primitive> PRIMITIVE = RecordForm.element(Primitive.class, "primitive",
             "A single resource: a service, a virtual machine, a remote node's connection, a fence device.",
             Field.withDefault("agent", new AgentForm(), AgentName.OF_TEMPLATE,
-                    "The agent: `ocf:heartbeat:IPaddr2`, `systemd:httpd`, `stonith:fence_ipmilan`; that of the template without it."),
-            Field.optional("template", Forms.TEXT, "The name of the template whose configuration it takes over where it says nothing of its own.").as("from"),
+                    "The agent: `ocf:heartbeat:IPaddr2`, `systemd:httpd`, `stonith:fence_ipmilan`. Default: the agent of the template."),
+            Field.optional("template", Forms.TEXT, "The name of the resource template. The primitive inherits every setting that it does not specify.").as("from"),
             DESCRIPTION,
-            Field.optional("machine", Forms.reference(Machine.class), "The machine it stands for: the virtual machine it starts, or the one it connects to."),
+            Field.optional("machine", Forms.reference(Machine.class), "The virtual machine that the resource starts, or the host or virtual machine that it connects to."),
             PARAMETERS, META,
-            NvForms.field("utilization", "What it needs, for placement by utilization."),
+            NvForms.field("utilization", "The capacity that the resource requires (utilization attributes)."),
             OPERATIONS,
-            Field.optional("wiring", WIRING, "Where a fence device draws its power and network from."),
-            new Remark(NodesByHost.AS_WRITTEN, "Whether a remote or guest node without `machine` has none. Otherwise it is the machine "
-                    + "of the node's name (from version 2 on)."),
+            Field.optional("wiring", WIRING, "The power and network connections of a fence device."),
+            new Remark(NodesByHost.AS_WRITTEN, "Whether an omitted `machine` means none. Otherwise, a remote or guest node uses the host or virtual machine "
+                    + "of the same name (since format version 2)."),
             NvForms.FOREIGN).inLines();
 
     private static final RecordForm<Group> GROUP = RecordForm.element(Group.class, "group", "Resources that run together, started in order.",
             DESCRIPTION,
-            Field.list("members", Forms.TEXT, "The names of its primitives, in their order."),
+            Field.list("members", Forms.TEXT, "The names of the member primitives, in start order."),
             PARAMETERS, META, NvForms.FOREIGN);
 
     private static final RecordForm<Clone> CLONE = RecordForm.element(Clone.class, "clone", "A resource that runs on several nodes.",
             DESCRIPTION,
             Field.required("child", Forms.TEXT, "The name of the primitive or group that is cloned.").as("of"),
             PARAMETERS, META,
-            Field.flag("master", "Whether the CIB has it in the old form `<master>`, which Pacemaker 3.0 no longer reads."),
+            Field.flag("master", "Whether the CIB uses the legacy `<master>` element, which Pacemaker 3.0 does not support."),
             NvForms.FOREIGN);
 
-    private static final RecordForm<Template> TEMPLATE = RecordForm.element(Template.class, "template", "What several primitives have in common.",
+    private static final RecordForm<Template> TEMPLATE = RecordForm.element(Template.class, "template", "A resource template: settings that several primitives share.",
             Field.required("agent", new AgentForm(), "The agent."),
             DESCRIPTION, PARAMETERS, META,
-            NvForms.field("utilization", "What each of them needs, for placement by utilization."),
+            NvForms.field("utilization", "The capacity that each resource requires (utilization attributes)."),
             OPERATIONS, NvForms.FOREIGN).inLines();
 
     static final Choice<ClusterElement> RESOURCES = Choice.of(PRIMITIVE, GROUP, CLONE, BundleForms.BUNDLE, TEMPLATE, NodeForms.unmodelled("resources"));
@@ -119,7 +119,7 @@ final class ResourceForms {
     /// An agent as one text, or in its parts where the text would say another thing.
     private record AgentForm() implements Form<AgentName> {
 
-        private static final RecordForm<AgentName> PARTS = RecordForm.of(AgentName.class, "an agent", "An agent in its parts.",
+        private static final RecordForm<AgentName> PARTS = RecordForm.of(AgentName.class, "an agent", "An agent, specified by class, provider and type.",
                 Field.required("standard", Forms.TEXT, "`ocf`, `systemd`, `lsb`, `service` or `stonith`."),
                 Field.optional("provider", Forms.TEXT, "The provider; only with `ocf`."),
                 Field.required("type", Forms.TEXT, "The name of the agent."));
@@ -135,7 +135,7 @@ final class ResourceForms {
                 if (meant.isEmpty()) {
                     reading.unexpected(node, what, "an agent (ocf:heartbeat:IPaddr2, systemd:httpd, stonith:fence_ipmilan)");
                 } else {
-                    reading.problem(node, "An agent is written with its standard. Did you mean " + String.join(" or ", meant) + "?");
+                    reading.problem(node, "The agent name must include its class. Did you mean " + String.join(" or ", meant) + "?");
                 }
             }
             return agent;

@@ -9,23 +9,24 @@ import org.quorate.model.Scenario;
 public final class ScenarioForms {
 
     private static final RecordForm<Scenario.Expectation> EXPECTATION = RecordForm.of(Scenario.Expectation.class, "an expectation",
-            "What is to come of a scenario; what is not said is not tested.",
-            Field.optional("quorate", Forms.FLAG, "Whether a partition with quorum is left."),
-            Field.texts("runs", "Resource instances that run afterwards, each with its node; `any` where it does not matter which."),
-            Field.list("stopped", Forms.TEXT, "Resource instances that run nowhere afterwards."),
+            "The expected result of a scenario. Only the specified keys are tested.",
+            Field.optional("quorate", Forms.FLAG, "Whether a partition keeps quorum."),
+            Field.texts("runs", "Resource instances that must be running afterwards, each with its node, or `any` for any node."),
+            Field.list("stopped", Forms.TEXT, "Resource instances that must be stopped afterwards."),
             Field.list("fenced", Forms.TEXT, "Nodes that are fenced in the last step."),
-            Field.list("unfenceable", Forms.TEXT, "Nodes that ought to be fenced in the last step and cannot be."),
-            Field.withDefault("nobodyFenced", Forms.FLAG, false, "Whether no node has to be fenced in the last step."),
-            Field.optional("within", Forms.WHOLE_NUMBER, "Seconds after which the last step has settled, by typical times."));
+            Field.list("unfenceable", Forms.TEXT, "Nodes that need fencing in the last step but cannot be fenced."),
+            Field.withDefault("nobodyFenced", Forms.FLAG, false, "Whether the last step requires no fencing.").since(2),
+            Field.optional("within", Forms.WHOLE_NUMBER,
+                    "The limit, in seconds, for the typical time until the cluster is stable after the last step.").since(2));
 
     public static final RecordForm<Scenario> SCENARIO = RecordForm.of(Scenario.class, "a scenario",
-            "Events, and what is to come of them: a test of the design.",
-            Field.required("name", Forms.TEXT, "Its name, by which `quorate simulate --scenario` finds it.").as("scenario"),
-            Field.withDefault("description", Forms.TEXT, "", "What it is about."),
+            "A test of the design: events and their expected result.",
+            Field.required("name", Forms.TEXT, "The scenario name, as used by `quorate simulate --scenario`.").as("scenario"),
+            Field.withDefault("description", Forms.TEXT, "", "A free-text description."),
             Field.list("steps", Forms.list(Forms.TEXT),
-                    "The steps, each with the events of one instant in the words of `quorate simulate --do`: "
-                            + "`fail:NAME` (or `NAME` alone), `crash:`, `return:`, `standby:`, `shutdown:`, `split:A+B/C` and the like."),
-            Field.withDefault("expected", EXPECTATION, Scenario.Expectation.NONE, "What is to come of it.").as("expect"));
+                    "The steps. Each lists simultaneous events in the syntax of `quorate simulate --do`: "
+                            + "`fail:NAME` (or `NAME` alone), `crash:`, `return:`, `standby:`, `shutdown:`, `split:A+B/C` and others."),
+            Field.withDefault("expected", EXPECTATION, Scenario.Expectation.NONE, "The expected result.").as("expect"));
 
     private ScenarioForms() {
     }

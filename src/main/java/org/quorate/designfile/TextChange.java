@@ -40,18 +40,18 @@ final class TextChange {
         if (old.version() < FormatVersion.LEAST) {
             return Optional.empty();
         }
-        if (DesignText.tree(old.design()).equals(DesignText.tree(next))) {
+        if (DesignText.tree(old.design(), FormatVersion.LEAST).equals(DesignText.tree(next, FormatVersion.LEAST))) {
             return Optional.of(text);
         }
+        int version = version(old);
         return Stream.of(ShortForms.Keep.values())
                 .limit(old.shortForms().isEmpty() ? 1 : ShortForms.Keep.values().length)
-                .flatMap(keep -> rounds(old, keep).stream())
+                .flatMap(keep -> rounds(old, version, keep).stream())
                 .findFirst();
     }
 
-    private Optional<String> rounds(DesignText.Parsed first, ShortForms.Keep keep) {
+    private Optional<String> rounds(DesignText.Parsed first, int version, ShortForms.Keep keep) {
         DesignText.Parsed old = first;
-        int version = version(first);
         Mapping after = DesignText.tree(next, version);
         boolean isSettled = false;
         for (int round = 0; round < MOST_ROUNDS; round++) {
@@ -90,9 +90,8 @@ final class TextChange {
 
     /// A text stays in its version, unless it becomes the design's own because of what is changed.
     private int version(DesignText.Parsed old) {
-        int own = FormatVersion.of(next);
-        boolean isOlder = own < FormatVersion.of(old.design()) && old.shortForms().isEmpty();
-        return isOlder ? own : Math.max(own, old.versionOfKeys());
+        int own = FormatVersion.of(next, old.shortForms());
+        return own >= old.version() || own < FormatVersion.of(old.design(), old.shortForms()) ? own : old.version();
     }
 
     /// Empty where it is no design.

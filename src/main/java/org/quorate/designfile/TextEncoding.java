@@ -39,11 +39,11 @@ public final class TextEncoding {
             throw new UnusableFileException(
                     file,
                     List.of(new FileProblem(Severity.ERROR, line, 0,
-                            "Here is a byte that is not UTF-8; save the file in UTF-8, for instance with "
+                            "This byte is not valid UTF-8. Save the file as UTF-8, for example with "
                                     + "iconv -f WINDOWS-1252 -t UTF-8.")));
         }
         return new Decoded(new String(bytes, WINDOWS_1252), List.of(new FileProblem(Severity.INFO, line, 0,
-                "The text is not in UTF-8; it is read as Windows-1252. See whether its letters are right.")));
+                "The text is not UTF-8, so it is read as Windows-1252. Check that accented letters are correct.")));
     }
 
     private static String withoutMark(String text) {

@@ -21,6 +21,7 @@ import org.quorate.model.Element;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.simulate.Status;
+import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Two designs of one cluster. Immutable.
@@ -121,11 +122,12 @@ public final class Comparison {
         return Stream.concat(changes.stream(), paperwork.stream()).toList();
     }
 
-    /// What to say where the cluster is the same.
+    /// The verdict for two designs with the same cluster.
     public String sameness() {
-        return paperwork.isEmpty() ? "No difference in meaning."
+        return (paperwork.isEmpty() ? "No configuration differences."
                 : "The cluster is the same, but the designs differ in "
-                        + Names.listed(paperwork.stream().map(ObjectChange::title).toList(), 4) + ".";
+                        + Names.listed(paperwork.stream().map(ObjectChange::title).toList(), 4) + ".")
+                + (elsewhere == 0 ? "" : " " + Count.of(elsewhere, "object was", "objects were") + " moved on the canvas.");
     }
 
     /// What Pacemaker does when everything runs as the status or else the earlier design says, and the later one is pushed.

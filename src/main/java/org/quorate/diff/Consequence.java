@@ -2,6 +2,7 @@ package org.quorate.diff;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.finding.FindingId;
 import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
 
@@ -14,8 +15,9 @@ import org.quorate.model.ElementId;
 /// @param now      the same of the later design
 /// @param subjects the elements that it speaks of
 /// @param wasUnfenced whether it tells of a failure after which a node of the earlier design cannot be fenced
+/// @param earlierFinding the finding of the earlier design that it concerns
 public record Consequence(String key, String topic, Optional<Severity> severity, String before, String now, List<ElementId> subjects,
-        boolean wasUnfenced) {
+        boolean wasUnfenced, Optional<FindingId> earlierFinding) {
 
     /// how the keys of those begin that tell of two failures at once
     static final String OF_PAIRS = "pairs ";
@@ -27,7 +29,7 @@ public record Consequence(String key, String topic, Optional<Severity> severity,
     }
 
     Consequence(String key, String topic, Optional<Severity> severity, String before, String now, List<ElementId> subjects) {
-        this(key, topic, severity, before, now, subjects, false);
+        this(key, topic, severity, before, now, subjects, false, Optional.empty());
     }
 
     /// Whether the later design is better in it.
@@ -42,7 +44,7 @@ public record Consequence(String key, String topic, Optional<Severity> severity,
 
     /// A sentence that says it, or where there is something to be said of both designs what it is about.
     public String headline() {
-        return before.isEmpty() ? now : now.isEmpty() ? "No longer: " + before : topic;
+        return before.isEmpty() ? now : now.isEmpty() ? "Resolved: " + before : topic;
     }
 
     /// The worst first, gains last.

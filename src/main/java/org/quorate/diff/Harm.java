@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.quorate.simulate.sweep.SweepResult;
+import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// What a failure does, or of that what another one does not.
@@ -61,7 +62,7 @@ record Harm(boolean quorumLost, Set<String> unfenced, Set<String> lost) {
             texts.add(Names.first(List.copyOf(unfenced), NAMED) + " cannot be fenced");
         }
         if (!lost.isEmpty()) {
-            texts.add("nowhere to run: " + Names.first(List.copyOf(lost), NAMED));
+            texts.add(Names.first(List.copyOf(lost), NAMED) + Count.form(lost.size(), " stays stopped", " stay stopped"));
         }
         return String.join("; ", texts);
     }

@@ -2,14 +2,13 @@ package org.quorate.diff;
 
 import java.util.List;
 
-/// A step on the way from one design to another that no script takes unasked.
+/// A risk during the change from one design to another. A change script is created only if the user accepts it.
 ///
-/// @param what a sentence
-/// @param instead what to do first, a sentence; empty: there is no other way
-/// @param nodes those that are concerned
-public record Hazard(String what, String instead, List<String> nodes) {
-
-    static final String STOP = "The cluster has to be stopped on all nodes: ";
+/// @param what    a sentence
+/// @param instead what to do first, a sentence; empty: there is no alternative
+/// @param nodes   the affected nodes
+/// @param isStop  whether the whole cluster must be stopped
+public record Hazard(String what, String instead, List<String> nodes, boolean isStop) {
 
     public Hazard {
         nodes = List.copyOf(nodes);
@@ -18,10 +17,5 @@ public record Hazard(String what, String instead, List<String> nodes) {
     /// Both sentences.
     public String told() {
         return (what + " " + instead).strip();
-    }
-
-    /// Whether it is that the whole cluster has to be stopped.
-    public boolean isStop() {
-        return what.startsWith(STOP);
     }
 }

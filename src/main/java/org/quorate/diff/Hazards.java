@@ -48,8 +48,8 @@ public final class Hazards {
         List<String> lost =
                 fenceable(old).stream().filter(node -> now.nodes().find(node).isPresent() && !fenceable.contains(node)).toList();
         if (!lost.isEmpty()) {
-            found.add(new Hazard("Nothing can fence %s any more.".formatted(Names.first(lost, 6)),
-                    "Give them a way to be fenced first.", lost));
+            found.add(new Hazard("%s can no longer be fenced.".formatted(Names.first(lost, 6)),
+                    "Configure working fencing first.", lost, false));
         }
     }
 
@@ -59,8 +59,8 @@ public final class Hazards {
         for (ClusterNode node : before.topology().all(ClusterNode.class)
                 .filter(each -> after.topology().named(ClusterNode.class, each.name()).isEmpty()).toList()) {
             if (isQuorate(present, List.of()) && !isQuorate(present, List.of(node.name()))) {
-                found.add(new Hazard("Quorum is lost when %s leaves.".formatted(node.name()), "Let other nodes join first.",
-                        List.of(node.name())));
+                found.add(new Hazard("Quorum is lost when %s is removed.".formatted(node.name()), "Add other nodes first.",
+                        List.of(node.name()), false));
             }
             present = present.withElements(present.elements().without(List.of(node.id())));
         }
@@ -74,11 +74,11 @@ public final class Hazards {
     private void stops(List<ObjectChange> changes) {
         List<String> reasons = new ArrayList<>(ChangeScript.outages(before, after).stream().map(what -> what + ".").toList());
         if (changes.stream().anyMatch(Differences::isOfSbd)) {
-            reasons.addFirst("SBD changes, as the head of the script says.");
+            reasons.addFirst("the SBD configuration changes. The change script lists the steps in its header.");
         }
         for (int i = 0; i < reasons.size(); i++) {
             String order = i == reasons.size() - 1 ? ChangeScript.order(before, after, changes).orElse("") : "";
-            found.add(new Hazard(Hazard.STOP + reasons.get(i), order, List.of()));
+            found.add(new Hazard("The cluster must be stopped on all nodes: " + reasons.get(i), order, List.of(), true));
         }
     }
 }

@@ -23,7 +23,7 @@ import org.quorate.text.Names;
 /// @param renamed  new names of nodes, by their old ones
 record Outcomes(Failures before, Failures after, Set<String> services, Map<String, String> renamed) {
 
-    private static final String FINE = "nothing stays stopped";
+    private static final String FINE = "no service stays stopped";
     private static final int NAMED = 3;
 
     static Outcomes of(Failures before, Failures after) {
@@ -40,7 +40,7 @@ record Outcomes(Failures before, Failures after, Set<String> services, Map<Strin
 
         Consequence consequence(String key, String topic, List<ElementId> subjects) {
             return new Consequence(key, topic, isWorse ? Optional.of(Severity.WARNING) : Optional.empty(), text(old), text(now), subjects,
-                    !old.unfenced().isEmpty());
+                    !old.unfenced().isEmpty(), Optional.empty());
         }
 
         /// It is no gain that a new service is lost in the place of an old one.
@@ -111,7 +111,7 @@ record Outcomes(Failures before, Failures after, Set<String> services, Map<Strin
             List<Pair> pairs = entry.getValue();
             return Objects.requireNonNull(outcomes.get(entry.getKey())).consequence(entry.getKey(),
                     "If " + Names.first(pairs.stream().map(pair -> pair.one() + " + " + pair.other()).toList(), NAMED) + " fail"
-                            + (mixed.contains(entry.getKey()) ? " (told of the first pair)" : ""),
+                            + (mixed.contains(entry.getKey()) ? " (results for the first pair)" : ""),
                     pairs.stream().flatMap(pair -> Stream.of(pair.one(), pair.other())).map(after::element).distinct().toList());
         }).toList();
     }

@@ -27,7 +27,7 @@ public final class Restoration {
 
     /// Nothing refers to what is not there afterwards.
     public static Edit of(List<ObjectChange> changes, Design before) {
-        return Edit.of("Take back " + Names.listed(changes.stream().map(ObjectChange::title).toList(), 3), after -> {
+        return Edit.of("Revert " + Names.listed(changes.stream().map(ObjectChange::title).toList(), 3), after -> {
             Design design = after;
             for (ObjectChange change : changes) {
                 design = alone(change, before, design);

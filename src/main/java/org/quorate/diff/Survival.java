@@ -10,7 +10,7 @@ import org.quorate.text.Names;
 
 /// Which single failures do one kind of harm, in each of two designs.
 ///
-/// @param what   they do: `takes quorum`, `stops web or db`
+/// @param what   they do: `causes loss of quorum`, `stops web or db`
 /// @param before how many did so in the earlier design; where these are few, their names
 /// @param now    the same of the later one
 /// @param trend  more than 0: worse than before; less: better
@@ -42,7 +42,7 @@ public record Survival(String what, String before, String now, int trend) {
         }
 
         private static String said(List<String> names, int subjects) {
-            return names.isEmpty() ? "nothing" : subjects > 1 ? names.size() + " each"
+            return names.isEmpty() ? "none" : subjects > 1 ? names.size() + " each"
                     : names.size() <= NAMED ? Names.listed(names) : String.valueOf(names.size());
         }
     }
@@ -53,7 +53,7 @@ public record Survival(String what, String before, String now, int trend) {
         Map<String, Harm> before = outcomes.before().singles(_ -> true);
         Map<String, Harm> now = outcomes.after().singles(_ -> true);
         Both quorum = Both.of(before, now, Harm::quorumLost);
-        rows.add(quorum.survival("takes quorum", 1));
+        rows.add(quorum.survival("causes loss of quorum", 1));
         Both fencing = Both.of(before, now, harm -> !harm.unfenced().isEmpty());
         if (!fencing.isNone()) {
             rows.add(fencing.survival("leaves a node that cannot be fenced", 1));

@@ -21,11 +21,14 @@ import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.quorum.QuorumTable;
+import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.text.Ranges;
 
 /// What can be said against one design, each with a key by which it is found again in another one: findings, nodes that cannot be fenced,
 /// and how many nodes may fail; and what failures do to it.
 final class Verdicts {
+
+    private static final String START = "start";
 
     private final Map<String, Verdict> all = new LinkedHashMap<>();
     private final Facts facts;
@@ -39,16 +42,7 @@ final class Verdicts {
     private final Rules rules;
 
     /// @param weight how much it counts against the design, for those that have a degree; else 1
-    /// @param fault  equal for verdicts that differ only in their numbers
-    private record Verdict(String topic, Severity severity, String text, int weight, List<ElementId> subjects, String fault) {
-
-        Verdict(String topic, Severity severity, String text, int weight, List<ElementId> subjects) {
-            this(topic, severity, text, weight, subjects, topic);
-        }
-
-        boolean isButForNumbers(Verdict other) {
-            return fault.equals(other.fault) && severity == other.severity;
-        }
+    private record Verdict(String topic, Severity severity, String text, int weight, List<ElementId> subjects) {
     }
 
     private Verdicts(Design design, Facts facts, Checker checker, Scope scope) {
@@ -57,6 +51,9 @@ final class Verdicts {
         rules = checker.rules();
         QuorumTable quorum = QuorumTable.of(facts);
         facts.fencingMatrix().rows().stream().filter(row -> !row.verdict().isPossible()).forEach(this::unfenced);
+        VoteRules.of(facts).refusal()
+                .ifPresent(reason -> all.put(START,
+                        new Verdict("Cluster start", Severity.ERROR, "No node comes online. " + reason + ".", 1, List.of())));
         all.put("quorum", new Verdict("Quorum", Severity.WARNING, quorum.allowance(), -quorum.tolerated().orElse(-1), List.of()));
         CheckResult found = checker.check(design, facts,
                 id -> scope.rules().test(id) || checker.rules().check(id).filter(rule -> !rule.suppresses().isEmpty()).isPresent());
@@ -65,7 +62,7 @@ final class Verdicts {
             points(finding.rule(), finding.subjects()).forEach(points::add);
             findings.putIfAbsent(key(finding), finding);
             all.putIfAbsent(key(finding),
-                    new Verdict(finding.rule(), finding.severity(), finding.message(), 1, finding.subjects(), finding.topic()));
+                    new Verdict(finding.rule(), finding.severity(), finding.message(), 1, finding.subjects()));
         });
         found.muted().stream().map(CheckResult.Muted::finding).forEach(finding -> {
             points(finding.rule(), finding.subjects()).forEach(points::add);
@@ -73,8 +70,9 @@ final class Verdicts {
         });
     }
 
+    /// Findings of one rule about the same objects count as one, so that a change of their case is neither a gain nor a loss.
     private static String key(Finding finding) {
-        return finding.rule() + " " + finding.subjects() + (finding.subjects().isEmpty() ? finding.message() : "");
+        return finding.subjects().isEmpty() ? finding.id().toString() : finding.rule() + " " + finding.subjects();
     }
 
     private static Stream<String> points(String rule, List<ElementId> subjects) {
@@ -115,9 +113,15 @@ final class Verdicts {
                 keys.remove(key);
             }
         });
+        // failures have no impact to compare in a cluster that does not start
+        boolean bothStart = !keys.contains(START);
+        if (!bothStart) {
+            keys.remove("quorum");
+        }
         // without fencing all seems to go on, at the risk of the data: that is not the better outcome
         boolean isFenced = after.facts.fencing().isEnabled();
-        Stream<Consequence> failures = Stream.of(scope).filter(Scope::simulates).map(_ -> Outcomes.of(before.failures(), after.failures()))
+        Stream<Consequence> failures = Stream.of(scope).filter(each -> bothStart && each.simulates())
+                .map(_ -> Outcomes.of(before.failures(), after.failures()))
                 .flatMap(outcomes -> Stream.concat(outcomes.singles(scope.singles()).stream(), outcomes.pairs(scope.pairs()).stream()))
                 .filter(outcome -> before.facts.fencing().isEnabled() == isFenced || outcome.isGain() == isFenced);
         return Stream.of(keys.stream().flatMap(key -> consequence(key, before, after).stream()), failures, loosened(before, after, true),
@@ -134,11 +138,11 @@ final class Verdicts {
                 .filter(each -> holding.facts.resources().topLevel().anyMatch(held -> held.name().equals(each.name())
                         && holding.facts.locations().allowed(held).size() > 1))
                 .toList();
-        String held = "held by a constraint or a stickiness";
-        String drifts = "without resource-stickiness: may be moved to even out the load, even when only a fence device fails";
+        String held = "kept in place by a constraint or resource-stickiness";
+        String drifts = "no resource-stickiness, so Pacemaker may move it to balance the load, even if only a fence device fails";
         return loose.isEmpty() ? Stream.empty()
                 : Stream.of(new Consequence("drift " + isWorse,
-                        "Needless moves of " + Ranges.of(loose.stream().map(Resource::name).toList()),
+                        "Unnecessary moves of " + Ranges.of(loose.stream().map(Resource::name).toList()),
                         isWorse ? Optional.of(Severity.WARNING) : Optional.empty(), isWorse ? held : drifts, isWorse ? drifts : held,
                         loose.stream().map(Resource::id).toList()));
     }
@@ -153,31 +157,27 @@ final class Verdicts {
         if (old == null && before.accepted.contains(key) || now == null && after.accepted.contains(key)) {
             return Optional.empty();
         }
-        if (old == null && now != null && before.has(now, after) || now == null && old != null && after.has(old, before)) {
+        if (old == null && now != null && before.has(now) || now == null && old != null && after.has(old)) {
             return Optional.empty();
         }
         Verdict said = now == null ? java.util.Objects.requireNonNull(old) : now;
         int change = (now == null ? 0 : now.weight()) - (old == null ? 0 : old.weight());
         boolean worse = change > 0 || change == 0 && now != null && old != null && now.severity().compareTo(old.severity()) < 0;
         return Optional.of(new Consequence(key, said.topic(), worse ? Optional.of(said.severity()) : Optional.empty(),
-                text(old, key) + (now == null ? after.remainder(said) : ""), text(now, key), said.subjects()));
+                text(old, key) + (now == null ? after.remainder(said) : ""), text(now, key), said.subjects(), false,
+                Optional.ofNullable(before.findings.get(key)).map(Finding::id)));
     }
 
     /// Of a finding that is gone, the objects of which its rule still speaks.
     private String remainder(Verdict gone) {
         List<String> names = gone.subjects().stream().filter(id -> points(gone.topic(), List.of(id)).allMatch(points::contains))
                 .flatMap(id -> facts.topology().elements().find(id).stream()).map(Element::name).toList();
-        return names.isEmpty() ? "" : " The rule still finds something at %s.".formatted(Ranges.of(names));
+        return names.isEmpty() ? "" : " The rule still reports %s.".formatted(Ranges.of(names));
     }
 
-    /// Whether a rule speaks here of the same objects, perhaps in other company; or says the same of the cluster, with other numbers.
-    ///
-    /// @param other whose verdict it is
-    private boolean has(Verdict verdict, Verdicts other) {
-        if (verdict.subjects().isEmpty()) {
-            return all.values().stream().anyMatch(own -> !other.all.containsValue(own) && own.isButForNumbers(verdict));
-        }
-        return points(verdict.topic(), verdict.subjects()).allMatch(points::contains);
+    /// Whether a rule speaks here of the same objects, perhaps in other company.
+    private boolean has(Verdict verdict) {
+        return !verdict.subjects().isEmpty() && points(verdict.topic(), verdict.subjects()).allMatch(points::contains);
     }
 
     /// whether a node that a key speaks of is not there at all, so that nothing is lost or won
@@ -186,6 +186,6 @@ final class Verdicts {
     }
 
     private static String text(@org.jspecify.annotations.Nullable Verdict verdict, String key) {
-        return verdict != null ? verdict.text() : key.startsWith("fencing ") ? "there is a way" : "";
+        return verdict != null ? verdict.text() : key.startsWith("fencing ") ? "can be fenced" : "";
     }
 }

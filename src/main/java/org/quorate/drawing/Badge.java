@@ -80,7 +80,8 @@ final class Badge {
         return Math.min(placed.kind() == Kind.HOST ? 14 : 12, placed.bounds().height() / view.unit() - 2);
     }
 
-    static void draw(Map.Entry<Severity, Integer> worst, Pen pen) {
+    /// @param inwards whether the count is on the left, where it covers no neighbour
+    static void draw(Map.Entry<Severity, Integer> worst, boolean inwards, Pen pen) {
         Token color = color(worst.getKey());
         double size = pen.height();
         if (size < pen.px(9)) {
@@ -93,7 +94,8 @@ final class Badge {
         pen.icon(0, 0, size, icon(worst.getKey()), color);
         String count = Integer.toString(worst.getValue());
         if (pen.view().isFull() && size > 16 && worst.getValue() > 1) {
-            pen.block(size - 1, 2, pen.textWidth(count, Font.text(10, Weight.BOLD)) + 5, 14, color, count, 10, Token.HOST);
+            double width = pen.textWidth(count, Font.text(10, Weight.BOLD)) + 5;
+            pen.block(inwards ? 1 - width : size - 1, inwards ? 0 : 2, width, 14, color, count, 10, Token.HOST);
         } else if (!pen.view().isFull() && pen.width() > size + 3) {
             pen.text(size + 3, size / 2 + 3.7, count, Font.text(10.5, Weight.BOLD), color, pen.width() + 4);
         }

@@ -182,7 +182,7 @@ final class BarLook implements Look {
             left += 14;
         }
         double x = pen.text(left, 13, pdu.name(), Font.text(10.5, Weight.SEMI_BOLD), Token.INK, pen.right() - 6);
-        List<String> supply = new ArrayList<>(List.of(feed.map(_ -> "feed " + Directory.letter(feed)).orElse("no feed known")));
+        List<String> supply = new ArrayList<>(List.of(feed.map(_ -> "feed " + Directory.letter(feed)).orElse("feed unknown")));
         pdu.amperes().ifPresent(amperes -> supply.add(amperes + " A"));
         pen.parts(x + 8, 13, supply, Font.text(10.5, Weight.REGULAR), Token.MUTED, pen.right() - 6);
     }

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
+import org.quorate.layout.Sizes;
 
 /// Lays out fence devices, and what runs nowhere, as low cells with a name: in as many rows as there is room for.
 ///
@@ -27,13 +28,22 @@ record Cells(Placed parent, List<Placed> children, View view) {
             return List.of();
         }
         if (parent.kind() == Kind.TRAY) {
-            Rect tray = parent.bounds();
-            return flow(new Rect(tray.x(), tray.y() + px(HEADING), tray.width(), tray.height() - px(HEADING)));
+            return tray();
         }
         if (view.level() == Level.OVERVIEW) {
             return children;
         }
         return isBand() ? groups() : flow(parent.bounds());
+    }
+
+    /// The boxes keep their places as long as they are high enough for a name.
+    private List<Placed> tray() {
+        Rect tray = parent.bounds();
+        Rect from = new Rect(tray.x(), tray.y() + Sizes.STRIP_HEADER, tray.width(), tray.height() - Sizes.STRIP_HEADER);
+        double heading = Math.max(Sizes.STRIP_HEADER, px(HEADING));
+        Rect room = new Rect(tray.x(), tray.y() + heading, tray.width(), tray.height() - heading);
+        List<Placed> kept = children.stream().map(child -> Inside.at(child, Inside.moved(child.bounds(), from, room))).toList();
+        return kept.stream().allMatch(child -> child.bounds().height() >= px(Pixels.LINE - 2)) ? kept : flow(room);
     }
 
     private double px(double pixels) {

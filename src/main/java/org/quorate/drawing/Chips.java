@@ -1,7 +1,6 @@
 package org.quorate.drawing;
 
 import java.util.List;
-import java.util.Optional;
 import org.quorate.analysis.FencingMatrix.Cell;
 import org.quorate.analysis.FencingMatrix.Way;
 import org.quorate.analysis.Verdict;
@@ -14,6 +13,12 @@ import org.quorate.text.Names;
 
 /// The chips beside a machine, one for each way to fence it: a sign that says whether it works, and its number among the tries.
 final class Chips {
+
+    private static final Measures LARGE = new Measures(30, 18, 22, 6);
+    private static final Measures MEDIUM = new Measures(22, 14, 16, 3);
+    private static final Measures SMALL = new Measures(11, 11, 12, 1);
+    /// what is free left of a machine that is in no place
+    private static final double MARGIN = 12;
 
     private final TextMeasure measure;
     private final ZoomedArrangement seen;
@@ -32,62 +37,49 @@ final class Chips {
     private record Measures(double width, double height, double step, double gap) {
     }
 
-    /// As large as the gutter has room for; without one as they are at their largest.
-    private Measures measures(Placed machine) {
-        double free = gutter(machine) / view.unit();
-        if (view.isFull()) {
-            return new Measures(30, 18, 22, 6);
+    /// The largest size at which the chips fit between the box on the left and the content of the machine.
+    private Measures measures(Placed machine, int count) {
+        double free = free(machine) / view.unit();
+        double height = machine.bounds().height() / view.unit();
+        if (view.isFull() && free >= LARGE.width + LARGE.gap && count * LARGE.step <= height + LARGE.step) {
+            return LARGE;
         }
-        return free >= (overlay ? 25 : 36) || !isSmall(machine) && view.level() == Level.OVERVIEW ? new Measures(22, 14, 16, 3)
-                : new Measures(11, 11, 12, 1);
+        boolean outside = free >= (overlay ? 25 : 36);
+        boolean astride = view.isFull() && free + inset(machine) > MEDIUM.width;
+        return (outside || astride) && count * MEDIUM.step <= height + (outside ? MEDIUM.step : 0) ? MEDIUM : SMALL;
     }
 
-    private double gutter(Placed machine) {
-        return seen.find(machine.parent()).filter(parent -> parent.kind() == Kind.RACK)
-                .map(rack -> machine.bounds().x() - rack.bounds().x()).orElse(0.0);
+    /// The distance to the next box on the left, or to the edge of the box around the machine.
+    private double free(Placed machine) {
+        Rect box = machine.bounds();
+        double edge = seen.find(machine.parent()).map(parent -> parent.bounds().x()).orElse(box.x() - MARGIN * view.unit());
+        return box.x() - seen.beside(machine).stream().map(Placed::bounds)
+                .filter(other -> other.right() <= box.x() && other.y() < box.bottom() && box.y() < other.bottom()).mapToDouble(Rect::right)
+                .reduce(edge, Math::max);
     }
 
-    private boolean isSmall(Placed machine) {
-        return machine.bounds().height() < 3 * Pixels.LINE * view.unit();
+    /// How far chips may reach into a machine without covering a text or a sign.
+    private double inset(Placed machine) {
+        return view.isFull() && machine.kind() == Kind.HOST ? Sizes.PADDING - 1 : 5;
     }
 
-    private boolean areBeside(Placed machine) {
-        Measures measures = measures(machine);
-        return gutter(machine) >= (measures.width + measures.gap) * view.unit();
+    /// Whether they have room. Those of a VM, or of a host seen from afar, would run into the chips of the next one.
+    boolean areShown(Placed machine, int count) {
+        return machine.kind() == Kind.HOST && view.level().compareTo(Level.NAMES) >= 0
+                || count * SMALL.step * view.unit() <= machine.bounds().height() + view.unit();
     }
 
-    /// Whether they have room: in the gutter, else in the lowest row of a machine that is not too small for it.
-    boolean areShown(Placed machine) {
-        return areBeside(machine) || view.level().compareTo(Level.OVERVIEW) >= 0 && !isSmall(machine);
-    }
-
-    /// Where a chip lies.
+    /// Where a chip lies: left of the machine, or on its left border where the gap is too narrow.
     Rect place(Placed machine, int index, int count) {
-        Measures measures = measures(machine);
+        Measures measures = measures(machine, count);
         double unit = view.unit();
         Rect box = machine.bounds();
-        if (!areBeside(machine)) {
-            return new Rect(box.x() + (8 + index * (measures.width + 4)) * unit, box.bottom() - measures.height * unit,
-                    measures.width * unit, measures.height * unit);
-        }
+        double right = Math.clamp(measures.width + 1 - free(machine) / unit, -measures.gap, inset(machine));
         double top = Math.min((view.isFull() ? Sizes.HOST_HEADER + 6 : Pixels.HOST_HEADER) * unit,
                 (box.height() - (count * measures.step - 4) * unit) / 2);
-        return new Rect(box.x() - (measures.width + measures.gap) * unit, box.y() + Math.max(0, top) + index * measures.step * unit,
+        return new Rect(box.x() + (right - measures.width) * unit, box.y() + Math.max(0, top) + index * measures.step * unit,
                 measures.width * unit,
                 measures.height * unit);
-    }
-
-    /// The lowest row of a machine, emptied for its chips where these have no gutter. The controller stays if they leave it room.
-    Optional<Group> row(Placed machine, int count, boolean hasController) {
-        if (areBeside(machine)) {
-            return Optional.empty();
-        }
-        double height = measures(machine).height + 1;
-        Pen pen = new Pen(view, measure, machine.bounds());
-        double controller = pen.width() - 8 - PortRow.controllerWidth(pen);
-        boolean stays = view.isFull() && hasController && 8 + count * (measures(machine).width + 4) <= controller;
-        pen.fill(5, pen.height() - height - 1, (stays ? controller : pen.width()) - 6, height, Token.HOST);
-        return Optional.of(new Group(machine.id().part("chips"), "fencing", Group.Layer.LABELS, machine.bounds(), pen.shapes()));
     }
 
     Group draw(Placed machine, List<Way> ways, int index) {
@@ -102,7 +94,7 @@ final class Chips {
             sign(kind, Integer.toString(index + 1), new Rect(0, 0, pen.width(), pen.height()), pen);
         }
         String name = "Fencing by " + Names.listed(ways.get(index).cells().stream().map(Cell::device).toList())
-                + (ways.size() > 1 ? ", way " + (index + 1) : "") + " – " + ways.get(index).verdict().text();
+                + ways.get(index).level().map(level -> ", level " + level.index()).orElse("") + " – " + ways.get(index).verdict().text();
         return new Group(machine.id().part(Group.CHIP + (index + 1)), name, Group.Layer.LABELS, place.grown(2), pen.shapes());
     }
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.drawing.LinkEnds.Role;
 import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
@@ -16,7 +17,6 @@ import org.quorate.model.ElementId;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.OrderSetConstraint;
-import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.TicketConstraint;
 
@@ -27,12 +27,14 @@ final class ConstraintLinks {
     private final Directory directory;
     private final ZoomedArrangement seen;
     private final Routes routes;
+    private final LinkEnds ends;
 
     ConstraintLinks(Scene scene, Directory directory, ZoomedArrangement seen, Routes routes) {
         this.scene = scene;
         this.directory = directory;
         this.seen = seen;
         this.routes = routes;
+        this.ends = new LinkEnds(scene);
     }
 
     /// Between what is meant: of tags and templates what they stand for, of sets one line for each dependency that they make.
@@ -49,7 +51,8 @@ final class ConstraintLinks {
     }
 
     private Stream<Link> orders(Constraint constraint, List<OrderConstraint> pairs) {
-        return pairs.stream().filter(pair -> !isImplied(pair, pairs)).flatMap(pair -> link(constraint, pair.first(), pair.then(), LinkKind.ORDER,
+        return pairs.stream().filter(pair -> !isImplied(pair, pairs)).flatMap(pair -> link(constraint,
+                new End(pair.first(), Role.acting(pair.firstAction().orElse("start"))), new End(pair.then(), Role.acting(pair.waitingAction())), LinkKind.ORDER,
                 Link.End.NONE, Link.End.TRIANGLE, word(pair), 0, pair.first() + " before " + pair.then()).stream());
     }
 
@@ -67,18 +70,23 @@ final class ConstraintLinks {
     private Optional<Link> together(Constraint constraint, ColocationConstraint pair) {
         boolean together = pair.weight() >= 0;
         String score = pair.score().map(Score::text).filter(_ -> Math.abs(pair.weight()) < Score.LIMIT).orElse("");
-        return link(constraint, pair.resource(), pair.with(), together ? LinkKind.COLOCATION : LinkKind.APART,
+        return link(constraint, new End(pair.resource(), Role.named(pair.role())), new End(pair.with(), Role.named(pair.withRole())),
+                together ? LinkKind.COLOCATION : LinkKind.APART,
                 together ? Link.End.NONE : Link.End.BAR, together ? Link.End.DIAMOND : Link.End.BAR, score, 1,
                 pair.resource() + (together ? " with " : " apart from ") + pair.with());
     }
 
-    private Optional<Link> link(Constraint constraint, String from, String to, LinkKind kind, Link.End start, Link.End end, String label, int lane, String caption) {
-        Optional<Placed> source = show(from);
-        Optional<Placed> target = show(to);
+    private record End(String resource, Role role) {
+    }
+
+    private Optional<Link> link(Constraint constraint, End from, End to, LinkKind kind, Link.End start, Link.End end, String label, int lane, String caption) {
+        Optional<LinkEnds.Pair> pair = ends.pair(ends.instances(from.resource(), from.role()), ends.instances(to.resource(), to.role()));
+        Optional<Placed> source = pair.flatMap(both -> seen.find(both.from().id()));
+        Optional<Placed> target = pair.flatMap(both -> seen.find(both.to().id()));
         if (source.isEmpty() || target.isEmpty() || source.equals(target)) {
             return Optional.empty();
         }
-        return Optional.of(new Link(id(constraint, from + " " + to), kind, caption, Set.of(BoxId.of(constraint.id()), source.get().id(), target.get().id()), new Statement.Whole(constraint.id()),
+        return Optional.of(new Link(id(constraint, from.resource() + " " + to.resource()), kind, caption, Set.of(BoxId.of(constraint.id()), source.get().id(), target.get().id()), new Statement.Whole(constraint.id()),
                 routes.beside(source.get(), target.get(), lane), start, end, label(source.get(), target.get(), label)));
     }
 
@@ -94,8 +102,11 @@ final class ConstraintLinks {
         return single ? BoxId.of(constraint.id()) : BoxId.of(constraint.id(), part);
     }
 
-    private Optional<Placed> show(String resource) {
-        return scene.facts().resources().find(resource).map(Resource::id).flatMap(seen::show);
+    /// The instance of a resource on a node, else its first one.
+    private Optional<Placed> show(String resource, Role role, Optional<Placed> node) {
+        List<Placed> instances = ends.instances(resource, role).stream().flatMap(instance -> seen.find(instance.id()).stream()).toList();
+        return instances.stream().filter(instance -> node.filter(box -> box.bounds().contains(instance.bounds())).isPresent()).findFirst()
+                .or(() -> instances.stream().findFirst());
     }
 
     /// Drawn where the resource runs elsewhere than on the node it speaks of.
@@ -105,7 +116,7 @@ final class ConstraintLinks {
         }
         Optional<Placed> target = scene.facts().nodes().find(name).map(directory::box).flatMap(seen::show);
         boolean prefers = score.orZero() >= 0;
-        return scene.facts().resources().meant(named).stream().sorted().flatMap(resource -> show(resource).flatMap(source -> target.filter(node -> !node.bounds().contains(source.bounds())).map(node ->
+        return scene.facts().resources().meant(named).stream().sorted().flatMap(resource -> show(resource, Role.named(location.role()), target).flatMap(source -> target.filter(node -> !node.bounds().contains(source.bounds())).map(node ->
                 new Link(id(location, resource), LinkKind.LOCATION, resource + (prefers ? " prefers " : " avoids ") + name,
                         Set.of(BoxId.of(location.id()), source.id(), node.id()), new Statement.Whole(location.id()), routes.beside(source, node, 2),
                         Link.End.NONE, prefers ? Link.End.SQUARE : Link.End.HOLLOW, label(source, node, score.text())))).stream());

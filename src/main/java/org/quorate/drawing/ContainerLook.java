@@ -23,25 +23,26 @@ final class ContainerLook implements Look {
     /// the same at each zoom, and dear to count in a large site
     private final Map<Box, List<String>> tallies = Collections.synchronizedMap(new IdentityHashMap<>());
     private final Directory directory;
+    private final BoxNames names;
 
-    ContainerLook(Scene scene, Directory directory) {
+    ContainerLook(Scene scene, Directory directory, BoxNames names) {
         this.scene = scene;
         this.directory = directory;
+        this.names = names;
     }
 
     @Override
     public void draw(Placed placed, Pen pen) {
         boolean site = placed.kind() == Kind.SITE;
         pen.ground(site ? Token.SITE : Token.RACK, site ? Token.SITE_LINE : Token.RACK_LINE);
-        String name = scene.topology().find(placed.id().element().orElseThrow()).orElseThrow().name();
         if (pen.view().isFull()) {
-            heading(placed, name, pen);
+            heading(placed, pen);
         } else {
-            tile(placed, name, pen);
+            tile(placed, names.of(placed), pen);
         }
     }
 
-    private void heading(Placed placed, String name, Pen pen) {
+    private void heading(Placed placed, Pen pen) {
         boolean folded = placed.box().folded();
         pen.icon(6, 6, 16, folded ? Icon.FOLDED : Icon.UNFOLDED, Token.MUTED);
         pen.icon(24, 6, 16, icon(placed), Token.MUTED);
@@ -50,7 +51,7 @@ final class ContainerLook implements Look {
             right = votes(placed.box(), pen);
             pen.parts(12, Sizes.HEADER + 13, tally(placed.box()), Font.text(11, Weight.REGULAR), Token.MUTED, pen.width() - 8);
         }
-        double x = pen.text(46, 18.5, name, Font.text(12.5, Weight.SEMI_BOLD), Token.INK, right);
+        double x = names.write(placed, 46, 18.5, Font.text(12.5, Weight.SEMI_BOLD), right, pen);
         if (!folded) {
             List<String> parts = new ArrayList<>(placed.kind() == Kind.SITE ? List.of(Term.SITE.one()) : List.of());
             parts.addAll(places(placed.box()));
@@ -73,16 +74,19 @@ final class ContainerLook implements Look {
         double baseline = Math.min(free, 21) / 2 + 3.8;
         double right = pen.right() - 6;
         Font font = Font.text(free < 15 || pen.view().level() == Level.MAP ? 10 : 11.5, Weight.SEMI_BOLD);
-        double left = 5;
-        if (pen.view().level().compareTo(Level.NAMES) >= 0 && 34 + pen.textWidth(name, font) <= right) {
+        // The gutter of a rack stays free for the lines of networks.
+        double gutter = placed.kind() == Kind.RACK && !inside.isEmpty() && pen.view().level() != Level.MAP ? Sizes.GUTTER / unit : 0;
+        double left = Math.max(5, gutter);
+        if (pen.view().level().compareTo(Level.NAMES) >= 0 && Math.max(34, gutter + 18) + pen.textWidth(name, font) <= right) {
             boolean folds = pen.view().level() == Level.OVERVIEW;
             if (folds) {
                 pen.icon(1, baseline - 11, 14, placed.box().folded() ? Icon.FOLDED : Icon.UNFOLDED, Token.MUTED);
             }
-            pen.icon(folds ? 15 : 6, baseline - 11, 14, icon(placed), Token.MUTED);
-            left = folds ? 33 : 24;
+            double icon = Math.max(gutter, folds ? 15 : 6);
+            pen.icon(icon, baseline - 11, 14, icon(placed), Token.MUTED);
+            left = icon + 18;
         }
-        double x = pen.text(left, baseline, name, font, Token.INK, right);
+        double x = names.write(placed, left, baseline, font, right, pen);
         List<String> tally = tally(placed.box());
         if (pen.view().level().compareTo(Level.NAMES) >= 0) {
             pen.parts(x + 8, baseline, tally, Font.text(10, Weight.REGULAR), Token.MUTED, right);

@@ -156,6 +156,17 @@ final class Directory {
         return Optional.of(rings.indexOf(network)).filter(ring -> ring >= 0);
     }
 
+    /// The kind of the lines of a network.
+    LinkKind kind(ElementId network) {
+        return switch (ring(network).isPresent() ? Network.Purpose.CLUSTER
+                : topology.find(network, Network.class).map(Network::purpose).orElse(Network.Purpose.SERVICE)) {
+            case CLUSTER -> rings.indexOf(network) == 0 ? LinkKind.RING_0 : LinkKind.RING_1;
+            case MANAGEMENT -> LinkKind.MANAGEMENT;
+            case STORAGE -> LinkKind.STORAGE;
+            case SERVICE -> LinkKind.SERVICE_NETWORK;
+        };
+    }
+
     ElementId ringNetwork(int ring) {
         return rings.get(ring);
     }

@@ -26,6 +26,7 @@ public final class Drawing {
     private final Scene scene;
     private final TextMeasure measure;
     private final Captions captions;
+    private final BoxNames names;
     private final HostLook hosts;
     private final MachineLook machines;
     private final ServiceLook services;
@@ -63,14 +64,15 @@ public final class Drawing {
         this.lights = lights;
         this.traces = traces;
         captions = new Captions(scene, directory);
-        hosts = new HostLook(scene, directory, prospect.now().moves());
-        machines = new MachineLook(scene, directory);
-        services = new ServiceLook(scene, directory);
-        containers = new ContainerLook(scene, directory);
+        names = new BoxNames(scene, directory);
+        Crowns crowns = new Crowns(scene, prospect.now());
+        hosts = new HostLook(scene, directory, names, prospect.now().moves());
+        machines = new MachineLook(scene, directory, names, crowns);
+        services = new ServiceLook(scene, directory, names, crowns);
+        containers = new ContainerLook(scene, directory, names);
         bars = new BarLook(scene, directory);
-        DeviceNames names = new DeviceNames(scene);
         equipment = new EquipmentLook(scene, names);
-        strips = new StripLook(scene, names);
+        strips = new StripLook(scene);
         notes = new NoteLook(scene);
         links = new Links(scene, directory, measure);
         linkLook = new LinkLook(measure);
@@ -157,6 +159,24 @@ public final class Drawing {
         return lights.on(traces.framed(placed, prospect.isUndisturbed() ? group : standing.of(placed, group, view), view), placed.bounds());
     }
 
+    /// The name of a box, then the texts that it has at 100 % but not at this zoom. Empty if the zoom hides nothing.
+    public List<String> hiddenTexts(Placed placed, View view) {
+        if (placed.kind() == Box.Kind.NOTE) {
+            return List.of();
+        }
+        String name = names.of(placed);
+        List<String> shown = texts(placed, view).toList();
+        List<String> all = Stream.concat(Stream.of(name), scene.arrangement().find(placed.id()).stream().flatMap(full -> texts(full, View.at(1))))
+                .filter(text -> !text.contains(Abbreviations.ELLIPSIS) && !text.startsWith(":") && !text.matches("\\d*")).distinct().toList();
+        return shown.containsAll(all) ? List.of() : all.stream().filter(text -> text.equals(name) || !shown.contains(text)).toList();
+    }
+
+    /// Without the centred letters and numbers of signs.
+    private Stream<String> texts(Placed placed, View view) {
+        return group(placed, view).shapes().stream()
+                .flatMap(shape -> shape instanceof Shape.Text text && text.anchor() != Shape.Anchor.MIDDLE ? Stream.of(text.text()) : Stream.empty());
+    }
+
     private Optional<Look> look(Box.Kind kind) {
         return switch (kind) {
             case ROOT -> Optional.empty();
@@ -185,8 +205,8 @@ public final class Drawing {
         return worst(placed, view).map(worst -> {
             Rect square = Badge.square(placed, view, worst.getValue(), inset(placed, view));
             Pen pen = new Pen(view, measure, square);
-            Badge.draw(worst, pen);
-            return new Group(placed.id().part("findings"), worst.getKey().counted(worst.getValue()), Group.Layer.MARKS, square.grown(OUTREACH + 10), pen.shapes());
+            Badge.draw(worst, placed.kind() == Box.Kind.VM, pen);
+            return new Group(placed.id().part("findings"), worst.getKey().counted(worst.getValue()), Group.Layer.MARKS, square.grown(OUTREACH + 20), pen.shapes());
         });
     }
 

@@ -53,7 +53,7 @@ final class EquipmentLinks {
     Stream<Link> management() {
         return hosts().flatMap(placed -> scene.topology().find(placed.id().element(), Host.class).flatMap(Host::controller)
                 .flatMap(ManagementController::port).map(Port::network).flatMap(seen::show).stream()
-                .map(bar -> new Link(placed.id().part("management"), LinkKind.MANAGEMENT, "management controller", Set.of(placed.id(), bar.id()),
+                .map(bar -> new Link(placed.id().part("management"), LinkKind.MANAGEMENT, "BMC", Set.of(placed.id(), bar.id()),
                         new Statement.Controller(placed.id().element().orElseThrow()),
                         routes.down(placed, placed.bounds().x() + Ports.controllerX(placed.bounds().width()), bar.bounds(), 2),
                         Link.End.NONE, Link.End.NONE, "")));

@@ -16,10 +16,14 @@ import org.quorate.model.SharedStorage.Lun;
 /// Shared storage, quorum device, fence devices.
 final class EquipmentLook implements Look {
 
-    private final Scene scene;
-    private final DeviceNames names;
+    /// widths in a fence device seen from farther away, in pixels
+    private static final double SHIELD = 11;
+    private static final double LEAST_NAME = 48;
 
-    EquipmentLook(Scene scene, DeviceNames names) {
+    private final Scene scene;
+    private final BoxNames names;
+
+    EquipmentLook(Scene scene, BoxNames names) {
         this.scene = scene;
         this.names = names;
     }
@@ -27,8 +31,8 @@ final class EquipmentLook implements Look {
     @Override
     public void draw(Placed placed, Pen pen) {
         switch (scene.topology().find(placed.id().element().orElseThrow()).orElseThrow()) {
-            case SharedStorage storage -> storage(storage, pen);
-            case QuorumDevice device -> quorumDevice(device, pen);
+            case SharedStorage storage -> storage(placed, storage, pen);
+            case QuorumDevice device -> quorumDevice(placed, device, pen);
             case Primitive device -> fenceDevice(placed, device, pen);
             case Element _ -> { }
         }
@@ -37,22 +41,24 @@ final class EquipmentLook implements Look {
     /// Ground, bar, icon and name, as far as the level shows them.
     ///
     /// @return whether there is room for more
-    private static boolean heading(Token ground, Token kind, Icon icon, double iconY, String name, double right, Pen pen) {
+    private boolean heading(Token ground, Token kind, Icon icon, double iconY, Placed placed, double right, Pen pen) {
         pen.ground(ground, kind);
         pen.bar(pen.view().isFull() ? 4 : 3, kind);
         if (pen.view().isFull()) {
             pen.icon(14, iconY, 20, icon, kind);
-            pen.text(42, 21, name, Font.text(13.5, Weight.SEMI_BOLD), Token.INK, right);
+            names.write(placed, 42, 21, Font.text(13.5, Weight.SEMI_BOLD), right, pen);
         } else if (pen.view().level() != Level.MAP && pen.height() >= Pixels.LINE - 2) {
             double middle = Math.min(pen.height() / 2, 12);
             double left = 8;
+            String name = names.of(placed);
             Font font = Font.text(pen.view().level() == Level.SQUARES ? 10 : 11.5, Weight.SEMI_BOLD);
             if (29 + pen.textWidth(name, font) <= pen.right() - 4 && pen.height() >= 18) {
                 pen.icon(8, middle - 7.5, 15, icon, kind);
                 left = 29;
             }
-            if (pen.text(left, middle + 4, name, font, Token.INK, pen.right() - 4) == left
-                    && pen.whole(6, middle + 4, name, Font.text(10, Weight.SEMI_BOLD), Token.INK, pen.right() - 2) == 6) {
+            if (pen.whole(left, middle + 4, name, font, Token.INK, pen.right() - 4) == left
+                    && pen.whole(6, middle + 4, name, Font.text(10, Weight.SEMI_BOLD), Token.INK, pen.right() - 2) == 6
+                    && (pen.width() < 60 || names.write(placed, 6, middle + 4, Font.text(10, Weight.SEMI_BOLD), pen.right() - 2, pen) == 6)) {
                 pen.icon(Math.max(4, pen.width() / 2 - 6), middle - 6, 12, icon, kind);
             }
         }
@@ -66,8 +72,8 @@ final class EquipmentLook implements Look {
         }
     }
 
-    private void storage(SharedStorage storage, Pen pen) {
-        if (!heading(Token.HOST, Token.STORAGE_K, Icon.STORAGE, 10, storage.name(), pen.width() - 8, pen)) {
+    private void storage(Placed placed, SharedStorage storage, Pen pen) {
+        if (!heading(Token.HOST, Token.STORAGE_K, Icon.STORAGE, 10, placed, pen.width() - 8, pen)) {
             second("shared storage", pen);
             return;
         }
@@ -106,14 +112,14 @@ final class EquipmentLook implements Look {
     private String users(Lun lun) {
         return switch (lun.users().size()) {
             case 0 -> "all nodes";
-            case 1 -> scene.topology().find(lun.users().getFirst()).map(Element::name).orElse("1 machine");
-            default -> lun.users().size() + " machines";
+            case 1 -> scene.topology().find(lun.users().getFirst()).map(Element::name).orElse("1 host");
+            default -> lun.users().size() + " hosts";
         };
     }
 
-    private void quorumDevice(QuorumDevice device, Pen pen) {
+    private void quorumDevice(Placed placed, QuorumDevice device, Pen pen) {
         double right = pen.width() - 30;
-        if (!heading(Token.SERVICE, Token.QDEVICE, Icon.QUORUM_DEVICE, 12, device.name(), right - 4, pen)) {
+        if (!heading(Token.SERVICE, Token.QDEVICE, Icon.QUORUM_DEVICE, 12, placed, right - 4, pen)) {
             second("quorum device", pen);
             return;
         }
@@ -131,18 +137,25 @@ final class EquipmentLook implements Look {
             if (wide) {
                 pen.icon(11, 6, 16, Icon.FENCE_DEVICE, Token.FENCE);
             }
-            pen.text(left, 18, device.name(), Font.text(11.5, Weight.SEMI_BOLD), Token.INK, pen.width() - 4);
+            names.write(placed, left, 18, Font.text(11.5, Weight.SEMI_BOLD), pen.width() - 4, pen);
             boolean stopped = device.meta("target-role").filter("Stopped"::equalsIgnoreCase).isPresent();
             pen.whole(left, 33, stopped ? "disabled" : device.agent().type(), Font.text(10, Weight.REGULAR), Token.MUTED, pen.right() - 4);
         } else if (pen.height() >= Pixels.LINE - 2) {
-            String name = names.shortened(placed, device.name());
-            Font font = Font.text(10, Weight.MEDIUM);
-            double left = Math.max(7, pen.left() + 2);
-            double baseline = pen.height() / 2 + 3.7;
-            if (pen.text(left, baseline, name, font, Token.INK, pen.right() - 2) == left && pen.left() > 0 && name.length() > 3) {
-                // beside a sign, its end still tells it from its neighbours
-                pen.whole(left, baseline, "…" + name.substring(name.length() - 3), font, Token.INK, pen.right() - 2);
-            }
+            fenceCell(placed, pen);
         }
+    }
+
+    /// The whole name if it fits. Else the shield goes before an abbreviation, which may look like the name of the device's node.
+    private void fenceCell(Placed placed, Pen pen) {
+        Font font = Font.text(10, Weight.MEDIUM);
+        double left = Math.max(6, pen.left() + 2);
+        double right = pen.right() - 3.05;
+        double width = pen.textWidth(names.of(placed), font);
+        boolean roomy = right - left >= SHIELD + LEAST_NAME;
+        if (left + SHIELD + width <= right || left + width > right && roomy || names.fitted(placed, font, right - left, pen).isEmpty()) {
+            pen.icon(left - 1, pen.height() / 2 - 5.5, 11, Icon.FENCE_DEVICE, Token.FENCE);
+            left += SHIELD;
+        }
+        names.write(placed, left, pen.height() / 2 + 3.7, font, right, pen);
     }
 }

@@ -17,7 +17,6 @@ import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.Host;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -105,7 +104,7 @@ final class FenceLinks {
                     List<Point> route = Stream.of(new Point(start, place.bounds().bottom()), new Point(start, above), new Point(x, above),
                             new Point(x, end.bounds().y())).distinct().toList();
                     Set<BoxId> ends = wires.stream().flatMap(wire -> ends(wire).stream()).collect(Collectors.toSet());
-                    String caption = Count.of(wires.size(), "way", "ways") + " to fence what is inside";
+                    String caption = Count.of(wires.size(), "fencing connection") + " to the nodes inside";
                     return new Link(place.id().part("fenced"), LinkKind.FENCING, caption, ends,
                             new Statement.Consequence(place.id().element()), route, Link.End.BAR, Link.End.SQUARE,
                             Integer.toString(wires.size()));
@@ -196,9 +195,21 @@ final class FenceLinks {
         double corridor = below + (count - number) * step;
         boolean above = wire.end.bounds().bottom() < corridor;
         double end = above ? wire.end.bounds().bottom() : wire.end.bounds().y();
-        return Stream.of(new Point(wire.chip.x(), wire.chip.centerY()), new Point(lane, wire.chip.centerY()), new Point(lane, corridor),
+        Optional<Double> gap = gap(wire, lane, seen, view);
+        return Stream.of(new Point(gap.orElse(wire.chip.x()), wire.chip.centerY()), new Point(gap.orElse(lane), wire.chip.centerY()),
+                new Point(gap.orElse(lane), corridor),
                 new Point(entry.x, corridor), new Point(entry.x, end)).map(point -> new Point(Math.floor(point.x()), Math.floor(point.y())))
                 .distinct().toList();
+    }
+
+    /// A lane straight down from the chip, where the way to the gutter would lead behind another host and seem to come from that one.
+    private static Optional<Double> gap(Wire wire, double lane, ZoomedArrangement seen, View view) {
+        List<Rect> hosts = seen.beside(wire.machine).stream().filter(other -> other.kind() == Kind.HOST).map(Placed::bounds).toList();
+        double y = wire.chip.centerY();
+        double x = wire.chip.x() + Math.min(3 * wire.level - 1, 8) * view.unit();
+        boolean isBlocked = hosts.stream().anyMatch(host -> host.right() > lane && host.right() < x && host.bottom() > y);
+        return Optional.of(x)
+                .filter(_ -> isBlocked && hosts.stream().noneMatch(host -> host.x() <= x && x <= host.right() && host.bottom() > y));
     }
 
     /// Straight down where nothing is in the way, else between what stands above the end.
@@ -226,13 +237,9 @@ final class FenceLinks {
         Chips chips = new Chips(measure, seen, view, wanted.isEmpty());
         return view.level() == Level.MAP ? Stream.empty() : rows().flatMap(row -> machine(row, seen).stream()
                 .filter(machine -> !machine.isClosed() && (machine.kind() == Kind.HOST || machine.kind() == Kind.VM)
-                        && chips.areShown(machine))
+                        && chips.areShown(machine, row.ways().size()))
                 .filter(machine -> wanted.map(boxes -> boxes.contains(machine.id())).orElse(true))
-                .flatMap(machine -> Stream.concat(chips.row(machine, row.ways().size(), hasController(machine)).stream(),
-                        Stream.iterate(0, i -> i < row.ways().size(), i -> i + 1).map(i -> chips.draw(machine, row.ways(), i)))));
-    }
-
-    private boolean hasController(Placed machine) {
-        return scene.topology().find(machine.id().element(), Host.class).flatMap(Host::controller).isPresent();
+                .flatMap(
+                        machine -> Stream.iterate(0, i -> i < row.ways().size(), i -> i + 1).map(i -> chips.draw(machine, row.ways(), i))));
     }
 }

@@ -16,14 +16,16 @@ final class HostLook implements Look {
 
     private final Scene scene;
     private final Directory directory;
+    private final BoxNames names;
     private final PortRow portRow;
     private final HostTile tile;
 
-    HostLook(Scene scene, Directory directory, List<Standings.Move> moves) {
+    HostLook(Scene scene, Directory directory, BoxNames names, List<Standings.Move> moves) {
         this.scene = scene;
         this.directory = directory;
+        this.names = names;
         this.portRow = new PortRow(scene, directory, moves);
-        this.tile = new HostTile(scene, directory);
+        this.tile = new HostTile(scene, directory, names);
     }
 
     @Override
@@ -36,7 +38,7 @@ final class HostLook implements Look {
         if (pen.view().isFull()) {
             full(placed, id, kind, node, pen);
         } else {
-            tile.draw(placed, name(id), kind, node, pen);
+            tile.draw(placed, kind, node, pen);
         }
     }
 
@@ -60,7 +62,7 @@ final class HostLook implements Look {
         pen.icon(13, 9, 22, remote ? Icon.REMOTE_HOST : Icon.HOST, kind);
         double right = votes(node, pen) - 6;
         right = tag(node, right, pen);
-        pen.text(43, 20, name(id), Font.text(13.5, Weight.SEMI_BOLD), Token.INK, right);
+        names.write(placed, 43, 20, Font.text(13.5, Weight.SEMI_BOLD), right, pen);
         // below the marks, also where it is larger to be read
         double second = 34 + Math.max(0, pen.view().text(10.5) - 10.5) / 2;
         pen.parts(43, second, second(id), Font.text(10.5, Weight.REGULAR), Token.MUTED, pen.width() - 6);
@@ -72,7 +74,7 @@ final class HostLook implements Look {
         directory.rings(id).forEach(ring -> port(ring, pen));
     }
 
-    /// Vote block and the mark of what may become the DC, or the 0 of a remote node.
+    /// Vote block, or the 0 of a remote node.
     ///
     /// @return where they begin
     private double votes(Optional<Node> node, Pen pen) {
@@ -85,16 +87,7 @@ final class HostLook implements Look {
             return right + 2;
         }
         pen.block(right, 6, 18, 18, Token.MEMBER, votes(node.get()), 11, Token.HOST);
-        return mayLead(right - 6, 6, pen);
-    }
-
-    /// The mark of what may become the DC.
-    ///
-    /// @return where it begins
-    static double mayLead(double right, double top, Pen pen) {
-        double width = Math.max(28, Math.ceil(pen.textWidth("DC?", Font.text(10, Weight.BOLD)) + pen.px(7)));
-        pen.outlined(right - width, top, width, 18, Token.MEMBER, "DC?", 10, Token.MEMBER);
-        return right - width;
+        return right;
     }
 
     private String votes(Node node) {
@@ -113,11 +106,6 @@ final class HostLook implements Look {
         pen.frame(right - width, 8, width, 16, Token.WARNING, 1);
         pen.textMiddle(right - width / 2, 19.6, word.get(), font, Token.WARNING);
         return right - width - 6;
-    }
-
-    /// The node's name where the host is one, since that is what the cluster says.
-    private String name(ElementId id) {
-        return directory.node(id).map(Node::name).orElseGet(() -> scene.topology().find(id).orElseThrow().name());
     }
 
     private List<String> second(ElementId id) {

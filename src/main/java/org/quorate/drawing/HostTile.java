@@ -6,7 +6,6 @@ import org.quorate.analysis.Node;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Placed;
-import org.quorate.model.Element;
 import org.quorate.model.Host;
 import org.quorate.model.PowerSupply;
 
@@ -17,13 +16,15 @@ final class HostTile {
 
     private final Scene scene;
     private final Directory directory;
+    private final BoxNames names;
 
-    HostTile(Scene scene, Directory directory) {
+    HostTile(Scene scene, Directory directory, BoxNames names) {
         this.scene = scene;
         this.directory = directory;
+        this.names = names;
     }
 
-    void draw(Placed placed, String name, Token kind, Optional<Node> node, Pen pen) {
+    void draw(Placed placed, Token kind, Optional<Node> node, Pen pen) {
         if (pen.view().level() == Level.MAP) {
             line(placed, kind, pen);
             return;
@@ -32,14 +33,16 @@ final class HostTile {
         double right = pen.right() - vote(placed, node, pen.view()) - 4;
         vote(placed, node, kind, pen);
         double left = 8;
+        String name = names.of(placed);
         if (pen.view().level() != Level.SQUARES && 26 + pen.textWidth(name, Font.text(11.5, Weight.SEMI_BOLD)) <= right) {
             pen.icon(left, 4, 14, kind == Token.REMOTE ? Icon.REMOTE_HOST : Icon.HOST, kind);
             left = 26;
         }
-        if (pen.text(left, 15.5, name, Font.text(pen.view().level() == Level.SQUARES ? 10.5 : 11.5, Weight.SEMI_BOLD), Token.INK, right)
-                == 8
-                && (pen.view().level() == Level.SQUARES
-                        || pen.whole(6, 15.5, name, Font.text(10, Weight.SEMI_BOLD), Token.INK, right + 4) == 6)) {
+        boolean far = pen.view().level() == Level.SQUARES;
+        Font font = Font.text(far ? 10.5 : 11.5, Weight.SEMI_BOLD);
+        if (pen.whole(left, 15.5, name, font, Token.INK, right) == left
+                && (far || pen.whole(6, 15.5, name, Font.text(10, Weight.SEMI_BOLD), Token.INK, right + 4) == 6)
+                && (pen.height() < Pixels.ROOMY || names.write(placed, left, 15.5, Font.text(10, Weight.SEMI_BOLD), right, pen) == left)) {
             pen.icon(left, 4, 12, kind == Token.REMOTE ? Icon.REMOTE_HOST : Icon.HOST, kind);
         }
         List<Placed> inside = scene.seen(pen.view()).children(placed);
@@ -88,8 +91,8 @@ final class HostTile {
         // above the border, or the edge in the colours of the feeds
         double baseline = Math.min(y + 9, pen.height() - (pen.view().level() == Level.NAMES ? 1 : 3) - 2.5);
         if (inside.isEmpty() && hidden == 1 && baseline >= y + 7) {
-            String name = placed.box().children().getFirst().id().element().flatMap(scene.topology()::find).map(Element::name).orElse("");
-            pen.text(x, baseline, name, Font.text(10, Weight.REGULAR), Token.INK, pen.width() - 3);
+            scene.arrangement().find(placed.box().children().getFirst().id())
+                    .ifPresent(only -> names.write(only, x, baseline, Font.text(10, Weight.REGULAR), pen.width() - 3, pen));
         } else if (y + Pixels.SQUARE <= pen.height()) {
             pen.whole(x, y + 11.8, "+" + hidden, Font.text(10.5, Weight.SEMI_BOLD), Token.MUTED, pen.width() - 3);
         }

@@ -1,7 +1,11 @@
 package org.quorate.drawing;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
@@ -15,6 +19,12 @@ record Inside(Placed parent, List<Placed> children, View view) {
     private static final int MOST_SQUARES = 12;
     /// of their height, which machines keep
     private static final double LEAST_SHARE = 0.95;
+
+    /// The share of its height that a site gives to the names of its networks, if hosts show only squares.
+    private static final double MOST_SQUEEZED = 0.12;
+
+    /// In pixels.
+    private static final double WIDEST_LABEL = 230;
 
     List<Placed> boxes() {
         return switch (parent.kind()) {
@@ -51,20 +61,23 @@ record Inside(Placed parent, List<Placed> children, View view) {
                 Rect room = around(bars);
                 double top = Math.max(namesBars() ? Math.min(room.y() - px(4), barsTop()) : room.y() - px(4),
                         all.stream().mapToDouble(other -> other.bounds().bottom()).max().orElse(room.y()) + px(3));
-                all.addAll(bars(bars, new Rect(room.x(), top, room.width(), place.bottom() - px(3) - top)));
+                all.addAll(bars(bars, new Rect(room.x(), top, room.width(), place.bottom() - px(3) - top), namesBars()));
             }
             return all;
         }
         Rect room = around(bars);
         double top = parent.kind() == Kind.ROOT ? room.y() : place.y() + header;
-        double least = switch (view.level()) {
-            case FULL, OVERVIEW, NAMES -> px(Pixels.LINE + 4);
-            case SQUARES -> px(3 * bars.size() + 1);
-            case MAP -> 0;
-        };
+        double buses = bars.size() > 1 ? px(NetworkBuses.PITCH * bars.size()) : 0;
+        double labels = px(Pixels.LINE + 4) + buses;
+        boolean labelled = namesBars()
+                || view.level() == Level.SQUARES && top + labels - around(children).y() - room.height() < place.height() * MOST_SQUEEZED;
+        double least = labelled ? labels : view.level() == Level.SQUARES ? px(3 * bars.size() + 1) : 0;
         List<Placed> lower = below(others, top + least);
         double bottom = lower.stream().mapToDouble(other -> other.bounds().y()).min().orElse(room.bottom() + px(3));
-        List<Placed> all = new ArrayList<>(bars(bars, new Rect(room.x(), top, room.width(), bottom - px(3) - top)));
+        Rect free = new Rect(room.x(), top, room.width(), bottom - px(3) - top);
+        boolean inRow = labelled && free.height() < bars.size() * px(Pixels.LINE + 1) && free.height() - buses >= px(Pixels.LINE);
+        List<Placed> all = new ArrayList<>(
+                inRow ? labels(bars, free, buses) : bars(bars, free, labelled && free.height() >= bars.size() * px(Pixels.LINE + 1)));
         all.addAll(lower);
         return all;
     }
@@ -94,13 +107,13 @@ record Inside(Placed parent, List<Placed> children, View view) {
         return parent.bounds().bottom() - px(Pixels.LINE + 3.01);
     }
 
-    /// As long as machines have names, they leave room for those of the power distribution units.
+    /// As long as machines have names, they leave room for the power distribution units: for their names, or for thin lines.
     private List<Placed> aboveBars(List<Placed> boxes, List<Placed> bars) {
-        if (boxes.isEmpty() || bars.isEmpty() || !namesBars()) {
+        if (boxes.isEmpty() || bars.isEmpty() || view.level() == Level.MAP) {
             return boxes;
         }
         Rect room = around(boxes);
-        double height = barsTop() - px(3) - room.y();
+        double height = (namesBars() ? barsTop() : parent.bounds().bottom() - px(3.01 + 3 * bars.size())) - px(3) - room.y();
         return height >= room.height() || height < room.height() * LEAST_SHARE ? boxes
                 : scaled(boxes, new Rect(room.x(), room.y(), room.width(), height));
     }
@@ -118,11 +131,17 @@ record Inside(Placed parent, List<Placed> children, View view) {
         return scaled(boxes, new Rect(room.x(), room.y(), room.width(), foot - room.y()));
     }
 
+    /// The names of networks side by side, above the room for their [NetworkBuses].
+    private List<Placed> labels(List<Placed> bars, Rect room, double buses) {
+        double width = bars.size() == 1 ? room.width() : Math.min(room.width(), bars.size() * px(WIDEST_LABEL));
+        return columns(bars, new Rect(room.x(), room.y(), width, Math.min(room.height() - buses, px(16))));
+    }
+
     /// Below each other where each is high enough for its name, else side by side, else as thin lines, else not at all.
-    private List<Placed> bars(List<Placed> bars, Rect room) {
+    private List<Placed> bars(List<Placed> bars, Rect room, boolean named) {
         int count = bars.size();
         double pitch = room.height() / count;
-        if (namesBars()) {
+        if (named) {
             if (pitch >= px(Pixels.LINE + 1)) {
                 return rows(bars, room, Math.min(pitch, px(20)), px(2));
             }
@@ -204,8 +223,26 @@ record Inside(Placed parent, List<Placed> children, View view) {
             return List.of();
         }
         List<Placed> tiles = scaled(children, new Rect(host.x() + px(Pixels.INSET), top, width, height));
-        boolean fits = tiles.stream().allMatch(tile -> tile.bounds().height() >= px(Pixels.LINE) && tile.bounds().width() >= px(50));
-        return fits ? tiles : List.of();
+        boolean fits = tiles.stream().allMatch(this::holdsName);
+        return fits ? tiles : evenTiles(new Rect(host.x() + px(Pixels.INSET), top, width, height));
+    }
+
+    /// In a what-if, the rows of recovered VMs are lower than the other VMs. Equal heights leave room for all names.
+    private List<Placed> evenTiles(Rect room) {
+        if (children.stream().filter(child -> child.kind() == Kind.VM).map(Placed::compact).distinct().count() < 2) {
+            return List.of();
+        }
+        Collection<List<Placed>> columns = scaled(children, room).stream()
+                .collect(Collectors.groupingBy(tile -> tile.bounds().x(), TreeMap::new, Collectors.toList())).values();
+        double pitch = (room.height() + px(2)) / columns.stream().mapToInt(List::size).max().orElse(1);
+        List<Placed> tiles = columns.stream().flatMap(column -> rows(
+                column.stream().sorted(Comparator.comparingDouble(tile -> tile.bounds().y())).toList(),
+                new Rect(column.getFirst().bounds().x(), room.y(), column.getFirst().bounds().width(), 0), pitch, px(2)).stream()).toList();
+        return tiles.stream().allMatch(this::holdsName) ? tiles : List.of();
+    }
+
+    private boolean holdsName(Placed tile) {
+        return tile.bounds().height() >= px(Pixels.LINE) && tile.bounds().width() >= px(50);
     }
 
     private List<Placed> squares(Rect room) {

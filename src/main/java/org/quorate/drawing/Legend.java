@@ -53,6 +53,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
             case GUEST_NODE -> scene.facts().nodes().of(Node.Kind.GUEST).findAny().isPresent();
             case MACHINE -> topology.all(VirtualMachine.class).findAny().isPresent();
             case SERVICE -> topology.all(Primitive.class).anyMatch(Drift::isService);
+            case PROMOTED -> scene.arrangement().boxes().stream().anyMatch(placed -> scene.arrangement().isPromoted(placed.id()));
             case FENCE_DEVICE -> topology.fenceDevices().findAny().isPresent();
             case CONTROLLER ->
                     scene.facts().nodes().all().stream().anyMatch(node -> scene.facts().fencing().askedController(node.name()).isPresent())
@@ -62,80 +63,84 @@ public record Legend(String title, String remark, List<Entry> entries) {
         });
     }
 
-    private enum Kind { CLUSTER_NODE, REMOTE_NODE, GUEST_NODE, MACHINE, SERVICE, FENCE_DEVICE, CONTROLLER, FEED, ERROR }
+    private enum Kind { CLUSTER_NODE, REMOTE_NODE, GUEST_NODE, MACHINE, SERVICE, PROMOTED, FENCE_DEVICE, CONTROLLER, FEED, ERROR }
 
     private static Legend general(Predicate<Kind> isThere) {
         return new Legend("Legend", "", Stream.of(
                 Map.entry(Kind.CLUSTER_NODE, entry(pen -> pen.icon(11, 0, 18, Icon.HOST, Token.MEMBER), "cluster node")),
-                Map.entry(Kind.CLUSTER_NODE, block(Token.MEMBER, "1", "its votes")),
-                Map.entry(Kind.CLUSTER_NODE,
-                        entry(pen -> pen.outlined(6, 0, 28, 18, Token.MEMBER, "DC?", 10, Token.MEMBER), "may be elected to coordinate")),
+                Map.entry(Kind.CLUSTER_NODE, block(Token.MEMBER, "1", "votes")),
                 Map.entry(Kind.REMOTE_NODE, entry(pen -> pen.icon(11, 0, 18, Icon.REMOTE_HOST, Token.REMOTE), "remote node")),
                 Map.entry(Kind.GUEST_NODE, entry(pen -> pen.icon(12, 1, 16, Icon.VM, Token.GUEST), "guest node")),
-                Map.entry(Kind.MACHINE, entry(pen -> pen.brackets(Token.VM_LINE, 6, 1), "stands where the cluster would start it")),
+                Map.entry(Kind.MACHINE, entry(pen -> pen.brackets(Token.VM_LINE, 6, 1), "predicted placement")),
                 Map.entry(Kind.SERVICE, entry(pen -> pen.icon(12, 1, 16, Icon.SERVICE, Token.SVC), "service")),
+                Map.entry(Kind.PROMOTED, promoted()),
                 Map.entry(Kind.FENCE_DEVICE, entry(pen -> pen.icon(12, 1, 16, Icon.FENCE_DEVICE, Token.FENCE), "fence device")),
                 Map.entry(Kind.CONTROLLER,
-                        entry(pen -> pen.outlined(3, 1, 34, 16, Token.MGMT, "BMC", 10, Token.MGMT), "management controller")),
+                        entry(pen -> pen.outlined(3, 1, 34, 16, Token.MGMT, "BMC", 10, Token.MGMT), "BMC (IPMI)")),
                 Map.entry(Kind.FEED, block(Token.POWER_A, "A", "power feed")), Map.entry(Kind.ERROR, finding(Severity.ERROR, "error")))
                 .filter(each -> isThere.test(each.getKey())).map(Map.Entry::getValue).toList());
     }
 
     public static Legend power() {
-        return new Legend("Power", "what feeds which machine", List.of(
+        return new Legend("Power", "power sources of each host", List.of(
                 block(Token.POWER_A, "A", "feed A"), block(Token.POWER_B, "B", "feed B; further feeds alternate"),
-                entry(pen -> pen.outlined(10, 1, 20, 15, Token.HOST_LINE, "?", 10.5, Token.MUTED), "no source known"),
-                line(LinkKind.POWER_A, false, "supplies of what is selected"), line(LinkKind.POWER_A, true, "all others")));
+                entry(pen -> pen.outlined(10, 1, 20, 15, Token.HOST_LINE, "?", 10.5, Token.MUTED), "source unknown"),
+                line(LinkKind.POWER_A, false, "connection to a PDU"), line(LinkKind.POWER_A, true, "not selected")));
     }
 
     public static Legend network() {
-        return new Legend("Network", "who is connected to what", List.of(line(LinkKind.RING_0, false, "first link of the cluster"),
-                line(LinkKind.RING_1, false, "further links"), line(LinkKind.MANAGEMENT, false, "management controllers"),
-                line(LinkKind.SITES, false, "between sites"),
-                line(LinkKind.RING_0, true, "all but what is selected")));
+        return new Legend("Network", "network connections", List.of(line(LinkKind.RING_0, false, "first Corosync link"),
+                line(LinkKind.RING_1, false, "other Corosync links"), line(LinkKind.MANAGEMENT, false, "BMC network"),
+                line(LinkKind.STORAGE, false, "storage"), line(LinkKind.SERVICE_NETWORK, false, "service network"),
+                line(LinkKind.QUORUM_DEVICE, false, "quorum device"), line(LinkKind.SITES, false, "between sites"),
+                line(LinkKind.RING_0, true, "not selected")));
     }
 
     public static Legend fencing() {
-        return new Legend("Fencing", "who switches off whom, and whether it works", List.of(
-                chip(Verdict.Kind.WORKS, "works as long as the device lives"),
-                chip(Verdict.Kind.CONDITIONAL, "works only if something else lives"),
-                chip(Verdict.Kind.UNKNOWN, "not known: the design does not say enough"), chip(Verdict.Kind.IMPOSSIBLE, "cannot work"),
-                line(LinkKind.FENCING, false, "devices of what is selected, in the order of tries"),
-                line(LinkKind.FENCING, true, "others, if they fit"),
-                entry(pen -> pen.icon(12, 1, 16, Icon.VM, Token.GUEST), "guests are fenced with their host")));
+        return new Legend("Fencing", "fence devices, their targets and status", List.of(
+                chip(Verdict.Kind.WORKS, "works while the fence device is up"),
+                chip(Verdict.Kind.CONDITIONAL, "depends on another component"),
+                chip(Verdict.Kind.UNKNOWN, "unknown: design data is missing"), chip(Verdict.Kind.IMPOSSIBLE, "cannot work"),
+                line(LinkKind.FENCING, false, "fence devices of the selection, by level"),
+                line(LinkKind.FENCING, true, "other fence devices, if space allows"),
+                entry(pen -> pen.icon(12, 1, 16, Icon.VM, Token.GUEST), "guest nodes are fenced via their host")));
     }
 
     public static Legend quorum() {
-        return new Legend("Quorum", "who has a vote", List.of(block(Token.MEMBER, "1", "cluster node with its votes"),
+        return new Legend("Quorum", "votes per node", List.of(block(Token.MEMBER, "1", "cluster node with its votes"),
                 entry(pen -> pen.outlined(12, 1, 16, 16, Token.DIM, "0", 10.5, Token.MUTED), "remote node: no vote"),
                 block(Token.QDEVICE, "1", "quorum device: breaks a tie")));
     }
 
     public static Legend placement() {
-        return new Legend("Placement", "where the cluster starts what", List.of(
-                entry(pen -> pen.brackets(Token.VM_LINE, 6, 1), "stands where the cluster would start it"),
-                entry(pen -> pen.icon(13, 2, 14, Icon.LOCATION, Token.MUTED), "bound to this place"),
-                entry(pen -> pen.icon(13, 2, 14, Icon.CONFINED, Token.MUTED), "may run nowhere else"),
+        return new Legend("Placement", "where resources start", List.of(
+                entry(pen -> pen.brackets(Token.VM_LINE, 6, 1), "predicted placement"),
+                entry(pen -> pen.icon(13, 2, 14, Icon.LOCATION, Token.MUTED), "prefers this node"),
+                entry(pen -> pen.icon(13, 2, 14, Icon.CONFINED, Token.MUTED), "restricted to this node"),
                 line(LinkKind.LOCATION, false, "prefers or avoids a node")));
     }
 
     public static Legend services() {
-        return new Legend("Services", "what depends on what",
+        return new Legend("Services", "dependencies between resources",
                 List.of(arrow(LinkKind.ORDER, Link.End.TRIANGLE, "starts before"),
-                        arrow(LinkKind.COLOCATION, Link.End.DIAMOND, "runs where the other runs"),
-                        line(LinkKind.APART, false, "never runs there")));
+                        arrow(LinkKind.COLOCATION, Link.End.DIAMOND, "colocated with"),
+                        line(LinkKind.APART, false, "never on the same node"), promoted()));
     }
 
     public static Legend findings() {
-        return new Legend("Findings", "only what has any keeps its colours",
+        return new Legend("Findings", "objects without findings are dimmed",
                 List.of(finding(Severity.ERROR, "error"), finding(Severity.WARNING, "warning"),
-                        finding(Severity.INFO, "note")));
+                        finding(Severity.INFO, "info")));
     }
 
     private static Entry entry(Consumer<Pen> sample, String text) {
         Pen pen = new Pen(View.at(1), FONTS, new Rect(0, 0, WIDTH, HEIGHT));
         sample.accept(pen);
         return new Entry(pen.shapes(), text);
+    }
+
+    private static Entry promoted() {
+        return entry(pen -> Crowns.draw(12, 1, 16, pen), "promoted instance");
     }
 
     private static Entry block(Token ground, String sign, String text) {

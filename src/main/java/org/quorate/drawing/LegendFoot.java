@@ -49,7 +49,7 @@ public final class LegendFoot {
         foot.heading(design.title().isBlank() ? "Design" : design.title(), (revision.isBlank() ? "" : "revision " + revision + ", ")
                 + Status.beginning(scene.facts(), design.info()).map("as designed, with %s"::formatted)
                         .orElse(design.topology().cluster().validateWith().isPresent()
-                                ? "as designed and freshly started; the running cluster may differ" : "as designed"));
+                                ? "as designed, after a fresh start; the running cluster may differ" : "as designed"));
         foot.write(legend);
         Rect bounds = new Rect(foot.area.x(), foot.area.y(), foot.right - foot.area.x(), foot.y - foot.area.y());
         List<Group> groups = new ArrayList<>(list.groups());

@@ -4,15 +4,15 @@ package org.quorate.drawing;
 public enum Level {
 
     /// below 15 %: racks with sums
-    MAP(0, 0.1, "racks with sums"),
+    MAP(0, 0.1, "rack totals"),
     /// 15 to 30 %: names of hosts, a square for each guest
     SQUARES(0.15, 0.2, "guests as squares"),
     /// 30 to 50 %: names of hosts and guests, and of what else has room
-    NAMES(0.3, 0.39, "names of machines"),
+    NAMES(0.3, 0.39, "host and VM names"),
     /// 50 to 75 %: names and supplies
-    OVERVIEW(0.5, 0.6, "names and supplies"),
+    OVERVIEW(0.5, 0.6, "names and power"),
     /// 75 % and more: everything
-    FULL(0.75, 1, "everything");
+    FULL(0.75, 1, "all details");
 
     /// how much later a level changes on the way out
     private static final double DELAY = 0.05;

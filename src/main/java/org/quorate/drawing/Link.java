@@ -50,6 +50,6 @@ public record Link(BoxId id, LinkKind kind, String caption, Set<BoxId> ends, Sta
         return Math.abs(to.x() - from.x()) + Math.abs(to.y() - from.y());
     }
 
-    /// How a line ends.
-    public enum End { NONE, SQUARE, HOLLOW, TRIANGLE, DIAMOND, BAR }
+    /// How a line ends. A joint connects it to another line, and is drawn at every zoom.
+    public enum End { NONE, SQUARE, HOLLOW, TRIANGLE, DIAMOND, BAR, JOINT }
 }

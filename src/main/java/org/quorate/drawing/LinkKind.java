@@ -8,7 +8,10 @@ public enum LinkKind {
     RING_0(Token.CLUSTER_NET, 2, Dash.SOLID),
     /// every further ring
     RING_1(Token.CLUSTER_NET, 2, new Dash(7, 3)),
-    MANAGEMENT(Token.MGMT, 1, Dash.SOLID),
+    MANAGEMENT(Token.MGMT, 2, Dash.SOLID),
+    STORAGE(Token.STORAGE, 2, Dash.SOLID),
+    SERVICE_NETWORK(Token.LOCATION, 2, Dash.SOLID),
+    QUORUM_DEVICE(Token.QDEVICE, 2, new Dash(2, 2)),
     POWER_A(Token.POWER_A, 3, Dash.SOLID),
     /// every feed but A
     POWER_B(Token.POWER_B, 3, new Dash(10, 2)),

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.drawing.Shape.Anchor;
+import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
@@ -32,7 +33,7 @@ final class LinkLook {
     /// The line, and where it has one its label: apart, so that no line strikes a label through.
     Stream<Group> draw(Link link, View view, ZoomedArrangement seen) {
         Optional<Group> label = view.isFull() && !link.faint() && !link.label().isBlank() ? Optional.of(label(link, view)) : Optional.empty();
-        Group line = line(link, view);
+        Group line = line(link, view, seen);
         return Stream.concat(INWARD.contains(link.kind()) ? Stream.of(line, inner(link, line, view, seen)) : Stream.of(line), label.stream());
     }
 
@@ -83,23 +84,39 @@ final class LinkLook {
         return link.faint() ? faint(link.kind()) : link.kind().token();
     }
 
-    private static Group line(Link link, View view) {
+    private static Group line(Link link, View view, ZoomedArrangement seen) {
         List<Shape> shapes = new ArrayList<>();
         Ink ink = ink(link);
+        // Bundles run through gaps of a few pixels.
+        double px = view.isFull() || link.kind() == LinkKind.SITES ? link.kind().px() : Math.min(2, link.kind().px());
         double phase = 0;
         List<Point> route = link.route();
         for (int i = 1; i < route.size(); i++) {
             Point from = route.get(i - 1);
             Point to = route.get(i);
-            shapes.add(new Shape.Line(from.x(), from.y(), to.x(), to.y(), ink, link.kind().px(), link.kind().dash(), phase));
+            if (i == 1 && link.start() == Link.End.JOINT && !view.isFull()) {
+                from = behindHeading(link, from, to, view, seen, shapes);
+            }
+            shapes.add(new Shape.Line(from.x(), from.y(), to.x(), to.y(), ink, px, link.kind().dash(), phase));
             phase += length(from, to) * view.zoom();
         }
-        if (view.isFull() && !INWARD.contains(link.kind())) {
-            end(link.start(), route.get(1), route.getFirst(), ink, 1, shapes);
-            end(link.end(), route.get(route.size() - 2), route.getLast(), ink, 1, shapes);
+        if (!INWARD.contains(link.kind()) && (view.isFull() || link.start() == Link.End.JOINT)) {
+            end(link.start(), route.get(1), route.getFirst(), ink, view.unit(), shapes);
+            end(link.end(), route.get(route.size() - 2), route.getLast(), ink, view.unit(), shapes);
         }
         Rect bounds = route.stream().map(point -> new Rect(point.x(), point.y(), 0, 0)).reduce(Rect::union).orElseThrow().grown(12);
         return new Group(link.id(), link.caption(), Group.Layer.LINKS, bounds, shapes);
+    }
+
+    /// A line from a network above a site passes behind the site's heading. Draws the part above it, and returns where the rest begins.
+    private static Point behindHeading(Link link, Point from, Point to, View view, ZoomedArrangement seen, List<Shape> shapes) {
+        Placed site = seen.at(to.x(), to.y()).stream().filter(box -> box.kind() == Box.Kind.SITE && box.bounds().y() > from.y()).findFirst()
+                .orElse(null);
+        if (site == null || from.x() != to.x()) {
+            return from;
+        }
+        shapes.add(new Shape.Line(from.x(), from.y(), from.x(), site.bounds().y(), ink(link), link.kind().px(), link.kind().dash(), 0));
+        return new Point(from.x(), seen.children(site).stream().mapToDouble(child -> child.bounds().y()).reduce(to.y(), Math::min));
     }
 
     static Ink faint(LinkKind kind) {
@@ -122,6 +139,7 @@ final class LinkLook {
         return switch (end) {
             case NONE -> Optional.empty();
             case SQUARE -> Optional.of(new Shape.Fill(new Rect(-3, -3, 6, 6), ink));
+            case JOINT -> Optional.of(new Shape.Fill(new Rect(-2, -2, 4, 4), ink));
             case HOLLOW -> Optional.of(new Shape.Frame(new Rect(-3, -3, 6, 6), ink, 1));
             case TRIANGLE -> Optional.of(new Shape.Polygon(List.of(tip, new Point(-9 * dx - 4 * dy, -9 * dy - 4 * dx),
                     new Point(-9 * dx + 4 * dy, -9 * dy + 4 * dx)), ink));

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,15 +15,23 @@ import org.quorate.layout.Placed;
 /// Which links a view shows.
 final class Links {
 
+    /// Cables, which an overlay shows at every zoom.
+    private static final Set<LinkKind> CABLES =
+            Stream.of(Overlay.POWER, Overlay.NETWORK).flatMap(overlay -> overlay.kinds().stream()).collect(Collectors.toUnmodifiableSet());
+
     private final Scene scene;
     private final Directory directory;
     private final FenceLinks fencing;
     private final NetworkLinks networks;
+    private final LocationPins pins;
+    private final FeedChips feeds;
 
     Links(Scene scene, Directory directory, TextMeasure measure) {
         this.scene = scene;
         this.directory = directory;
         fencing = new FenceLinks(scene, directory, measure);
+        pins = new LocationPins(scene, directory, measure);
+        feeds = new FeedChips(scene, directory, measure);
         networks = new NetworkLinks(directory, scene.arrangement());
     }
 
@@ -31,6 +40,7 @@ final class Links {
     }
 
     /// Of the wanted kinds those of what is selected strong, all others faint; where no kind is wanted, all links of what is selected.
+    /// Cables are all strong until one of their ends is selected.
     List<Link> of(View view, LinkSet wanted) {
         List<Link> links = new ArrayList<>();
         if (view.level() == Level.MAP) {
@@ -44,29 +54,54 @@ final class Links {
         if (wanted.kinds().contains(LinkKind.FENCING) && !selected.isEmpty()) {
             selected.addAll(fencing.targets(selected));
         }
-        if (view.level().compareTo(Level.OVERVIEW) >= 0) {
-            networks.drops(!view.isFull(), seen, routes).forEach(link -> links.add(link.withFaint(overlay && !isOf(link, selected))));
+        boolean bundled = overlay && !view.isFull();
+        NetworkBuses buses = new NetworkBuses(scene, directory, seen, view);
+        if (view.level().compareTo(Level.OVERVIEW) >= 0 && !(bundled && wanted.kinds().contains(LinkKind.RING_0))) {
+            networks.drops(!view.isFull(), buses, routes).forEach(link -> links.add(link.withFaint(overlay && !isOf(link, selected))));
         }
-        equipment.sites().forEach(links::add);
-        boolean all = view.level().compareTo(Level.OVERVIEW) >= 0;
-        List<Family> families = List.of(new Family(Set.of(LinkKind.POWER_A, LinkKind.POWER_B), () -> new PowerLinks(scene, directory, seen, routes, view).all()),
-                new Family(Set.of(LinkKind.MANAGEMENT), equipment::management), new Family(Set.of(LinkKind.FENCING), () -> fencing.links(view, selected, overlay).stream()),
+        PowerLinks power = new PowerLinks(scene, directory, seen, routes, view);
+        List<Family> families = List.of(new Family(Overlay.POWER.kinds(), bundled ? power::bundled : power::all),
+                new Family(Overlay.NETWORK.kinds(), () -> !overlay ? Stream.empty()
+                        : Stream.concat(new PortLinks(buses, networks).all(), new AccessLinks(scene, directory, seen, view).all())),
+                new Family(Set.of(LinkKind.MANAGEMENT), bundled ? Stream::empty : equipment::management),
+                new Family(Set.of(LinkKind.FENCING), () -> fencing.links(view, selected, overlay).stream()),
                 new Family(Set.of(LinkKind.ORDER, LinkKind.COLOCATION, LinkKind.APART, LinkKind.LOCATION), () -> new ConstraintLinks(scene, directory, seen, routes).all()));
         families.stream().filter(family -> overlay ? family.kinds.stream().anyMatch(wanted.kinds()::contains) : !selected.isEmpty())
                 .flatMap(family -> family.links.get()).filter(link -> link.route().size() > 1)
-                .filter(link -> overlay ? wanted.kinds().contains(link.kind()) && (all || isOf(link, selected)) : isOf(link, selected))
+                .filter(link -> overlay ? wanted.kinds().contains(link.kind()) && (isShownForAll(link.kind(), view) || isOf(link, selected)) : isOf(link, selected))
                 .forEach(link -> links.add(link.withFaint(!isOf(link, selected))));
+        Predicate<Link> isCable = link -> CABLES.contains(link.kind()) && wanted.kinds().contains(link.kind());
+        if (links.stream().filter(isCable).flatMap(link -> link.ends().stream()).filter(selected::contains).noneMatch(this::isElement)) {
+            links.replaceAll(link -> isCable.test(link) ? link.withFaint(false) : link);
+        }
+        equipment.sites().forEach(links::add);
+        buses.all().forEach(bus -> links.add(bus.withFaint(overlay && !wanted.kinds().contains(bus.kind()))));
         return new Detours(seen, view).round(links).stream().map(link -> LinkCourse.of(link.id(), scene.design().diagram()).placed(link, view)).toList();
+    }
+
+    private static boolean isShownForAll(LinkKind kind, View view) {
+        return CABLES.contains(kind) || view.level().compareTo(kind == LinkKind.LOCATION ? Level.NAMES : Level.OVERVIEW) >= 0;
+    }
+
+    /// The pointer is over some site or rack most of the time, so these dim no cables.
+    private boolean isElement(BoxId box) {
+        return scene.arrangement().find(box).filter(placed -> Captions.layer(placed.kind()) == Group.Layer.ELEMENTS).isPresent();
     }
 
     private static boolean isOf(Link link, Set<BoxId> selected) {
         return link.ends().stream().anyMatch(selected::contains);
     }
 
-    /// The chips of machines that an overlay or the selection shows.
+    /// The chips of machines that an overlay or the selection shows, or the pins of resources.
     Stream<Group> chips(View view, LinkSet wanted, List<Link> drawn) {
         if (wanted.kinds().contains(LinkKind.FENCING)) {
             return fencing.chips(view, Optional.empty());
+        }
+        if (wanted.kinds().contains(LinkKind.LOCATION) && view.level() != Level.MAP) {
+            return pins.draw(view);
+        }
+        if (wanted.kinds().contains(LinkKind.POWER_A) && view.level() != Level.MAP) {
+            return feeds.draw(view, drawn);
         }
         Set<BoxId> ends = drawn.stream().filter(link -> link.kind() == LinkKind.FENCING).flatMap(link -> link.ends().stream()).collect(Collectors.toSet());
         return ends.isEmpty() ? Stream.empty() : fencing.chips(view, Optional.of(ends));
@@ -76,7 +111,7 @@ final class Links {
         Set<BoxId> boxes = new HashSet<>();
         wanted.of().forEach(id -> {
             boxes.add(BoxId.of(id));
-            scene.arrangement().show(id).map(Placed::id).ifPresent(boxes::add);
+            scene.arrangement().instances(id).forEach(instance -> scene.arrangement().visible(instance).map(Placed::id).ifPresent(boxes::add));
         });
         return boxes;
     }

@@ -2,7 +2,6 @@ package org.quorate.drawing;
 
 import java.util.Optional;
 import org.quorate.analysis.MachineRole;
-import org.quorate.analysis.Node;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
@@ -14,10 +13,14 @@ final class MachineLook implements Look {
 
     private final Scene scene;
     private final Directory directory;
+    private final BoxNames names;
+    private final Crowns crowns;
 
-    MachineLook(Scene scene, Directory directory) {
+    MachineLook(Scene scene, Directory directory, BoxNames names, Crowns crowns) {
         this.scene = scene;
         this.directory = directory;
+        this.names = names;
+        this.crowns = crowns;
     }
 
     @Override
@@ -26,6 +29,11 @@ final class MachineLook implements Look {
         MachineRole role = role(id);
         boolean managed = role.isManaged();
         boolean square = !pen.view().isFull() && pen.width() <= Pixels.SQUARE + 1;
+        boolean crowned = crowns.isOn(placed, pen.view());
+        if (square && crowned) {
+            Crowns.draw(0, 0, pen.width(), pen);
+            return;
+        }
         if (square) {
             pen.fill(0, 0, pen.width(), pen.height(), color(role));
             pen.icon(2, 2, pen.width() - 4, sign(placed.box()), Token.HOST);
@@ -39,20 +47,30 @@ final class MachineLook implements Look {
             double middle = Math.min(10.5, pen.height() / 2);
             pen.fill(4, middle - 5.5, 2, 11, color(role));
             double edge = pen.right() < pen.width() ? pen.right() : pen.right() - 4;
-            double x = pen.text(10, middle + 3.7, name(id), Font.text(10.5, Weight.MEDIUM), Token.INK, edge);
-            if (x == 10 && pen.right() < pen.width()) {
-                // beside a sign, its number still tells it from its neighbours
-                pen.whole(10, middle + 3.7, name(id).replaceFirst("^.*\\D(\\d+)$", "…$1"), Font.text(10.5, Weight.MEDIUM), Token.INK, edge);
+            if (crowned) {
+                Crowns.draw(edge - 11, middle - 5.5, 11, pen);
+                edge -= 13;
             }
-            if (x > 10 && scene.seen(pen.view()).children(placed).isEmpty()) {
-                content(placed.box(), x + 8, middle + 3.7, pen.right() - 4, 10, pen);
+            double x = names.write(placed, 10, middle + 3.7, Font.text(10.5, Weight.MEDIUM), edge, pen);
+            Optional<String> resource = otherName(placed);
+            if (x > 10 && resource.isPresent()) {
+                pen.whole(x + 6, middle + 3.7, resource.get(), Font.text(10, Weight.REGULAR), Token.MUTED, edge);
+            } else if (x > 10 && scene.seen(pen.view()).children(placed).isEmpty()) {
+                content(placed.box(), x + 8, middle + 3.7, Math.min(edge, pen.right() - 4), 10, pen);
             }
         }
     }
 
+    /// The name of the resource that starts a VM which is not a node, unless the VM's name is part of it. Findings use that name.
+    private Optional<String> otherName(Placed placed) {
+        return placed.id().element().filter(id -> role(id) == MachineRole.OPAQUE).flatMap(directory::maker).map(Primitive::name)
+                .filter(resource -> !resource.contains(names.of(placed)));
+    }
+
     /// Of the first service in it; that of a machine where there is none.
     private Icon sign(Box machine) {
-        return machine.children().stream().findFirst().flatMap(child -> child.id().element()).flatMap(scene.topology()::find).map(ServiceLook::icon).orElse(Icon.VM);
+        return machine.children().stream().findFirst().flatMap(child -> child.id().element()).flatMap(scene.topology()::find)
+                .map(service -> ServiceLook.icon(service, scene.facts())).orElse(Icon.VM);
     }
 
     private MachineRole role(ElementId id) {
@@ -67,7 +85,7 @@ final class MachineLook implements Look {
     private void border(Placed placed, boolean managed, Pen pen) {
         boolean nowhere = scene.arrangement().find(placed.parent()).filter(parent -> parent.kind() == Box.Kind.TRAY).isPresent();
         if (nowhere) {
-            pen.frame(0, 0, pen.width(), pen.height(), Token.ERROR, 1);
+            pen.frame(0, 0, pen.width(), pen.height(), Token.WARNING, 1);
         } else if (managed) {
             pen.brackets(Token.VM_LINE, pen.view().isFull() ? placed.compact() ? 9 : 12 : 6, pen.view().isFull() ? 2 : 1);
         } else {
@@ -81,12 +99,16 @@ final class MachineLook implements Look {
         pen.fill(6, 8 + down, 3, 18 + down / 1.5, kind);
         pen.icon(14, 9 + down, 16, role == MachineRole.OPAQUE ? Icon.OPAQUE_VM : Icon.VM, kind);
         double right = marks(id, role, 8 + down, pen);
-        double x = pen.text(36, 21.5 + down, name(id), Font.text(12.5, Weight.SEMI_BOLD), Token.INK, right) + 7;
+        if (crowns.isOn(placed, pen.view())) {
+            Crowns.draw(right - 14, 10 + down, 14, pen);
+            right -= 18;
+        }
+        double x = names.write(placed, 36, 21.5 + down, Font.text(12.5, Weight.SEMI_BOLD), right, pen) + 7;
         if (placed.compact()) {
             content(placed.box(), x, 18.4, right, 11.5, pen);
             return;
         }
-        x = pen.whole(x, 21.2, word(role), Font.text(10.5, Weight.MEDIUM), kind, right);
+        x = pen.whole(x, 21.2, otherName(placed).map("resource "::concat).orElse(word(role)), Font.text(10.5, Weight.MEDIUM), kind, right);
         address(id, x + 8, right, pen);
     }
 
@@ -99,7 +121,7 @@ final class MachineLook implements Look {
             case MEMBER -> {
                 pen.block(right - 18, top, 18, 18, Token.MEMBER, directory.node(id).map(node -> Integer.toString(directory.votes(node))).orElse("0"),
                         11, Token.HOST);
-                yield HostLook.mayLead(right - 24, top, pen) - 6;
+                yield right - 24;
             }
             case REMOTE -> {
                 pen.outlined(right - 16, top, 16, 16, Token.DIM, "0", 10.5, Token.MUTED);
@@ -143,10 +165,6 @@ final class MachineLook implements Look {
         if (pen.whole(left, baseline, count == 1 ? first : first + "  +" + (count - 1), font, Token.INK, right) == left) {
             pen.whole(left, baseline, "+" + count, font, Token.MUTED, right);
         }
-    }
-
-    private String name(ElementId id) {
-        return directory.node(id).map(Node::name).orElseGet(() -> scene.topology().find(id).orElseThrow().name());
     }
 
     static String word(MachineRole role) {

@@ -31,14 +31,14 @@ final class MoveLinks {
         List<Link> links = new ArrayList<>(others);
         Set<List<BoxId>> pairs = new HashSet<>();
         for (Standings.Move move : moves) {
-            seen.find(move.from()).ifPresent(from -> seen.find(move.to()).filter(to -> pairs.add(List.of(from.parent(), to.id())))
-                    .ifPresent(to -> links.add(link(move, from, to, links))));
+            seen.find(move.from()).ifPresent(from -> seen.find(move.to()).filter(to -> pairs.add(move.isDrawn() ? List.of(from.id(), to.parent()) : List.of(from.parent(), to.id())))
+                    .filter(to -> !to.equals(from)).ifPresent(to -> links.add(link(move, from, to, links))));
         }
         return links;
     }
 
     private Link link(Standings.Move move, Placed from, Placed to, List<Link> others) {
-        Optional<Double> row = toRow ? Optional.of(StandingTags.row(to, view).centerY()) : Optional.empty();
+        Optional<Double> row = toRow && !move.isDrawn() ? Optional.of(StandingTags.row(to, view).centerY()) : Optional.empty();
         Routes routes = new Routes(seen);
         // what is walled in by its neighbours leaves from its machine
         List<Point> route = Stream.of(from, routes.outer(from)).distinct().filter(start -> !start.bounds().contains(to.bounds()))

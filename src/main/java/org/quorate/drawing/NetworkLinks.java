@@ -34,9 +34,9 @@ final class NetworkLinks {
     }
 
     /// @param merged one drop for each rack instead of one for each host
-    List<Link> drops(boolean merged, ZoomedArrangement seen, Routes routes) {
+    List<Link> drops(boolean merged, NetworkBuses buses, Routes routes) {
         List<Link> links = new ArrayList<>();
-        drops.computeIfAbsent(merged, this::find).forEach(drop -> add(links, drop, seen, routes));
+        drops.computeIfAbsent(merged, this::find).forEach(drop -> buses.shown(drop.network()).ifPresent(bar -> add(links, drop, bar, buses, routes)));
         return links;
     }
 
@@ -46,7 +46,7 @@ final class NetworkLinks {
             boolean rack = placed.kind() == Kind.RACK && (merged || placed.isClosed());
             boolean host = placed.kind() == Kind.HOST && !(merged && isInRack(placed));
             if (rack || host) {
-                rings(placed).forEach(ring -> bar(placed, ring).ifPresent(bar -> found.add(new Drop(placed, ring, bar, rack))));
+                rings(placed).forEach(ring -> bar(placed, directory.ringNetwork(ring)).ifPresent(bar -> found.add(new Drop(placed, ring, bar, rack))));
             }
         }
         return found;
@@ -63,8 +63,7 @@ final class NetworkLinks {
     }
 
     /// The network's bar in the site where a box stands.
-    private Optional<Placed> bar(Placed placed, int ring) {
-        ElementId network = directory.ringNetwork(ring);
+    Optional<Placed> bar(Placed placed, ElementId network) {
         return around(placed).stream().flatMap(place -> List.of(BoxId.of(network), BoxId.of(network, "in " + place)).stream())
                 .flatMap(id -> arrangement.find(id).stream()).filter(bar -> around(placed).contains(bar.parent())).findFirst();
     }
@@ -77,21 +76,15 @@ final class NetworkLinks {
         return around;
     }
 
-    private static void add(List<Link> links, Drop drop, ZoomedArrangement seen, Routes routes) {
+    private static void add(List<Link> links, Drop drop, Placed bar, NetworkBuses buses, Routes routes) {
         int ring = drop.ring();
-        Placed network = drop.network();
-        Placed placed = seen.find(drop.at().id()).orElse(drop.at());
-        Placed bar = seen.find(network.id()).orElse(network);
-        // where bars share a row, a line would come down from whichever stands above
-        if (bar.bounds().width() < network.bounds().width() * 0.75) {
-            return;
-        }
+        Placed placed = buses.seen().find(drop.at().id()).orElse(drop.at());
         Rect box = placed.bounds();
         double x = drop.rack() ? Math.floor(box.centerX()) - 5 + 10 * ring : box.x() + Ports.ringX(box.width(), ring);
-        List<Point> route = routes.drop(bar.bounds(), placed, x, ring);
+        List<Point> route = routes.drop(buses.edge(bar), placed, x, ring);
         if (!route.isEmpty()) {
-            links.add(new Link(placed.id().part("ring " + ring), ring == 0 ? LinkKind.RING_0 : LinkKind.RING_1, "connection to ring " + ring,
-                    Set.of(placed.id(), bar.id()), new Statement.Consequence(Optional.empty()), route, Link.End.NONE, Link.End.NONE, ""));
+            links.add(new Link(placed.id().part("ring " + ring), ring == 0 ? LinkKind.RING_0 : LinkKind.RING_1, "connection to Corosync link " + ring,
+                    Set.of(placed.id(), bar.id()), new Statement.Consequence(Optional.empty()), route, bar.bounds().equals(buses.edge(bar)) ? Link.End.NONE : Link.End.JOINT, Link.End.NONE, ""));
         }
     }
 }

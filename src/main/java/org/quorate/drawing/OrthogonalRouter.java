@@ -193,7 +193,7 @@ final class OrthogonalRouter {
         return way.reversed();
     }
 
-    private static void extend(List<Point> way, Point next) {
+    static void extend(List<Point> way, Point next) {
         if (way.size() > 1 && (way.get(way.size() - 2).x() == next.x() || way.get(way.size() - 2).y() == next.y())) {
             way.removeLast();
         }

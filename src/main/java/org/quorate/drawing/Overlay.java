@@ -9,9 +9,10 @@ public enum Overlay {
 
     NONE(Set.of()),
     POWER(Set.of(LinkKind.POWER_A, LinkKind.POWER_B)),
-    NETWORK(Set.of(LinkKind.RING_0, LinkKind.RING_1, LinkKind.MANAGEMENT, LinkKind.SITES)),
+    NETWORK(Set.of(LinkKind.RING_0, LinkKind.RING_1, LinkKind.MANAGEMENT, LinkKind.STORAGE, LinkKind.SERVICE_NETWORK,
+            LinkKind.QUORUM_DEVICE, LinkKind.SITES)),
     FENCING(Set.of(LinkKind.FENCING)),
-    QUORUM(Set.of(LinkKind.RING_0, LinkKind.RING_1)),
+    QUORUM(Set.of(LinkKind.RING_0, LinkKind.RING_1, LinkKind.QUORUM_DEVICE)),
     PLACEMENT(Set.of(LinkKind.LOCATION)),
     SERVICES(Set.of(LinkKind.ORDER, LinkKind.COLOCATION, LinkKind.APART)),
     FINDINGS(Set.of());

@@ -23,15 +23,20 @@ final class PortRow {
     private final Directory directory;
     /// of each host: the memory of the machines that have come, less that of those that have left
     private final Map<BoxId, Integer> gained = new HashMap<>();
+    /// the same for the number of machines without a size
+    private final Map<BoxId, Integer> gainedUnsized = new HashMap<>();
 
     /// @param moves of a what-if
     PortRow(Scene scene, Directory directory, List<Standings.Move> moves) {
         this.scene = scene;
         this.directory = directory;
-        for (Standings.Move move : moves) {
+        for (Standings.Move move : moves.stream().filter(each -> !each.isDrawn()).toList()) {
             int memory = memory(move.from());
-            gained.merge(move.to(), memory, Integer::sum);
-            scene.arrangement().find(move.from()).ifPresent(left -> gained.merge(left.parent(), -memory, Integer::sum));
+            boolean isUnsized = memory == 0 && scene.topology().find(move.from().element(), VirtualMachine.class).isPresent();
+            Map<BoxId, Integer> sums = isUnsized ? gainedUnsized : gained;
+            int amount = isUnsized ? 1 : memory;
+            sums.merge(move.to(), amount, Integer::sum);
+            scene.arrangement().find(move.from()).ifPresent(left -> sums.merge(left.parent(), -amount, Integer::sum));
         }
     }
 
@@ -82,7 +87,7 @@ final class PortRow {
             return;
         }
         int total = host.memory().get();
-        boolean isComplete = box.children(Box.Kind.VM).allMatch(vm -> memory(vm.id()) > 0);
+        boolean isComplete = box.children(Box.Kind.VM).filter(vm -> memory(vm.id()) == 0).count() + gainedUnsized.getOrDefault(box.id(), 0) <= 0;
         String sum = isComplete ? Long.toString(Math.round(used / 1024.0)) : used == 0 ? "?" : Math.round(used / 1024.0) + "+?";
         String text = "%s / %d GiB".formatted(sum, Math.round(total / 1024.0));
         if (left + METER + 7 + pen.textWidth(text, Font.text(10, Weight.REGULAR)) > right) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.layout.Box.Kind;
@@ -51,6 +52,29 @@ record PowerLinks(Scene scene, Directory directory, ZoomedArrangement seen, Rout
             }
         });
         return links.stream();
+    }
+
+    /// The same for a small zoom: the supplies on a PDU of their rack share one lane.
+    Stream<Link> bundled() {
+        return scene.arrangement().boxes().stream().filter(base -> base.kind() == Kind.HOST).flatMap(base -> seen.find(base.id()).stream())
+                .flatMap(this::wires).map(wire -> link(wire, inGutter(wire)
+                        .orElseGet(() -> routes.down(wire.machine, supplyX(wire), wire.source.bounds(), wire.number))));
+    }
+
+    /// If the PDUs of a rack have no room, their lanes begin at its foot.
+    private Optional<List<Point>> inGutter(Wire wire) {
+        List<BoxId> pdus = scene.arrangement().children(wire.machine.parent()).stream().filter(child -> child.kind() == Kind.PDU)
+                .map(Placed::id).toList();
+        int lane = wire.host.supplies().get(wire.number).source().map(BoxId::of).map(pdus::indexOf).orElse(-1);
+        return Gutter.rackOf(wire.machine, seen).filter(_ -> lane >= 0).map(rack -> {
+            Gutter gutter = new Gutter(seen, view, rack, pdus.size());
+            return wire.source.kind() == Kind.PDU ? gutter.fromPdu(wire.source.bounds(), lane, wire.machine)
+                    : gutter.fromHeight(rack.bounds().bottom(), lane, wire.machine);
+        });
+    }
+
+    static BoxId id(Placed machine, int supply) {
+        return machine.id().part("power " + (supply + 1));
     }
 
     private Stream<Wire> wires(Placed machine) {
@@ -108,7 +132,7 @@ record PowerLinks(Scene scene, Directory directory, ZoomedArrangement seen, Rout
 
     private Link link(Wire wire, List<Point> route) {
         PowerSupply supply = wire.host.supplies().get(wire.number);
-        return new Link(wire.machine.id().part("power " + (wire.number + 1)),
+        return new Link(id(wire.machine, wire.number),
                 Directory.color(directory.feed(supply.source())) == Token.POWER_A ? LinkKind.POWER_A : LinkKind.POWER_B,
                 "power supply " + (wire.number + 1) + " of " + wire.host.name(), Set.of(wire.machine.id(), wire.source.id()),
                 new Statement.Supply(wire.host.id(), wire.number), route,

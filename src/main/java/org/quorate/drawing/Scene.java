@@ -24,6 +24,7 @@ import org.quorate.layout.Placed;
 import org.quorate.model.Design;
 import org.quorate.model.Topology;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.whatif.Snapshot;
 
 /// What is drawn: a design with its facts, where things stand, and what was found.
 public final class Scene {
@@ -32,18 +33,12 @@ public final class Scene {
     private final Facts facts;
     private final Map<BoxId, Optional<Map.Entry<Severity, Integer>>> worstInside = new ConcurrentHashMap<>();
     private final Arrangement arrangement;
-    private final Set<String> promoted;
     private final Map<BoxId, List<Finding>> findings = new HashMap<>();
     private volatile ZoomedArrangement seen;
 
     /// @param facts    of the design's topology
     /// @param findings to be marked, each at the visible boxes of its subjects
     public Scene(Design design, Facts facts, Arrangement arrangement, List<Finding> findings) {
-        this(design, facts, arrangement, findings, Set.of());
-    }
-
-    private Scene(Design design, Facts facts, Arrangement arrangement, List<Finding> findings, Set<String> promoted) {
-        this.promoted = promoted;
         this.design = design;
         this.facts = facts;
         this.arrangement = arrangement;
@@ -68,19 +63,24 @@ public final class Scene {
     /// The same with resources where they are said to be.
     public static Scene of(Design design, Facts facts, Placement placement) {
         Containment containment = Containment.of(design, facts, placement);
-        return new Scene(design, facts, Packing.arrange(containment, design.diagram()), List.of(), placement.promoted());
+        return new Scene(design, facts, Packing.arrange(containment, design.diagram()), List.of());
+    }
+
+    /// The same with each resource on the node that it has at a what-if step.
+    public Scene at(Snapshot step) {
+        return new Scene(design, facts, InstanceBoxes.relocated(arrangement, step), List.of());
     }
 
     /// The same with what was found marked.
     public Scene marking(List<Finding> found) {
-        Scene marked = new Scene(design, facts, arrangement, found, promoted);
+        Scene marked = new Scene(design, facts, arrangement, found);
         marked.seen = seen;
         return marked;
     }
 
     /// Whether the two differ in nothing but what was found.
     boolean hasBoxesOf(Scene other) {
-        return design == other.design && facts == other.facts && arrangement == other.arrangement && promoted.equals(other.promoted);
+        return design == other.design && facts == other.facts && arrangement == other.arrangement;
     }
 
     public Design design() {
@@ -104,11 +104,6 @@ public final class Scene {
         ZoomedArrangement present = seen.at(view);
         seen = present;
         return present;
-    }
-
-    /// Whether the box is that of a promoted instance; only a scene that was made of a placement knows.
-    boolean isPromoted(BoxId box) {
-        return promoted.contains(box.part());
     }
 
     /// The boxes at which something was found.

@@ -1,19 +1,20 @@
 package org.quorate.drawing;
 
+import java.util.List;
 import java.util.Optional;
 import org.quorate.agents.AgentBehaviour;
-import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentTrait;
+import org.quorate.analysis.Facts;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Sizes;
 import org.quorate.model.Bundle;
-import org.quorate.model.Clone;
 import org.quorate.model.Element;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
 
 /// A service: a primitive, a member of a group, an instance of a clone; and the group around its members.
 final class ServiceLook implements Look {
@@ -22,10 +23,14 @@ final class ServiceLook implements Look {
 
     private final Scene scene;
     private final Directory directory;
+    private final BoxNames names;
+    private final Crowns crowns;
 
-    ServiceLook(Scene scene, Directory directory) {
+    ServiceLook(Scene scene, Directory directory, BoxNames names, Crowns crowns) {
         this.scene = scene;
         this.directory = directory;
+        this.names = names;
+        this.crowns = crowns;
     }
 
     @Override
@@ -43,10 +48,11 @@ final class ServiceLook implements Look {
     private void row(Placed placed, Pen pen) {
         Element element = element(placed);
         boolean inMachine = scene.arrangement().find(placed.parent()).filter(parent -> parent.kind() == Box.Kind.VM || parent.kind() == Box.Kind.GROUP).isPresent();
-        Icon icon = icon(element);
+        Icon icon = icon(element, scene.facts());
+        boolean crowned = crowns.isOn(placed, pen.view());
         if (pen.width() <= Pixels.SQUARE + 1) {
-            pen.fill(0, 0, pen.width(), pen.height(), Token.SVC);
-            pen.icon(2, 2, pen.width() - 4, icon, Token.HOST);
+            pen.fill(0, 0, pen.width(), pen.height(), crowned ? Token.MEMBER : Token.SVC);
+            pen.icon(2, 2, pen.width() - 4, crowned ? Icon.PROMOTED : icon, Token.HOST);
             return;
         }
         boolean framed = !inMachine || pen.view().level() == Level.OVERVIEW;
@@ -56,13 +62,16 @@ final class ServiceLook implements Look {
         }
         double left = framed ? 6 : 3;
         double middle = placed.kind() == Box.Kind.GROUP ? Math.min(pen.height() / 2, 9) : pen.height() / 2;
-        String name = element instanceof Bundle ? placed.id().part() : element.name();
         Font font = Font.text(10, placed.kind() == Box.Kind.GROUP ? Weight.SEMI_BOLD : Weight.REGULAR);
-        if (left + 15 + pen.textWidth(name, font) <= pen.right() - 3) {
+        double right = pen.right() - 3;
+        if (crowned) {
+            Crowns.draw(left, middle - 5.5, 11, pen);
+            left += 15;
+        } else if (left + 15 + pen.textWidth(names.of(placed), font) <= right || names.fitted(placed, font, right - left, pen).isEmpty()) {
             pen.icon(left, middle - 5.5, 11, icon, Token.SVC);
             left += 15;
         }
-        pen.text(left, middle + 3.6, name, font, Token.INK, pen.right() - 3);
+        names.write(placed, left, middle + 3.6, font, right, pen);
     }
 
     private void group(Placed placed, Pen pen) {
@@ -70,10 +79,9 @@ final class ServiceLook implements Look {
         pen.bar(3, Token.SVC);
         Element group = element(placed);
         Optional<Bundle> bundle = Optional.of(group).filter(Bundle.class::isInstance).map(Bundle.class::cast);
-        String name = bundle.map(_ -> placed.id().part()).orElse(group.name());
         pen.icon(9, 4, 14, bundle.isPresent() ? Icon.BUNDLE : Icon.GROUP, Token.SVC);
-        double left = signs(group.name(), pen.text(28, 15.2, name, Font.text(11.5, Weight.SEMI_BOLD), Token.INK, pen.right() - 8), 5, pen);
-        pen.textEnd(pen.right() - 8, 14.8, note(placed).orElse(bundle.map(each -> each.container().engine()).orElse("group")),
+        double left = signs(group.name(), names.write(placed, 28, 15.2, Font.text(11.5, Weight.SEMI_BOLD), pen.right() - 8, pen), 5, pen);
+        pen.textEnd(pen.right() - 8, 14.8, note(placed, pen).orElse(bundle.map(each -> each.container().engine()).orElse("group")),
                 Font.text(10, Weight.REGULAR), Token.MUTED, left + 8);
     }
 
@@ -87,13 +95,14 @@ final class ServiceLook implements Look {
             pen.bar(3, Token.SVC);
         }
         Element element = element(placed);
-        String name = element instanceof Bundle ? placed.id().part() : element.name();
-        if (group.isPresent() && numbered) {
+        if (crowns.isOn(placed, pen.view())) {
+            Crowns.draw(8, 5, 16, pen);
+        } else if (group.isPresent() && numbered) {
             pen.text(11, 17.2, Integer.toString(group.get().children().indexOf(placed.box()) + 1), Font.text(11.5, Weight.REGULAR), Token.MUTED, 26);
         } else {
-            pen.icon(9, 6, 14, icon(element), Token.SVC);
+            pen.icon(9, 6, 14, icon(element, scene.facts()), Token.SVC);
         }
-        double left = pen.text(28, Sizes.SERVICE / 2 + 4.2, name, Font.text(11.5, Weight.MEDIUM), Token.INK, pen.right() - 8);
+        double left = names.write(placed, 28, Sizes.SERVICE / 2 + 4.2, Font.text(11.5, Weight.MEDIUM), pen.right() - 8, pen);
         String instance = instance(placed.id());
         if (!instance.isEmpty() && group.isEmpty()) {
             left = pen.text(left, Sizes.SERVICE / 2 + 4.2, instance, Font.text(11.5, Weight.REGULAR), Token.MUTED, pen.right() - 8);
@@ -101,7 +110,7 @@ final class ServiceLook implements Look {
             pen.upright(pen.width() + 4, 4, pen.height() - 4, Token.SERVICE_LINE);
         }
         left = signs(element.name(), left, (Sizes.SERVICE - SIGN) / 2, pen);
-        String tail = note(placed).orElseGet(() -> agent(element));
+        String tail = note(placed, pen).orElseGet(() -> agent(element));
         pen.textEnd(pen.right() - 8, Sizes.SERVICE / 2 + 3.8, tail, Font.text(10, Weight.REGULAR), Token.MUTED, left + 8);
     }
 
@@ -142,22 +151,17 @@ final class ServiceLook implements Look {
     }
 
     private Token border(Placed placed) {
-        return isNowhere(placed) && !isStopped(element(placed)) ? Token.ERROR : Token.SERVICE_LINE;
+        return isNowhere(placed) && !isStopped(element(placed)) ? Token.WARNING : Token.SERVICE_LINE;
     }
 
-    private Optional<String> note(Placed placed) {
-        return !isNowhere(placed) ? Optional.of("promoted").filter(_ -> scene.isPromoted(placed.id())) : Optional.of(isStopped(element(placed)) ? "stopped" : "no node");
+    private Optional<String> note(Placed placed, Pen pen) {
+        return !isNowhere(placed) ? Optional.of("promoted").filter(_ -> crowns.isOn(placed, pen.view())) : Optional.of(isStopped(element(placed)) ? "stopped" : "no node");
     }
 
     /// Whether somebody wants it not to run.
-    private static boolean isStopped(Element element) {
-        return (switch (element) {
-            case Primitive primitive -> primitive.meta("target-role");
-            case Clone clone -> clone.meta("target-role");
-            case Bundle bundle -> bundle.meta("target-role");
-            case Group group -> org.quorate.model.NvSet.text(group.metaAttributes(), "target-role");
-            default -> Optional.<String>empty();
-        }).filter("Stopped"::equalsIgnoreCase).isPresent();
+    private boolean isStopped(Element element) {
+        return element instanceof Resource resource
+                && scene.facts().resources().inherited(resource, "target-role", List.of()).filter("Stopped"::equalsIgnoreCase).isPresent();
     }
 
     /// The agent without its provider; what is no OCF agent is told by its standard.
@@ -169,17 +173,16 @@ final class ServiceLook implements Look {
                 ? primitive.agent().standard().equals("ocf") ? primitive.agent().type() : primitive.agent().standard() : "";
     }
 
-    static Icon icon(Element element) {
+    static Icon icon(Element element, Facts facts) {
         return switch (element) {
-            case Primitive primitive -> icon(primitive);
+            case Primitive primitive -> icon(facts.agent(primitive));
             case Bundle _ -> Icon.BUNDLE;
             case Group _ -> Icon.GROUP;
             default -> Icon.CLONE;
         };
     }
 
-    private static Icon icon(Primitive primitive) {
-        AgentBehaviour agent = AgentDescriptions.bundled().of(primitive);
+    private static Icon icon(AgentBehaviour agent) {
         return agent.is(AgentTrait.WEB) ? Icon.WEB : agent.is(AgentTrait.DATABASE) ? Icon.DATABASE : Icon.SERVICE;
     }
 }

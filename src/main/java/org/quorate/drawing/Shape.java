@@ -8,7 +8,7 @@ import org.quorate.model.Diagram.Point;
 /// A thing to paint. Positions and sizes are in world units; widths of lines (`px`) and dashes are in screen pixels, the
 /// same at every zoom.
 ///
-/// There are no rounded corners, gradients, shadows or translucent shapes: they are dear to paint.
+/// There are no gradients, shadows or translucent shapes: they are dear to paint. The lines of cards and polylines grow with the zoom.
 public sealed interface Shape {
 
     Ink ink();
@@ -24,6 +24,8 @@ public sealed interface Shape {
             case Text text -> new Text(text.x(), text.baseline(), text.text(), text.font(), other, text.anchor());
             case Glyph glyph -> new Glyph(glyph.x(), glyph.y(), glyph.size(), glyph.icon(), other);
             case Polygon(List<Point> points, Ink _) -> new Polygon(points, other);
+            case Card card -> new Card(card.rect(), card.radius(), other, change.apply(card.border()), card.width());
+            case Polyline line -> new Polyline(line.points(), other, line.width(), line.dash());
         };
     }
 
@@ -43,6 +45,9 @@ public sealed interface Shape {
             case Glyph glyph -> new Glyph(x + glyph.x() * factor, y + glyph.y() * factor, glyph.size() * factor, glyph.icon(), glyph.ink());
             case Polygon(List<Point> points, Ink ink) -> new Polygon(
                     points.stream().map(point -> new Point(x + point.x() * factor, y + point.y() * factor)).toList(), ink);
+            case Card card -> new Card(placed(card.rect(), x, y, factor), card.radius() * factor, card.ink(), card.border(), card.width() * factor);
+            case Polyline line -> new Polyline(line.points().stream().map(point -> new Point(x + point.x() * factor, y + point.y() * factor)).toList(),
+                    line.ink(), line.width() * factor, line.dash());
         };
     }
 
@@ -92,6 +97,22 @@ public sealed interface Shape {
     record Polygon(List<Point> points, Ink ink) implements Shape {
 
         public Polygon {
+            points = List.copyOf(points);
+        }
+    }
+
+    /// A filled rectangle with round corners, and a border inside its edge.
+    ///
+    /// @param width of the border, in world units; 0: none
+    record Card(Rect rect, double radius, Ink ink, Ink border, double width) implements Shape {
+    }
+
+    /// A line through points, in any direction.
+    ///
+    /// @param width in world units
+    record Polyline(List<Point> points, Ink ink, double width, Dash dash) implements Shape {
+
+        public Polyline {
             points = List.copyOf(points);
         }
     }

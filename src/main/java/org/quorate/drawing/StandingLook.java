@@ -68,7 +68,7 @@ final class StandingLook {
         Pen pen = new Pen(view, measure, placed.bounds());
         pen.shapes().addAll(group.shapes());
         pen.dashedFrame(then.state().ink(), 2);
-        return new Group(group.id(), group.name() + ", would be: " + then.words(), group.layer(), group.bounds(), pen.shapes());
+        return new Group(group.id(), group.name() + ", predicted: " + then.words(), group.layer(), group.bounds(), pen.shapes());
     }
 
     private static Shape grounded(Shape shape, Rect box, Standing.State state) {

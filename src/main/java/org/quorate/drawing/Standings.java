@@ -35,7 +35,12 @@ public record Standings(Map<BoxId, Standing> states, Map<BoxId, List<Arrival>> a
     }
 
     /// @param name of the machine or service
-    public record Move(String name, BoxId from, BoxId to) {
+    /// @param isDrawn true: from the machine that a resource has left to its box; false: from its box to its new machine
+    public record Move(String name, BoxId from, BoxId to, boolean isDrawn) {
+
+        public Move(String name, BoxId from, BoxId to) {
+            this(name, from, to, false);
+        }
     }
 
     public Optional<Standing> of(BoxId box) {
@@ -53,6 +58,6 @@ public record Standings(Map<BoxId, Standing> states, Map<BoxId, List<Arrival>> a
         String more = all.size() > names.size() ? " +" + (all.size() - names.size()) : "";
         String how = starting ? " starting" : " recovered";
         return Optional.of(new Standing(starting ? Standing.State.STARTING : Standing.State.RECOVERED,
-                String.join(", ", names) + more + how, all.size() + how));
+                String.join(", ", names) + more + how, names.getFirst() + (all.size() > 1 ? " +" + (all.size() - 1) : "")));
     }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
@@ -21,9 +22,6 @@ import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.model.ElementId;
 import org.quorate.model.Pdu;
-import org.quorate.model.Primitive;
-import org.quorate.model.Resource;
-import org.quorate.simulate.Placement;
 import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Outcome.Fate;
@@ -41,31 +39,31 @@ public final class StandingsReading {
     private final Map<BoxId, Standing> states = new LinkedHashMap<>();
     private final Map<BoxId, List<Arrival>> arrivals = new LinkedHashMap<>();
     private final List<Move> moves = new ArrayList<>();
-    private final Map<String, Placed> instances = new LinkedHashMap<>();
+    private final InstanceBoxes boxes;
     /// machines that run elsewhere now, and where
     private final Map<BoxId, Placed> gone = new LinkedHashMap<>();
 
-    private StandingsReading(Facts facts, Arrangement arrangement) {
-        this.facts = facts;
+    private StandingsReading(Arrangement arrangement, Snapshot snapshot) {
+        this.facts = snapshot.facts();
         this.arrangement = arrangement;
-        arrangement.boxes().stream().filter(placed -> !placed.id().part().isEmpty()).forEach(placed -> instances.putIfAbsent(placed.id().part(), placed));
+        boxes = new InstanceBoxes(arrangement, snapshot);
     }
 
     /// How everything stands at the moment of a snapshot.
+    ///
+    /// @param arrangement as [InstanceBoxes#relocated] returns it; a box that is not on its node names that node
     public static Standings at(Arrangement arrangement, Snapshot snapshot) {
-        StandingsReading reading = new StandingsReading(snapshot.facts(), arrangement);
+        StandingsReading reading = new StandingsReading(arrangement, snapshot);
         Outcome now = snapshot.outcome();
         List<Outcome> past = snapshot.past();
         reading.dead(now);
         reading.devices(now);
         reading.nodes(past, snapshot);
-        Map<String, Optional<String>> first = new LinkedHashMap<>();
-        (past.isEmpty() ? now : past.getFirst()).fates().forEach(fate -> first.put(fate.instance(), reading.drawn(fate)));
         Set<String> disturbed = new LinkedHashSet<>();
         past.stream().flatMap(outcome -> outcome.fates().stream()).filter(fate -> fate.turn() != Turn.KEPT && fate.turn() != Turn.IDLE)
                 .forEach(fate -> disturbed.add(fate.instance()));
         // machines before what runs in them
-        snapshot.runs().stream().sorted(Comparator.comparing(run -> !reading.isMachine(run.fate()))).forEach(run -> reading.instance(snapshot, run, first.getOrDefault(run.fate().instance(), Optional.empty()), disturbed.contains(run.fate().instance())));
+        snapshot.runs().stream().sorted(Comparator.comparing(run -> !reading.isMachine(run.fate()))).forEach(run -> reading.instance(snapshot, run, disturbed.contains(run.fate().instance())));
         Set<BoxId> dark = now.dead().stream().map(Outcome.Death::part).filter(part -> part.aspect() == Part.Aspect.CONTROLLER)
                 .flatMap(part -> arrangement.show(part.element()).stream()).map(Placed::id).collect(Collectors.toSet());
         return new Standings(reading.states, reading.arrivals, reading.moves, dark);
@@ -103,7 +101,7 @@ public final class StandingsReading {
     }
 
     private String lost(Part part, Part cause) {
-        return facts.topology().find(part.element(), Pdu.class).isPresent() ? "no power" : "lost with " + name(cause);
+        return facts.topology().find(part.element(), Pdu.class).isPresent() ? "no power" : "down with " + name(cause);
     }
 
     private void devices(Outcome now) {
@@ -140,7 +138,7 @@ public final class StandingsReading {
             switch (target.progress()) {
                 case UNTOUCHED, UNNOTICED -> { }
                 case WAITING, STARTING -> node(target.fencing().node(), isCutOff(now, target.fencing().node())
-                        ? new Standing(State.CUT_OFF, "cut off, not fenced yet", "cut off") : new Standing(State.DEAD, "waits for fencing"));
+                        ? new Standing(State.CUT_OFF, "unreachable, not fenced yet", "unreachable") : new Standing(State.DEAD, "fencing pending"));
                 case SETTLED -> node(target.fencing().node(), fenced(target.fencing(), " at " + clock(snapshot.since() + target.at())));
             }
         });
@@ -150,7 +148,7 @@ public final class StandingsReading {
         for (Outcome.PartitionOutcome own : partitions) {
             List<String> others = partitions.stream().filter(other -> !other.equals(own)).flatMap(other -> other.nodes().stream()).toList();
             if (!others.isEmpty()) {
-                own.nodes().forEach(name -> node(name, new Standing(State.CUT_OFF, "cut off from " + Names.first(others, 2), "cut off")));
+                own.nodes().forEach(name -> node(name, new Standing(State.CUT_OFF, "cannot reach " + Names.first(others, 2), "unreachable")));
             }
         }
     }
@@ -170,31 +168,38 @@ public final class StandingsReading {
                 : new Standing(State.UNFENCEABLE, "cannot be fenced");
     }
 
-    /// Where the picture has it. A cluster that runs may have it elsewhere from the beginning; the numbers of a clone's instances say nothing.
-    private Optional<String> drawn(Fate fate) {
-        return fate.from().isEmpty() || fate.instance().contains(":") ? fate.from() : Placement.estimate(facts).nodes().getOrDefault(fate.instance(), fate.from());
-    }
-
     private void node(String name, Standing standing) {
         facts.nodes().find(name).ifPresent(node -> put(node.machine().orElse(node.element()), standing));
     }
 
-    private void instance(Snapshot snapshot, Snapshot.Run run, Optional<String> first, boolean disturbed) {
+    private void instance(Snapshot snapshot, Snapshot.Run run, boolean disturbed) {
         Fate fate = run.fate();
         boolean starts = run.progress() == Progress.STARTING;
-        Optional<String> at = starts ? fate.to() : run.place();
+        Optional<String> at = run.node();
+        Optional<String> first = boxes.origin(fate);
+        boolean stopped = run.progress() == Progress.SETTLED && at.isEmpty() && fate.turn() != Turn.ENDED;
+        if (stopped && box(fate).isEmpty()) {
+            boxes.of(fate).flatMap(arrangement::visible).filter(around -> around.kind() == Box.Kind.VM)
+                    .filter(vm -> Stream.ofNullable(states.get(vm.id())).allMatch(state -> state.state() == State.RECOVERED))
+                    .ifPresent(vm -> states.put(vm.id(), new Standing(State.LOST, fate.instance() + " stopped")));
+        }
         box(fate).ifPresent(box -> {
-            if (run.progress() == Progress.SETTLED && at.isEmpty() && fate.turn() != Turn.ENDED) {
-                states.put(box.id(), fate.turn() == Turn.BLOCKED ? new Standing(State.BLOCKED, "blocked") : new Standing(State.LOST, "lost"));
-            } else if (at.isPresent() && !at.equals(first)) {
+            if (stopped) {
+                states.put(box.id(), fate.turn() == Turn.BLOCKED ? new Standing(State.BLOCKED, "blocked") : new Standing(State.LOST, "stopped"));
+            } else if (at.isPresent() && !at.equals(first) && !boxes.isOn(box.id(), at.get())) {
                 arrive(fate.instance(), box, first, at.get(), starts);
             } else if (at.isPresent() && machine(at.get()).filter(machine -> gone.containsKey(machine.id())).isPresent()) {
                 states.put(box.id(), new Standing(State.MOVED, "with " + at.get()));
-                stands(at.get()).ifPresent(placed -> arrivals(placed).add(new Arrival(fate.instance(), starts ? State.STARTING : State.RECOVERED)));
+                // once it runs, its VM's name stands for it
+                stands(at.get()).filter(_ -> starts).ifPresent(placed -> arrivals(placed).add(new Arrival(fate.instance(), State.STARTING)));
+            } else if (at.isPresent() && !at.equals(first)) {
+                states.put(box.id(), starts ? new Standing(State.STARTING, "starting")
+                        : new Standing(State.RECOVERED, first.map(node -> box.compact() ? "moved" : "from " + node).orElse("started")));
+                first.flatMap(this::machine).ifPresent(left -> moves.add(new Move(fate.instance(), left.id(), box.id(), true)));
             } else if (at.isEmpty() && fate.from().filter(this::livesOn).isPresent()) {
                 states.putIfAbsent(box.id(), new Standing(State.CUT_OFF, "may still run"));
             } else if (at.isEmpty()) {
-                fate.from().ifPresent(node -> states.putIfAbsent(box.id(), new Standing(State.DEAD, snapshot.isGone(node) ? "down with " + node : "failed")));
+                fate.from().ifPresent(node -> states.putIfAbsent(box.id(), snapshot.isGone(node) ? new Standing(State.DEAD, "down with " + node, "down") : new Standing(State.DEAD, "failed")));
             } else if (starts || run.progress() == Progress.SETTLED && (fate.turn() != Turn.KEPT || disturbed)) {
                 states.put(box.id(), starts ? new Standing(State.STARTING, fate.turn() == Turn.PROMOTED ? "promoting" : "starting") : new Standing(State.RECOVERED, word(fate.turn())));
             }
@@ -217,7 +222,8 @@ public final class StandingsReading {
             states.put(box.id(), new Standing(under ? State.STARTING : State.MOVED, (under ? "starting on " : "on ") + at));
         }
         stands(at).filter(placed -> placed.kind() == Box.Kind.HOST || placed.kind() == Box.Kind.VM).filter(placed -> !placed.id().equals(box.id())).ifPresent(placed -> {
-            arrivals(placed).add(new Arrival(instance, state));
+            String name = box.id().element().filter(_ -> box.kind() == Box.Kind.VM).flatMap(facts.topology()::find).map(org.quorate.model.Element::name).orElse(instance);
+            arrivals(placed).add(new Arrival(name, state));
             moves.add(new Move(instance, box.id(), placed.id()));
             if (box.kind() == Box.Kind.VM) {
                 gone.put(box.id(), placed);
@@ -230,7 +236,7 @@ public final class StandingsReading {
     }
 
     private Optional<Placed> machine(String node) {
-        return facts.nodes().find(node).flatMap(found -> arrangement.show(found.machine().orElse(found.element())));
+        return boxes.machine(node);
     }
 
     /// The box in which a node is now: its own, or that of the host to which it has gone.
@@ -242,14 +248,7 @@ public final class StandingsReading {
         return box(fate).filter(placed -> placed.kind() == Box.Kind.VM).isPresent();
     }
 
-    /// The box of a resource instance: a machine's, a service's; none for what is not drawn, as connections and fence devices are.
     private Optional<Placed> box(Fate fate) {
-        Placed own = instances.get(fate.instance());
-        if (own != null) {
-            return Optional.of(own);
-        }
-        return facts.resources().find(fate.resource()).filter(resource -> !(resource instanceof Primitive primitive
-                && (primitive.isFenceDevice() || primitive.isRemoteConnection()))).map(Resource::id)
-                .flatMap(id -> arrangement.show(id).filter(placed -> !placed.isClosed() || placed.kind() == Box.Kind.VM));
+        return boxes.of(fate).flatMap(arrangement::find);
     }
 }

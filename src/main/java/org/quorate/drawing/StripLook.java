@@ -11,17 +11,15 @@ import org.quorate.model.Term;
 final class StripLook implements Look {
 
     private final Scene scene;
-    private final DeviceNames names;
 
-    StripLook(Scene scene, DeviceNames names) {
+    StripLook(Scene scene) {
         this.scene = scene;
-        this.names = names;
     }
 
     @Override
     public void draw(Placed placed, Pen pen) {
         if (placed.kind() == Box.Kind.TRAY) {
-            heading(notPlaced(placed, pen), "what the cluster would not start on any node", Icon.REFUSED, Token.ERROR, pen.view().isFull() ? 13 : 10, pen);
+            heading(notPlaced(placed, pen), "resources that the cluster would not start on any node", Icon.REFUSED, Token.WARNING, pen.view().isFull() ? 13 : 10, pen);
         } else if (placed.id().part().startsWith("together")) {
             frame(placed, pen);
         } else if (scene.arrangement().find(placed.parent()).filter(parent -> parent.kind() == Box.Kind.FENCE_STRIP).isEmpty()) {
@@ -53,7 +51,7 @@ final class StripLook implements Look {
         long count = band.box().all().filter(box -> box.kind() == Box.Kind.FENCE_DEVICE).count();
         if (pen.view().isFull()) {
             boolean framed = band.box().all().anyMatch(box -> box.id().part().startsWith("together"));
-            heading("Fence devices", "shut out a node that is lost" + (framed ? "; all in a frame with + must succeed" : ""), Icon.FENCE_DEVICE, Token.FENCE, pen.height() - 5, pen);
+            heading("Fence devices", "isolate failed nodes" + (framed ? "; devices joined by + must all succeed" : ""), Icon.FENCE_DEVICE, Token.FENCE, pen.height() - 5, pen);
         } else if (isOne(band, pen.view())) {
             asOne(count, pen);
         } else if (pen.view().level() != Level.MAP && pen.height() >= 12) {
@@ -62,9 +60,7 @@ final class StripLook implements Look {
                 double width = pen.textWidth(Term.FENCE_DEVICE.counted(count), Font.text(10.5, Weight.SEMI_BOLD)) + 5;
                 pen.fill(0, pen.height() / 2 - 6, Math.min(width, pen.width()), 12, band.parent().equals(BoxId.ROOT) ? Token.CANVAS : Token.SITE);
             }
-            String common = names.common(band);
-            boolean named = !common.isEmpty() && !scene.seen(pen.view()).children(band).isEmpty();
-            heading(Term.FENCE_DEVICE.counted(count), named ? "names without their common “" + common + "”" : "", Icon.FENCE_DEVICE, Token.FENCE,
+            heading(Term.FENCE_DEVICE.counted(count), "", Icon.FENCE_DEVICE, Token.FENCE,
                     pen.view().level() == Level.SQUARES ? pen.height() / 2 + 4 : pen.height(), pen);
         }
     }

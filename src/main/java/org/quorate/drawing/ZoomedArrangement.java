@@ -83,6 +83,12 @@ public final class ZoomedArrangement {
         return arrangement.show(element).flatMap(placed -> find(placed.id()));
     }
 
+    /// The boxes that show the instances of an element. Most elements have one.
+    public List<Placed> instances(ElementId element) {
+        return arrangement.instances(element).stream().flatMap(id -> arrangement.visible(id).flatMap(placed -> find(placed.id())).stream())
+                .distinct().toList();
+    }
+
     /// Every box, each after the one around it.
     public List<Placed> boxes() {
         return collect(_ -> true);

@@ -2,10 +2,11 @@ package org.quorate.export;
 
 import java.util.List;
 import java.util.Optional;
-
 import org.quorate.analysis.Observed;
 import org.quorate.drawing.Overlay;
 import org.quorate.drawing.Palette;
+import org.quorate.export.svg.HardwarePicture;
+import org.quorate.export.svg.ViewPicture;
 import org.quorate.finding.Finding;
 import org.quorate.model.ElementId;
 
@@ -30,35 +31,45 @@ public record ExportOptions(Optional<String> target, Optional<String> section, L
     /// @param scale  1: as the window shows it at 100 %; below, less is drawn, so that all can be read
     /// @param marks  the findings that it shows
     /// @param seen   how the cluster stands; empty: as after a fresh start
-    public record Look(Palette palette, Overlay overlay, boolean legend, double scale, List<Finding> marks, Optional<Observed> seen) {
+    public record Look(Palette palette, Overlay overlay, boolean legend, double scale, List<Finding> marks, Optional<Observed> seen,
+                       ViewPicture view) {
         public static final Look PRINT = new Look(Palette.PRINT, Overlay.NONE, false, 1, List.of(), Optional.empty());
 
         public Look {
             marks = List.copyOf(marks);
             if (!(scale > 0 && scale <= MOST)) {
-                throw new IllegalArgumentException("the scale of a picture is above 0 and at most %d, not %s".formatted(MOST, scale));
+                throw new IllegalArgumentException("The picture scale must be greater than 0 and at most %d, but is %s.".formatted(MOST, scale));
             }
         }
 
+        /// A look of the Hardware view.
+        public Look(Palette palette, Overlay overlay, boolean legend, double scale, List<Finding> marks, Optional<Observed> seen) {
+            this(palette, overlay, legend, scale, marks, seen, HardwarePicture.NORMAL);
+        }
+
+        public Look withView(ViewPicture newView) {
+            return new Look(palette, overlay, legend, scale, marks, seen, newView);
+        }
+
         public Look withColours(Palette newPalette) {
-            return new Look(newPalette, overlay, legend, scale, marks, seen);
+            return new Look(newPalette, overlay, legend, scale, marks, seen, view);
         }
 
         /// @param newMarks the findings that the overlay may speak of
         public Look withOverlay(Overlay newOverlay, List<Finding> newMarks) {
-            return new Look(palette, newOverlay, legend, scale, newOverlay == Overlay.FINDINGS ? newMarks : List.of(), seen);
+            return new Look(palette, newOverlay, legend, scale, newOverlay == Overlay.FINDINGS ? newMarks : List.of(), seen, view);
         }
 
         public Look withLegend(boolean hasLegend) {
-            return new Look(palette, overlay, hasLegend, scale, marks, seen);
+            return new Look(palette, overlay, hasLegend, scale, marks, seen, view);
         }
 
         public Look withScale(double newScale) {
-            return new Look(palette, overlay, legend, newScale, marks, seen);
+            return new Look(palette, overlay, legend, newScale, marks, seen, view);
         }
 
         public Look withSeen(Optional<Observed> newSeen) {
-            return new Look(palette, overlay, legend, scale, marks, newSeen);
+            return new Look(palette, overlay, legend, scale, marks, newSeen, view);
         }
 
         private static final int MOST = 100;

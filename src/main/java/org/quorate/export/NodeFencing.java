@@ -45,14 +45,14 @@ public final class NodeFencing {
         List<Element> needed = of(facts, node);
         List<String> absent = needed.stream().filter(element -> !selected.contains(element.id())).map(Element::name).toList();
         if (!absent.isEmpty()) {
-            return Optional.of("The fencing of %s is not in this text: %s. Unless the cluster already has it, %s cannot be fenced as "
+            return Optional.of("This export omits the fencing of %s: %s. Unless the cluster already has it, %s cannot be fenced as "
                     .formatted(node.name(), Names.listed(absent), node.name()) + "designed. Use --with-needs to include it.");
         }
         if (node.kind() == Node.Kind.GUEST || !needed.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(facts.fencing().isByWatchdog(node)
-                ? "%s is fenced only by its watchdog. SBD and %s are not in this text.".formatted(node.name(), facts.sbd().option())
-                : "%s has no fence device in the design, so this text has none either.".formatted(node.name()));
+                ? "%s is fenced only by its watchdog. This export does not include SBD or %s.".formatted(node.name(), facts.sbd().option())
+                : "%s has no fence device in the design, so this export has none either.".formatted(node.name()));
     }
 }

@@ -14,8 +14,8 @@ public final class UnknownParts {
     /// The errors that an export tells, and before them what the design does not know.
     public static List<String> before(List<String> errors, Design design) {
         List<String> parts = design.topology().cluster().unknown().stream().map(ClusterPart::words).toList();
-        String warning = "The design does not know the cluster's " + String.join(", ", parts)
-                + ". Import them before this replaces the cluster's configuration.";
+        String warning = "The design lacks these parts of the cluster: " + String.join(", ", parts)
+                + ". Import them before you replace the cluster's configuration.";
         return parts.isEmpty() ? errors : Stream.concat(Stream.of(warning), errors.stream()).toList();
     }
 }

@@ -7,14 +7,19 @@ package org.quorate.finding;
 /// @param column   counted from 1; 0: not known
 /// @param message  what is there and what is expected, a sentence
 /// @param file     the file, where it is one of several; else empty
-public record FileProblem(Severity severity, int line, int column, String message, String file) {
+/// @param isAboutStatus whether it only says that the cluster status in the file is not used
+public record FileProblem(Severity severity, int line, int column, String message, String file, boolean isAboutStatus) {
+
+    public FileProblem(Severity severity, int line, int column, String message, String file) {
+        this(severity, line, column, message, file, false);
+    }
 
     public FileProblem(Severity severity, int line, int column, String message) {
         this(severity, line, column, message, "");
     }
 
     public FileProblem in(String name) {
-        return new FileProblem(severity, line, column, message, name);
+        return new FileProblem(severity, line, column, message, name, isAboutStatus);
     }
 
     /// `Line 41, column 7: votes is "many"; a number is expected.`

@@ -1,5 +1,6 @@
 package org.quorate.finding;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +44,12 @@ public record Finding(String rule, Severity severity, String message, List<Eleme
         return traits.contains(trait);
     }
 
+    public Finding with(Trait trait) {
+        Set<Trait> more = new HashSet<>(traits);
+        more.add(trait);
+        return new Finding(rule, severity, message, subjects, because, fixes, meant, each, caseId, target, more, parts);
+    }
+
     public Finding withBecause(List<String> newBecause) {
         return new Finding(rule, severity, message, subjects, newBecause, fixes, meant, each, caseId, target, traits, parts);
     }
@@ -59,14 +66,9 @@ public record Finding(String rule, Severity severity, String message, List<Eleme
         return new Finding(rule, severity, message, subjects, because, List.of(), Optional.empty(), each, caseId, target, traits, parts);
     }
 
-    /// Identifies the same finding in two checks. The records themselves differ, because edits are never equal.
-    public String key() {
-        return rule + " " + message + " " + subjects;
-    }
-
-    /// Identifies the same fault in two designs, even if its numbers differ. A finding without subject, case and option has only its key.
-    public String topic() {
-        return subjects.isEmpty() && caseId.isEmpty() && target.isWhole() ? key()
-                : rule + " " + caseId.orElse("") + " " + subjects + " " + target.option().or(target::value).orElse("");
+    /// Returns its identity. The records of two checks differ, because edits are never equal.
+    public FindingId id() {
+        return new FindingId(rule, caseId, subjects, target.option(), target.value(),
+                has(Trait.UNCLASSIFIED) ? Optional.of(message) : Optional.empty());
     }
 }

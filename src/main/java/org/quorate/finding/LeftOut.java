@@ -8,7 +8,12 @@ import org.quorate.model.ElementId;
 ///
 /// @param element what it is about; empty: the design as a whole
 /// @param message a sentence: what is left out, and why
-public record LeftOut(Optional<ElementId> element, String message) {
+/// @param isLoss  false if the export has the same meaning in another form
+public record LeftOut(Optional<ElementId> element, String message, boolean isLoss) {
+    public LeftOut(Optional<ElementId> element, String message) {
+        this(element, message, true);
+    }
+
     public static LeftOut of(String message) {
         return new LeftOut(Optional.empty(), message);
     }

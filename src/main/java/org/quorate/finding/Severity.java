@@ -25,8 +25,8 @@ public enum Severity {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// `1 warning`, `3 notes`
+    /// `1 warning`, `3 info`
     public String counted(long count) {
-        return Count.of(count, this == INFO ? "note" : word());
+        return Count.of(count, word(), this == INFO ? word() : word() + "s");
     }
 }

@@ -25,5 +25,8 @@ public enum Trait {
     /// The nodes have one corosync link.
     SINGLE_LINK,
     /// Advice that applies to most clusters. It is listed after the other findings of its severity.
-    GENERAL_ADVICE
+    GENERAL_ADVICE,
+    /// A custom rule has specified neither case nor option, like all rules that were built against the released API. Only the message
+    /// distinguishes its findings.
+    UNCLASSIFIED
 }

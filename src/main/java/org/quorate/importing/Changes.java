@@ -30,10 +30,10 @@ final class Changes {
     List<String> sentences() {
         after.elements().forEach(this::compare);
         before.all(ClusterElement.class).filter(element -> !after.elements().contains(element.id()))
-                .forEach(element -> sentences.add(title(element) + " is gone."));
+                .forEach(element -> sentences.add(title(element) + " was removed."));
         String parts = differing(before.cluster(), after.cluster());
         if (!parts.isEmpty()) {
-            sentences.add("The cluster changed: " + parts + ".");
+            sentences.add("Cluster settings changed: " + parts + ".");
         }
         if (sentences.isEmpty() && !common(before, after).equals(common(after, before))) {
             sentences.add("The order of objects changed.");

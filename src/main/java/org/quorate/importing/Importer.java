@@ -59,7 +59,7 @@ public final class Importer {
         List<Supplier<List<SourceEntry>>> positions = new ArrayList<>();
         for (NamedText file : files) {
             switch (Form.of(file.text())) {
-                case EMPTY -> throw unusable(file, "it is empty; a CIB or a corosync.conf is expected.");
+                case EMPTY -> throw unusable(file, "The file is empty. Specify a CIB or a corosync.conf.");
                 case CIB -> {
                     refuseSecond(file, cib.isPresent(), "CIB");
                     cib = Optional.of(cib(file, keepSecrets));
@@ -88,7 +88,7 @@ public final class Importer {
         }
         List<NamedText> used = cib.isPresent() ? List.of() : Clusters.oneListing(listings);
         listings.stream().filter(file -> !used.contains(file))
-                .forEach(file -> told.add(new FileProblem(Severity.INFO, 0, 0, "It is not used: another file says more.", file.name())));
+                .forEach(file -> told.add(new FileProblem(Severity.INFO, 0, 0, "This file is not used, because another file is more complete.", file.name())));
         Optional<Form> form = cib.map(_ -> Form.CIB).or(() -> used.stream().findFirst().map(file -> Form.of(file.text())));
         if (!used.isEmpty()) {
             String name = used.getFirst().name();
@@ -110,7 +110,7 @@ public final class Importer {
             }
         }
         if (cib.isEmpty() && corosync.isEmpty()) {
-            throw unusable(surveys.getFirst(), "it goes with a CIB or a corosync.conf, and there is none.");
+            throw unusable(surveys.getFirst(), "This file cannot be imported on its own. Add a CIB or a corosync.conf.");
         }
         Survey survey = new Survey(surveys);
         Design design = survey.in(joined(cib, corosync, told));
@@ -122,7 +122,7 @@ public final class Importer {
                     Stream.concat(cluster.unknown().stream(), Stream.of(ClusterPart.NODE_ATTRIBUTES)).distinct().sorted().toList()));
         }
         if (design.topology().cluster().property("enable-acl").filter(CibBoolean::isTrue).isPresent()) {
-            told.add(new FileProblem(Severity.INFO, 0, 0, "enable-acl is on: unless root has read the configuration, parts of it may be hidden."));
+            told.add(new FileProblem(Severity.INFO, 0, 0, "enable-acl is true. Unless root saved this configuration, ACLs may have hidden parts of it."));
         }
         told.addAll(survey.problems(design.topology()));
         return new Imported(design, form, corosync.isPresent(), survey, Optional.empty(), told, omittedLines,
@@ -144,7 +144,7 @@ public final class Importer {
         try {
             return Listing.of(files, members, partly);
         } catch (StackOverflowError tooDeep) {
-            throw unusable(files.getFirst(), "it is nested too deeply, or a part of it contains itself. Check its groups, rules and aliases.");
+            throw unusable(files.getFirst(), "The configuration is nested too deeply or contains itself. Check its groups, rules and aliases.");
         }
     }
 
@@ -200,13 +200,13 @@ public final class Importer {
 
     private static UnusableFileException unknown(NamedText file) {
         if (file.text().contains("Current DC: ")) {
-            return unusable(file, "it is a cluster's status, which has no parameters and no constraints; bring what 'cibadmin --query' prints.");
+            return unusable(file, "This is cluster status output, which has no parameters or constraints. Import the output of 'cibadmin --query' instead.");
         }
         boolean design = file.text().lines().anyMatch(line -> line.matches("(design|intentions|topology|cluster|diagram|settings):.*"));
         return design ? new UnusableFileException(file.name(), List.of(new FileProblem(Severity.ERROR, 1, 0,
-                "it looks like a design, and the line by which a design begins is missing: quorate: 2.")))
-                : unusable(file, "it is no form of a cluster that Quorate knows: a CIB, a corosync.conf, 'pcs config', 'crm configure show', "
-                        + "pcs commands.");
+                "This file looks like a design, but has no version line. Add 'quorate: 2' as the first line.")))
+                : unusable(file, "The file format is not recognised. Expected a CIB, a corosync.conf, 'pcs config', 'crm configure show' "
+                        + "or pcs commands.");
     }
 
     private static Design joined(Optional<CibParts> cib, Optional<CorosyncParts> corosync, List<FileProblem> problems) {
@@ -230,7 +230,7 @@ public final class Importer {
 
     private static void refuseSecond(NamedText file, boolean second, String kind) throws UnusableFileException {
         if (second) {
-            throw unusable(file, "it is a second " + kind + "; one CIB and one corosync.conf make a design.");
+            throw unusable(file, "This is a second " + kind + ". Import only one CIB and one corosync.conf per design.");
         }
     }
 

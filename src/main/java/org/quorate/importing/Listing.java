@@ -64,8 +64,8 @@ record Listing(String cib, String clusterName, String corosync, Optional<Sbd> sb
         String unsaid =
                 unsaid(form)
                         + (lacking.isEmpty() ? ""
-                                : " Not known: %s.".formatted(lacking))
-                        + (counted ? " The nodes are numbered from 1; corosync.conf has their ids." : "");
+                                : " Unknown: %s.".formatted(lacking))
+                        + (counted ? " Node IDs are assumed to count from 1; add corosync.conf for the real IDs." : "");
         return new Listing(XmlText.of(draft.cib(ids)), draft.name(), draft.corosync(), draft.sbd(), unknown, Stream.of(
                 problems.stream().map(Listing::warning), skippedLines(draft, files).stream(),
                 Stream.of(new FileProblem(Severity.INFO, 0, 0, unsaid, files.getFirst().name()))).flatMap(each -> each).toList(),
@@ -107,7 +107,8 @@ record Listing(String cib, String clusterName, String corosync, Optional<Sbd> sb
     /// from a line of the joined text to one of its file
     private static FileProblem placed(FileProblem problem, List<NamedText> files) {
         Map.Entry<Integer, String> file = offsets(files).lowerEntry(Math.max(1, problem.line()));
-        return new FileProblem(problem.severity(), problem.line() - file.getKey(), problem.column(), problem.message(), file.getValue());
+        return new FileProblem(problem.severity(), problem.line() - file.getKey(), problem.column(), problem.message(), file.getValue(),
+                problem.isAboutStatus());
     }
 
     private static CibDraft draft(Form form, String text) {
@@ -132,15 +133,15 @@ record Listing(String cib, String clusterName, String corosync, Optional<Sbd> sb
 
     private static String unsaid(Form form) {
         return switch (form) {
-            case SECTIONS -> "Sections of a CIB are read; 'cibadmin --query' prints the whole.";
-            case PCS_STATUS -> "A status is no configuration, only a beginning: it names nodes, resources and agents.";
-            case PCS_COMMANDS -> "The commands are read, not run.";
-            case PCS -> "'pcs config' does not say: rights, templates, attributes and utilization of nodes, "
-                    + "and a resource's second set of attributes. The CIB does.";
-            case COROSYNC -> "'pcs cluster config' does not say: logging, the votes of nodes, and two_node, which is taken as pcs sets it.";
-            case HA_CLUSTER -> "The variables of ha_cluster are read: what other roles and tasks of a playbook do is not.";
-            case PCS_JSON -> "pcs's JSON does not say: rights and templates, and what the commands print that are not in it. The CIB does.";
-            default -> "crmsh's syntax omits the ids of sets and operations. The CIB has them.";
+            case SECTIONS -> "The input has only sections of a CIB. For the complete CIB, run 'cibadmin --query'.";
+            case PCS_STATUS -> "The input is cluster status, not configuration. Only node, resource and agent names are imported.";
+            case PCS_COMMANDS -> "The commands were imported, not run.";
+            case PCS -> "'pcs config' omits ACLs, templates, node attributes, node utilization "
+                    + "and a resource's second attribute set. Import the CIB to include them.";
+            case COROSYNC -> "'pcs cluster config' omits logging, node votes and two_node. The pcs default is assumed for two_node.";
+            case HA_CLUSTER -> "Only the ha_cluster variables are imported. Other roles and tasks in the playbook are ignored.";
+            case PCS_JSON -> "pcs JSON omits ACLs, templates and any section that was not printed. Import the CIB to include them.";
+            default -> "crmsh syntax omits the IDs of attribute sets and operations. Import the CIB to keep them.";
         };
     }
 }

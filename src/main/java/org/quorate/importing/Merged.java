@@ -16,10 +16,10 @@ public record Merged(Design design, List<String> changes) {
     static Merged of(Design before, Design after) {
         List<String> changes = new ArrayList<>(new Changes(before.topology(), after.topology()).sentences());
         if (!before.info().equals(after.info())) {
-            changes.add("The design is for the versions that the nodes have.");
+            changes.add("The target versions now match the versions on the nodes.");
         }
         if (!before.topology().cluster().unknown().equals(after.topology().cluster().unknown())) {
-            changes.add("Other parts of the cluster are known than before.");
+            changes.add("The list of unknown parts of the cluster changed.");
         }
         return new Merged(changes.isEmpty() ? before : after, changes);
     }

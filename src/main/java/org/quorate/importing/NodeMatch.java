@@ -105,11 +105,11 @@ final class NodeMatch {
     private ClusterNode joined(ClusterNode cib, ClusterNode corosync) {
         boolean renamed = !cib.name().equals(corosync.name()) && !isUnnamed(corosync);
         if (renamed) {
-            problems.add(new FileProblem(Severity.WARNING, 0, 0, "Node %s is called %s in the CIB and %s in corosync.conf; it is taken as %s."
+            problems.add(new FileProblem(Severity.WARNING, 0, 0, "Node %s is named %s in the CIB but %s in corosync.conf. The design uses %s."
                     .formatted(cib.nodeId().orElse(""), cib.name(), corosync.name(), cib.name())));
         }
         if (corosync.nodeId().isPresent() && !corosync.nodeId().equals(cib.nodeId())) {
-            problems.add(new FileProblem(Severity.WARNING, 0, 0, "Node %s has the id %s in the CIB and %s in corosync.conf; corosync's counts."
+            problems.add(new FileProblem(Severity.WARNING, 0, 0, "Node %s has ID %s in the CIB but %s in corosync.conf. The design uses the ID from corosync.conf."
                     .formatted(cib.name(), cib.nodeId().orElse(""), corosync.nodeId().get())));
         }
         Map<String, String> options = new LinkedHashMap<>(corosync.corosync());
@@ -130,7 +130,7 @@ final class NodeMatch {
 
     private void noteMissing(String node, String there, String missing) {
         if (hasCib) {
-            problems.add(new FileProblem(Severity.INFO, 0, 0, "Node " + node + " is in " + there + " and not in " + missing + "."));
+            problems.add(new FileProblem(Severity.INFO, 0, 0, "Node " + node + " is in " + there + " but not in " + missing + "."));
         }
     }
 }

@@ -303,7 +303,7 @@ final class Reimport {
             case ClusterNode _ -> "Node";
             case Resource _ -> Term.RESOURCE.title();
             case Constraint _ -> Term.CONSTRAINT.title();
-            case Unmodelled unmodelled -> "Object of " + unmodelled.section();
+            case Unmodelled unmodelled -> "Object in " + unmodelled.section();
             default -> Term.of(element).title();
         };
     }

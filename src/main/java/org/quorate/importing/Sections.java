@@ -49,7 +49,7 @@ final class Sections {
                 List<ClusterPart> parts = ClusterPart.in(section.name());
                 if (parts.isEmpty() || !draft.unknown().containsAll(parts)) {
                     draft.tell(Severity.ERROR, line(text, text.lastIndexOf("<" + section.name())),
-                            "<%s> %s; take it out.".formatted(section.name(), parts.isEmpty() ? "is no section of a CIB" : "stands twice"));
+                            "<%s> %s. Remove it.".formatted(section.name(), parts.isEmpty() ? "is not a CIB section" : "appears twice"));
                 } else {
                     parts.forEach(draft::says);
                     section.children().forEach(child -> draft.section(section.name()).add(Part.of(child)));

@@ -93,8 +93,13 @@ public record Survey(List<NamedText> files) {
         }));
         topology.all(Primitive.class).forEach(primitive -> topology.find(primitive.machine(), VirtualMachine.class)
                 .ifPresent(vm -> domain(primitive)
-                        .ifPresent(domain -> measured.put(vm.id(), sized(vm, domain.cores(), domain.memory(), adds)))));
+                        .ifPresent(domain -> measured.put(vm.id(), defined(vm, domain, adds)))));
         return topology.withElements(topology.elements().with(List.copyOf(measured.values())));
+    }
+
+    private static Machine defined(VirtualMachine vm, Domain domain, boolean adds) {
+        Optional<List<String>> known = Optional.of(vm.disks()).filter(disks -> !disks.isEmpty());
+        return sized(vm.withDisks(taken(known, domain.disks(), adds).orElse(List.of())), domain.cores(), domain.memory(), adds);
     }
 
     /// libvirt names a file after its machine
@@ -182,15 +187,17 @@ public record Survey(List<NamedText> files) {
         ofSbd().stream().findFirst().ifPresent(first -> {
             List<String> others = ofSbd().stream().filter(file -> !settings(file).equals(settings(first))).map(NamedText::origin).toList();
             if (topology.cluster().sbd().isEmpty()) {
-                problems.add(note(Severity.INFO, "sbd is not in use: it has no disk, and the cluster knows of no watchdog.", first));
+                problems.add(
+                        note(Severity.INFO, "SBD is not in use: no SBD disk is configured, and the cluster reports no watchdog.", first));
             } else if (!others.isEmpty()) {
-                problems.add(note(Severity.WARNING, "The settings of sbd differ on %s.".formatted(Names.listed(others)), first));
+                problems.add(note(Severity.WARNING, "The SBD settings differ on %s.".formatted(Names.listed(others)), first));
             }
         });
         List<NamedText> naming = ofSbd().stream().filter(file -> new SbdText(file.text()).node().isPresent()).toList();
         if (!naming.isEmpty() && topology.cluster().sbd().isPresent()) {
-            problems.add(note(Severity.INFO, ("-n %s of SBD_OPTS is left out: a design has one set of sbd's settings for all nodes. "
-                    + "Keep each node's name in its own file.").formatted(new SbdText(naming.getFirst().text()).node().orElseThrow()),
+            problems.add(note(Severity.INFO, ("-n %s in SBD_OPTS is not imported: a design has the same SBD settings for all nodes. "
+                    + "Keep this option in each node's own SBD file.")
+                    .formatted(new SbdText(naming.getFirst().text()).node().orElseThrow()),
                     naming.getFirst()));
         }
         files.forEach(file -> Stream.concat(Contradictions.ofNames(topology, file.text()),
@@ -202,13 +209,13 @@ public record Survey(List<NamedText> files) {
         List<String> seen = nodes.stream().filter(node -> ofHardware.stream().anyMatch(file -> file.isOf(node))).toList();
         if (!seen.isEmpty()) {
             List<String> unseen = topology.all(ClusterNode.class).map(ClusterNode::name).filter(node -> !seen.contains(node)).toList();
-            problems.add(new FileProblem(Severity.INFO, 0, 0, "The hardware of %s is read%s.".formatted(Ranges.of(seen),
-                    unseen.isEmpty() ? "" : "; that of %s is in no file".formatted(Ranges.of(unseen)))));
+            problems.add(new FileProblem(Severity.INFO, 0, 0, "Imported the hardware of %s%s.".formatted(Ranges.of(seen),
+                    unseen.isEmpty() ? "" : "; no file describes the hardware of %s".formatted(Ranges.of(unseen)))));
         }
         List<NamedText> stray = ofHardware.stream().filter(file -> nodes.stream().noneMatch(file::isOf)).toList();
         if (!stray.isEmpty()) {
-            problems.add(note(Severity.WARNING, ("The hardware of %s is left out: no node has that name. "
-                    + "Put such files into a folder with the name of their node.")
+            problems.add(note(Severity.WARNING, ("The hardware of %s is not imported: no node has that name. "
+                    + "Put hardware files in a folder named after their node.")
                     .formatted(Ranges.of(stray.stream().map(NamedText::origin).distinct().toList())), stray.getFirst()));
         }
         return problems;

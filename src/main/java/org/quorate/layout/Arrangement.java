@@ -66,7 +66,23 @@ public final class Arrangement {
     /// The visible box that shows an element: its own, that of what stands for it, or the closed one around it. Empty for
     /// what is drawn as a link (constraints, fencing levels) or not at all.
     public Optional<Placed> show(ElementId element) {
-        return containment.standIn(element).map(box -> hidden.getOrDefault(box, box)).flatMap(this::find);
+        return containment.standIn(element).flatMap(this::visible);
+    }
+
+    /// A box, or the closed one around it.
+    public Optional<Placed> visible(BoxId id) {
+        return find(hidden.getOrDefault(id, id));
+    }
+
+    /// The boxes of all instances of an element, visible or not. Most elements have one.
+    public List<BoxId> instances(ElementId element) {
+        List<BoxId> instances = containment.instances().get(element);
+        return instances == null ? containment.standIn(element).stream().toList() : List.copyOf(instances);
+    }
+
+    /// Whether a box is a promoted instance, or the group or bundle replica around one.
+    public boolean isPromoted(BoxId id) {
+        return containment.promoted().contains(id);
     }
 
     public Optional<Rect> bounds(ElementId element) {

@@ -1,7 +1,9 @@
 package org.quorate.layout;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.quorate.layout.Laid.Child;
 import org.quorate.model.Diagram.Size;
 
@@ -30,6 +32,15 @@ record Columns(int count, double gapX, double gapY) {
             }
             x += width + gapX;
         }
+        return placed;
+    }
+
+    /// Puts each newcomer into the highest free place of any column. All boxes have the same width.
+    List<Child> join(List<Child> there, List<Laid> newcomers, double top) {
+        List<Child> placed = new ArrayList<>(there);
+        newcomers.forEach(laid -> placed.add(IntStream.range(0, count)
+                .mapToObj(column -> clear(new Child(laid, column * (laid.width() + gapX), top), placed))
+                .min(Comparator.comparingDouble(Child::y)).orElseThrow()));
         return placed;
     }
 

@@ -1,7 +1,9 @@
 package org.quorate.layout;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -14,7 +16,9 @@ import org.quorate.simulate.Placement;
 ///
 /// @param standIns for each element that is drawn: its box. Elements that are not drawn themselves have the box of the one
 ///                 that stands for them: a cluster node that of its machine, a clone that of its first instance
-public record Containment(Box root, Map<ElementId, BoxId> standIns) {
+/// @param instances for each clone, bundle and resource in one: the boxes of all its instances
+/// @param promoted the boxes of promoted instances, and of the groups and bundle replicas around them
+public record Containment(Box root, Map<ElementId, BoxId> standIns, Map<ElementId, List<BoxId>> instances, Set<BoxId> promoted) {
 
     /// @param placement where resources run; those that run nowhere are put into a tray
     public static Containment of(Design design, Facts facts, Placement placement) {

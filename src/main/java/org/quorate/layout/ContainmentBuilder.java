@@ -1,5 +1,6 @@
 package org.quorate.layout;
 
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -10,20 +11,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
 import org.quorate.layout.Box.Kind;
-import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
-import org.quorate.model.Diagram.Spot;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Network;
 import org.quorate.model.Note;
 import org.quorate.model.Pdu;
-import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.RemoteNodeEntry;
@@ -47,6 +44,7 @@ final class ContainmentBuilder {
     private final Family family;
     private final Map<String, BoxId> nodeBoxes = new HashMap<>();
     private final Map<ElementId, BoxId> standIns = new LinkedHashMap<>();
+    private final Map<ElementId, List<BoxId>> instances = new HashMap<>();
     private BoxId common = BoxId.ROOT;
 
     ContainmentBuilder(Design design, Facts facts, Placement placement) {
@@ -69,7 +67,13 @@ final class ContainmentBuilder {
         new FenceBoxes(facts, design.diagram(), this, common).add();
         topology.all(Note.class).forEach(note -> add(note.id(), Kind.NOTE, BoxId.ROOT, lines(note.text())));
         topology.all(RemoteNodeEntry.class).forEach(entry -> nodeBox(entry.name()).ifPresent(box -> standIns.put(entry.id(), box)));
-        return new Containment(family.tree(), java.util.Collections.unmodifiableMap(standIns));
+        Box root = family.tree();
+        return new Containment(root, java.util.Collections.unmodifiableMap(standIns), Map.copyOf(instances),
+                root.all().filter(this::isPromoted).map(Box::id).collect(Collectors.toUnmodifiableSet()));
+    }
+
+    private boolean isPromoted(Box box) {
+        return box.kind() == Kind.GROUP ? box.children().stream().anyMatch(this::isPromoted) : placement.promoted().contains(box.id().part());
     }
 
     private void addPlaces() {
@@ -170,6 +174,7 @@ final class ContainmentBuilder {
 
     void standsFor(ElementId id, BoxId box) {
         standIns.putIfAbsent(id, box);
+        instances.computeIfAbsent(id, _ -> new ArrayList<>()).add(box);
     }
 
     /// The box of a node that is in the tree already.

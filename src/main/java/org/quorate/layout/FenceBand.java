@@ -1,8 +1,11 @@
 package org.quorate.layout;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Laid.Child;
 
@@ -15,14 +18,14 @@ final class FenceBand {
     private static final double DEVICE_HEIGHT = 42;
     /// between devices: links run there
     private static final double GAP = 12;
-    private static final double INSET = 8;
+    private static final double INSET = 5;
 
     private FenceBand() {
     }
 
     /// @param left  x of the band in the site
     /// @param above what stands in the site above the band
-    static Laid of(Box band, double left, double width, List<Child> above) {
+    static Laid of(Box band, double left, double width, List<Child> above, PreviousPositions seats) {
         List<Child> groups = new ArrayList<>();
         double right = 0;
         for (Box group : band.children()) {
@@ -30,7 +33,7 @@ final class FenceBand {
                     .filter(child -> child.laid().box().id().isElement() && child.laid().box().id().element().equals(group.id().element())
                             && child.laid().box().kind() == Kind.RACK).findFirst();
             double x = rack.map(child -> child.x() - left).orElse(right + GAP + DEVICE_WIDTH <= width ? right + (right > 0 ? GAP : 0) : 0);
-            Laid laid = group(group, rack.map(child -> child.laid().width()).orElse(Math.max(DEVICE_WIDTH + GAP, width - x)));
+            Laid laid = group(group, rack.map(child -> child.laid().width()).orElse(Math.max(DEVICE_WIDTH + GAP, width - x)), seats);
             groups.add(below(new Child(laid, x, Sizes.CORRIDOR), groups));
             right = Math.max(right, x + laid.width());
         }
@@ -44,37 +47,76 @@ final class FenceBand {
         return new Child(group.laid(), group.x(), y);
     }
 
-    /// Devices on their own first, then the frames.
-    private static Laid group(Box group, double width) {
-        List<Box> single = group.children().stream().filter(child -> child.kind() == Kind.FENCE_DEVICE).toList();
-        int perRow = Math.clamp((int) (width / (DEVICE_WIDTH + GAP)), 1, Math.max(1, single.size()));
-        double cell = Math.clamp(Math.floor(width / perRow - GAP), DEVICE_WIDTH, WIDEST);
+    /// Whether a box is the frame around devices that must all succeed.
+    static boolean isFrame(Placed placed) {
+        return placed.id().part().startsWith("together");
+    }
+
+    /// What was shown stays where it is. Of the rest, devices on their own come first, then the frames.
+    private static Laid group(Box group, double width, PreviousPositions seats) {
+        Function<Box, Optional<Rect>> seat =
+                device -> seats.stay(device.id(), group.id(), Optional.empty()).filter(at -> at.right() <= width);
+        List<Box> single = group.children(Kind.FENCE_DEVICE).toList();
+        List<Box> teams = group.children(Kind.FENCE_STRIP).toList();
         List<Child> children = new ArrayList<>();
-        for (int i = 0; i < single.size(); i++) {
-            children.add(new Child(Laid.leaf(single.get(i), cell, DEVICE_HEIGHT), i % perRow * (cell + GAP),
-                    Math.floorDiv(i, perRow) * (DEVICE_HEIGHT + GAP)));
+        single.forEach(device -> seat.apply(device)
+                .ifPresent(at -> children.add(new Child(Laid.leaf(device, at.width(), at.height()), at.x(), at.y()))));
+        List<Box> unseated = new ArrayList<>();
+        teams.forEach(team -> framed(team, seat).filter(frame -> isFree(frame.rect(), children)).ifPresentOrElse(children::add,
+                () -> unseated.add(team)));
+        int perRow = Math.clamp((int) (width / (DEVICE_WIDTH + GAP)), 1, Math.max(1, single.size()));
+        double cell = children.stream().filter(child -> child.laid().box().kind() == Kind.FENCE_DEVICE)
+                .mapToDouble(child -> child.laid().width()).min()
+                .orElse(Math.clamp(Math.floor(width / perRow - GAP), DEVICE_WIDTH, WIDEST));
+        single.stream().filter(device -> seat.apply(device).isEmpty())
+                .forEach(device -> children.add(firstFree(Laid.leaf(device, cell, DEVICE_HEIGHT), width, children)));
+        for (Box team : unseated) {
+            children.add(new Child(team(team, width, children.stream().mapToDouble(child -> child.right() + GAP).max().orElse(0)), 0,
+                    children.stream().mapToDouble(child -> child.bottom() + GAP).max().orElse(0)));
         }
-        double y = children.stream().mapToDouble(child -> child.bottom() + GAP).max().orElse(0);
-        for (Box team : group.children().stream().filter(child -> child.kind() == Kind.FENCE_STRIP).toList()) {
-            children.add(new Child(team(team, width), 0, y));
-            y = children.getLast().bottom() + GAP;
-        }
+        children.sort(Comparator.comparingDouble(Child::y).thenComparingDouble(Child::x));
         return new Laid(group, Math.max(width, children.stream().mapToDouble(Child::right).max().orElse(0)),
                 children.stream().mapToDouble(Child::bottom).max().orElse(0), children, false);
     }
 
-    /// The frame around devices that must all succeed, with room for a sign between them. It is as wide as there is room, so that
-    /// links come to it between what stands above.
-    private static Laid team(Box team, double width) {
+    /// The first free cell, row by row.
+    private static Child firstFree(Laid device, double width, List<Child> taken) {
+        int perRow = Math.max(1, (int) (width / (device.width() + GAP)));
+        return IntStream.iterate(0, i -> i + 1)
+                .mapToObj(i -> new Child(device, i % perRow * (device.width() + GAP), Math.floorDiv(i, perRow) * (DEVICE_HEIGHT + GAP)))
+                .filter(child -> isFree(child.rect(), taken)).findFirst().orElseThrow();
+    }
+
+    private static boolean isFree(Rect place, List<Child> taken) {
+        return taken.stream().noneMatch(other -> other.rect().overlaps(place));
+    }
+
+    /// A frame around devices that stay where they are; empty unless all of them were shown.
+    private static Optional<Child> framed(Box team, Function<Box, Optional<Rect>> seat) {
+        List<Rect> places = team.children().stream().flatMap(device -> seat.apply(device).stream()).toList();
+        return places.stream().reduce(Rect::union).filter(_ -> places.size() == team.children().size()).map(all -> all.grown(INSET))
+                .map(frame -> {
+                    List<Child> devices = IntStream.range(0, places.size())
+                            .mapToObj(i -> new Child(Laid.leaf(team.children().get(i), places.get(i).width(), DEVICE_HEIGHT),
+                                    places.get(i).x() - frame.x(), places.get(i).y() - frame.y())).toList();
+                    return new Child(new Laid(team, frame.width(), frame.height(), devices, false), frame.x(), frame.y());
+                });
+    }
+
+    /// The frame around devices that must all succeed, with room for a sign between them.
+    ///
+    /// @param above width of the devices above it; it is as wide, so that links come to it between them
+    private static Laid team(Box team, double width, double above) {
         int perRow = Math.clamp((int) ((width - 2 * INSET + GAP + 6) / (DEVICE_WIDTH + GAP + 6)), 1, team.children().size());
-        double cell = Math.clamp(Math.floor((width - 2 * INSET - (perRow - 1) * (GAP + 6)) / perRow), DEVICE_WIDTH, WIDEST);
-        double step = perRow == 1 ? 0 : Math.floor((width - 2 * INSET - cell) / (perRow - 1));
+        double signs = 2 * INSET + (perRow - 1) * (GAP + 6);
+        double cell = Math.max(DEVICE_WIDTH, Math.floor((Math.min(width, Math.max(above, signs + perRow * WIDEST)) - signs) / perRow));
+        double step = cell + GAP + 6;
         List<Child> devices = new ArrayList<>();
         for (Box device : team.children()) {
             int i = devices.size();
             devices.add(new Child(Laid.leaf(device, cell, DEVICE_HEIGHT), INSET + i % perRow * step,
                     INSET + Math.floorDiv(i, perRow) * (DEVICE_HEIGHT + INSET)));
         }
-        return new Laid(team, Math.max(width, cell + 2 * INSET), devices.getLast().bottom() + INSET, devices, false);
+        return new Laid(team, (perRow - 1) * step + cell + 2 * INSET, devices.getLast().bottom() + INSET, devices, false);
     }
 }

@@ -20,14 +20,25 @@ record Machines(Pins pins) {
         boolean crowded = host.children(Kind.VM).count() >= CROWD;
         List<Laid> inside = host.children().stream().map(child -> inMachine(child, Sizes.VM_WIDTH, crowded)).toList();
         Pins within = pins.within(host.id(), new Room(Sizes.PADDING, CONTENT_TOP, Sizes.VM_GAP, Sizes.VM_GAP));
+        if (changesToOrFromRows(within, inside)) {
+            within = new Pins(within.diagram(), PreviousPositions.NONE, host.id(), within.room());
+        }
         List<Laid> free = within.free(inside);
         double gap = crowded ? Sizes.SERVICE_GAP : Sizes.VM_GAP;
-        List<Child> children = new Columns(columns(free, gap), Sizes.VM_GAP, gap).place(free, Sizes.PADDING, CONTENT_TOP, within.fixed(inside));
+        List<Child> fixed = within.fixed(inside);
+        List<Child> children = within.isShown() && !fixed.isEmpty() ? new HostColumns(CONTENT_TOP, gap).join(fixed, free)
+                : new Columns(columns(free, gap), Sizes.VM_GAP, gap).place(free, Sizes.PADDING, CONTENT_TOP, fixed);
         double right = children.stream().mapToDouble(Child::right).max().orElse(0);
         double bottom = children.stream().mapToDouble(Child::bottom).max().orElse(Sizes.HOST_HEADER);
         double height = bottom + 6 + host.rows() * Sizes.SPARE_ROW + Sizes.PORT_ROW;
         Size size = pins.size(host, Math.max(Sizes.HOST_WIDTH, right + 8), Math.max(Sizes.HOST_LEAST, height));
         return new Laid(host, size.width(), size.height(), children, false);
+    }
+
+    /// Whether the host has just become crowded or ceased to be. All its machines change their size then, so it is packed again.
+    private static boolean changesToOrFromRows(Pins within, List<Laid> inside) {
+        return inside.stream().filter(laid -> laid.box().kind() == Kind.VM)
+                .anyMatch(vm -> within.stay(vm).filter(seat -> (seat.height() == Sizes.COMPACT) != vm.compact()).isPresent());
     }
 
     /// So many that the host is neither a tower nor a plank.
@@ -41,7 +52,7 @@ record Machines(Pins pins) {
     }
 
     /// A virtual machine, group or service, as it stands in a machine.
-    Laid inMachine(Box box, double width, boolean compact) {
+    static Laid inMachine(Box box, double width, boolean compact) {
         return switch (box.kind()) {
             case VM -> vm(box, width, compact || box.folded());
             case GROUP -> group(box, width);
@@ -49,7 +60,7 @@ record Machines(Pins pins) {
         };
     }
 
-    private Laid vm(Box vm, double width, boolean compact) {
+    private static Laid vm(Box vm, double width, boolean compact) {
         if (compact) {
             return new Laid(vm, width, Sizes.COMPACT, List.of(), true);
         }
@@ -59,7 +70,7 @@ record Machines(Pins pins) {
         return new Laid(vm, width, bottom + 10, children, false);
     }
 
-    private Laid group(Box group, double width) {
+    private static Laid group(Box group, double width) {
         List<Child> members = new ArrayList<>();
         for (Box member : group.children()) {
             members.add(new Child(Laid.leaf(member, width, Sizes.SERVICE), 0, Sizes.GROUP_HEADER + members.size() * Sizes.SERVICE));

@@ -74,7 +74,9 @@ public record Overlaid(Arrangement arrangement, Set<BoxId> gone, Map<BoxId, BoxI
             Map<ElementId, BoxId> standIns = new LinkedHashMap<>(before.containment().standIns());
             standIns.values().retainAll(gone);
             standIns.putAll(after.containment().standIns());
-            return new Overlaid(Packing.arrange(new Containment(root, standIns), diagram, seats(decided)), gone, moved);
+            return new Overlaid(
+                    Packing.arrange(new Containment(root, standIns, after.containment().instances(), after.containment().promoted()),
+                            diagram, seats(decided)), gone, moved);
         }
 
         private static Map<BoxId, BoxId> parents(Box root) {

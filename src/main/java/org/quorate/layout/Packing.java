@@ -23,8 +23,12 @@ public final class Packing {
 
     /// Leaves everything where it was shown, and changes only what it must: what has grown or is new makes others give way.
     public static Arrangement arrange(Containment containment, Diagram diagram, PreviousPositions seats) {
+        return arrange(containment, new Places(diagram, seats.within(containment.root())).root(containment.root()));
+    }
+
+    static Arrangement arrange(Containment containment, Laid root) {
         Packing packing = new Packing();
-        packing.put(new Places(diagram, seats.within(containment.root())).root(containment.root()), 0, 0, BoxId.ROOT);
+        packing.put(root, 0, 0, BoxId.ROOT);
         return new Arrangement(containment, packing.boxes, packing.hidden);
     }
 

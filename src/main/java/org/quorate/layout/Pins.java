@@ -30,7 +30,7 @@ record Pins(Diagram diagram, PreviousPositions seats, BoxId container, Room room
         return spot(laid.box()).flatMap(Spot::at);
     }
 
-    private Optional<Rect> stay(Laid laid) {
+    Optional<Rect> stay(Laid laid) {
         return seats.stay(laid.box().id(), container, decided(laid));
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.layout.Box.Kind;
@@ -63,7 +64,7 @@ final class Places {
             children.add(new Child(Laid.leaf(bars.get(i), width, Sizes.BAR), left, frame.top + lower + i * (Sizes.BAR + Sizes.BAR_GAP)));
         }
         for (Box strip : box.children().stream().filter(child -> child.kind() == Kind.FENCE_STRIP || child.kind() == Kind.TRAY).toList()) {
-            Laid laid = strip.kind() == Kind.FENCE_STRIP ? FenceBand.of(strip, left, width, children) : strip(strip, width);
+            Laid laid = strip.kind() == Kind.FENCE_STRIP ? FenceBand.of(strip, left, width, children, pins.seats()) : strip(strip, width);
             Child child = new Child(laid, left, bottom + FOOT);
             children.add(child);
             bottom = child.bottom();
@@ -193,7 +194,7 @@ final class Places {
     private Laid lay(Box box) {
         return switch (box.kind()) {
             case HOST -> machines.host(box);
-            case VM, GROUP, SERVICE -> machines.inMachine(box, Sizes.VM_WIDTH, false);
+            case VM, GROUP, SERVICE -> Machines.inMachine(box, Sizes.VM_WIDTH, false);
             case STORAGE -> Laid.leaf(box, Sizes.HOST_WIDTH, Sizes.STORAGE_HEADER + (box.rows() == 0 ? 0 : box.rows() * Sizes.LUN_ROW + 16));
             case QUORUM_DEVICE -> Laid.leaf(box, 168, 64);
             case FENCE_DEVICE -> Laid.leaf(box, 134, 42);
@@ -207,10 +208,15 @@ final class Places {
         double least = Sizes.VM_WIDTH;
         int perRow = Math.max(1, (int) ((width + 8) / (least + 8)));
         int count = Math.clamp(strip.children().size(), 1, perRow);
-        double cell = Math.clamp(Math.floor((width - (count - 1) * 8) / count), least, least + 26);
-        List<Laid> cells = strip.children().stream().map(child -> machines.inMachine(child, cell, true)).toList();
-        List<Child> children = new Columns(count, 8, 8).place(cells, 0, Sizes.STRIP_HEADER, List.of());
+        Pins within = pins.within(strip.id(), new Room(0, Sizes.STRIP_HEADER, 8, 8));
+        double cell = strip.children().stream().flatMap(child -> pins.seats().stay(child.id(), strip.id(), Optional.empty()).stream())
+                .mapToDouble(Rect::width).findFirst().orElse(Math.clamp(Math.floor((width - (count - 1) * 8) / count), least, least + 26));
+        List<Laid> cells = strip.children().stream().map(child -> Machines.inMachine(child, cell, true)).toList();
+        List<Child> staying = within.fixed(cells.stream().filter(laid -> within.stay(laid).isPresent()).toList());
+        List<Laid> newcomers = cells.stream().filter(laid -> within.stay(laid).isEmpty()).toList();
+        List<Child> children = staying.isEmpty() ? new Columns(count, 8, 8).place(newcomers, 0, Sizes.STRIP_HEADER, List.of())
+                : new Columns(Math.max(1, (int) ((width + 8) / (cell + 8))), 8, 8).join(staying, newcomers, Sizes.STRIP_HEADER);
         double bottom = children.stream().mapToDouble(Child::bottom).max().orElse(Sizes.STRIP_HEADER);
-        return new Laid(strip, Math.max(width, count * (cell + 8) - 8), bottom, children, false);
+        return new Laid(strip, children.stream().mapToDouble(Child::right).reduce(width, Math::max), bottom, children, false);
     }
 }

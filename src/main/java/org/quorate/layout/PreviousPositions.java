@@ -15,8 +15,8 @@ import org.quorate.model.Diagram.Point;
 import org.quorate.model.Diagram.Size;
 import org.quorate.model.Diagram.Spot;
 
-/// The last shown positions of the boxes in sites, racks and the canvas. The next layout keeps them where it can. They belong to an
-/// editing session, not to the design.
+/// The last shown positions of fence devices and of the boxes in sites, racks, hosts, the tray and the canvas. The next layout keeps them
+/// where it can. They belong to an editing session, not to the design.
 ///
 /// @param diagram what was decided then
 public record PreviousPositions(Map<BoxId, Seat> all, Diagram diagram) {
@@ -45,14 +45,19 @@ public record PreviousPositions(Map<BoxId, Seat> all, Diagram diagram) {
             }
         });
         for (Placed placed : arrangement.boxes()) {
-            if (placed.kind() != Kind.ROOT
-                    && arrangement.find(placed.parent()).filter(parent -> PLACES.contains(parent.kind())).isPresent()) {
-                Point at = arrangement.relative(placed);
-                seats.put(placed.id(), new Seat(placed.parent(),
-                        new Rect(at.x(), at.y(), placed.bounds().width(), placed.bounds().height()), open(placed)));
-            }
+            holder(arrangement, placed).ifPresent(holder -> seats.put(placed.id(),
+                    new Seat(holder.id(), placed.bounds().moved(-holder.bounds().x(), -holder.bounds().y()), open(placed))));
         }
         return new PreviousPositions(seats, decided);
+    }
+
+    /// The box in which a box keeps its position. A fence device keeps it whether or not a frame joins it with others.
+    private static Optional<Placed> holder(Arrangement arrangement, Placed placed) {
+        Optional<Placed> parent = arrangement.find(placed.parent()).filter(_ -> placed.kind() != Kind.ROOT);
+        if (placed.kind() == Kind.FENCE_DEVICE) {
+            return parent.filter(FenceBand::isFrame).flatMap(frame -> arrangement.find(frame.parent())).or(() -> parent);
+        }
+        return parent.filter(around -> PLACES.contains(around.kind()) || around.kind() == Kind.HOST || around.kind() == Kind.TRAY);
     }
 
     /// What stood in a place that is gone stands in what was around it, where it was. There is no room for all of it when that place

@@ -3,6 +3,9 @@ package org.quorate.lesson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.finding.FindingId;
 import org.quorate.model.Scenario;
 
 /// The goals of a lesson as a learner reads them: faults by what is wrong, and mistakes that are to be found counted and not named.
@@ -21,14 +24,14 @@ public final class Checklist {
                 .filter(goal -> lesson.areMistakesSought() && goal.rule().filter(lesson.goals().gone()::contains).isPresent()).toList();
         List<Goal> mended = sought.stream().filter(Goal::isMet).toList();
         if (sought.size() == 1) {
-            items.add(new Item(!mended.isEmpty(), "the fault of the first design is mended", "", Optional.empty()));
+            items.add(new Item(!mended.isEmpty(), "the fault in the starting design is fixed", "", Optional.empty()));
         } else if (!sought.isEmpty()) {
-            items.add(new Item(mended.size() == sought.size(), "%d of %d mistakes mended".formatted(mended.size(), sought.size()), "",
+            items.add(new Item(mended.size() == sought.size(), "%d of %d mistakes fixed".formatted(mended.size(), sought.size()), "",
                     Optional.empty()));
             mended.forEach(goal -> items.add(item(lesson, score, goal)));
         }
-        sought.stream().flatMap(goal -> goal.actual().stream()).filter(actual -> !actual.contains(Judge.UNFOUND))
-                .forEach(actual -> items.add(new Item(false, "found, and not mended", actual, Optional.empty())));
+        sought.stream().filter(goal -> goal.causes().stream().noneMatch(Goal.Cause::isHidden)).flatMap(goal -> goal.actual().stream())
+                .forEach(actual -> items.add(new Item(false, "mistake found, but not fixed", actual, Optional.empty())));
         score.goals().stream().filter(goal -> !sought.contains(goal)).filter(goal -> !goal.isMet() || !goal.isGuard())
                 .forEach(goal -> items.add(item(lesson, score, goal)));
         return items;
@@ -37,16 +40,19 @@ public final class Checklist {
     private static Item item(Lesson lesson, Score score, Goal goal) {
         if (goal.fault().isPresent()) {
             String fault = goal.fault().get();
-            return new Item(goal.isMet(), (goal.isMet() ? "no longer so: " : "to mend: ") + fault,
-                    goal.actual().filter(actual -> !actual.equals(goal.rule().orElse("") + " " + fault)).orElse(""), Optional.empty());
+            return new Item(goal.isMet(), (goal.isMet() ? "fixed: " : "to fix: ") + fault,
+                    goal.actual().filter(_ -> goal.causes().size() != 1 || !goal.causes().getFirst().isFault()).orElse(""),
+                    Optional.empty());
         }
         boolean wanted = goal.rule().filter(lesson.goals().found()::contains).isPresent();
         String text =
-                goal.title().map(title -> "the check “%s” finds %s".formatted(title, wanted ? "something" : "nothing")).orElse(goal.text());
+                goal.title().map(title -> "the finding “%s” is %s".formatted(title, wanted ? "reported" : "not reported"))
+                        .orElse(goal.text());
         // the findings that make a design unclean are mostly those that other goals are about
-        boolean isToldElsewhere = goal.text().equals(lesson.goals().cleanly())
-                && score.goals().stream().filter(other -> other.rule().isPresent()).flatMap(other -> other.actual().stream())
-                        .reduce(goal.actual().orElse(""), (left, told) -> left.replace(told, "")).matches("[, ]*");
+        Set<FindingId> listed = score.goals().stream().filter(other -> other.rule().isPresent()).flatMap(other -> other.causes().stream())
+                .map(Goal.Cause::finding).collect(Collectors.toSet());
+        boolean isToldElsewhere =
+                !goal.causes().isEmpty() && goal.causes().stream().allMatch(cause -> cause.isHidden() || listed.contains(cause.finding()));
         return new Item(goal.isMet(), text, isToldElsewhere ? "" : goal.actual().orElse(""), goal.scenario());
     }
 }

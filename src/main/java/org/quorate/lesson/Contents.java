@@ -47,10 +47,10 @@ record Contents(Map<Thing, Object> things) {
         cluster.sbd().ifPresent(sbd -> things.put(new Thing("sbd", ""), sbd));
         things.put(new Thing("corosync", "links"), cluster.corosync().links());
         Intentions intentions = design.topology().intentions();
-        things.put(new Thing(INTENTION, "how many failures are to be survived"), intentions.survive());
-        things.put(new Thing(INTENTION, "the time that a fail-over may take"), intentions.failOver());
-        things.put(new Thing(INTENTION, "whether machines are to move without stopping"), intentions.liveMigration());
-        things.put(new Thing(INTENTION, "whether the loss of a site is to be survived"), intentions.siteFailOver());
+        things.put(new Thing(INTENTION, "the goal for node failures"), intentions.survive());
+        things.put(new Thing(INTENTION, "the goal for failover time"), intentions.failOver());
+        things.put(new Thing(INTENTION, "the goal for live migration"), intentions.liveMigration());
+        things.put(new Thing(INTENTION, "the goal for site failover"), intentions.siteFailOver());
         return new Contents(things);
     }
 

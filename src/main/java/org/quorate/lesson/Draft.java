@@ -73,7 +73,8 @@ public record Draft(List<Scenario> scenarios, List<String> gone) {
         gone.removeAll(rules(good, Facts.of(good.topology())));
         if (scenarios.isEmpty() && gone.isEmpty()) {
             throw new IllegalArgumentException(
-                    "no finding and no single failure tells the two designs apart; is the first one the broken one?");
+                    "No goals found: the first design has no additional finding, and no single failure affects it more."
+                            + " Specify the faulty design first, then its corrected version.");
         }
         return new Draft(scenarios, gone);
     }
@@ -128,8 +129,9 @@ public record Draft(List<Scenario> scenarios, List<String> gone) {
 
     private static Step.Ask question(Scenario scenario, String why) {
         Optional<String> service = scenario.expected().runs().keySet().stream().findFirst();
-        String then = ((service.isPresent() ? "It runs {answer}. " : "{answer}. ") + why).strip();
-        return new Step.Ask(scenario.name() + ". " + service.map("Where does %s run then?"::formatted).orElse("Does the cluster go on?"),
+        String then = ("Answer: {answer}. " + why).strip();
+        return new Step.Ask(
+                scenario.name() + ". " + service.map("Where does %s run afterwards?"::formatted).orElse("Does the cluster keep quorum?"),
                 scenario.name(),
                 service.map(name -> new Fact(Fact.Kind.RUNS, name)).orElse(new Fact(Fact.Kind.QUORATE, "")), then);
     }

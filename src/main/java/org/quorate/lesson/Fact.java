@@ -20,12 +20,12 @@ public record Fact(Kind kind, String resource) {
     private static final String RUNS = "runs ";
 
     private static final Map<TimelineStep.Kind, String> ORDER = Map.of(
-            TimelineStep.Kind.DETECTION, "the loss is noticed",
+            TimelineStep.Kind.DETECTION, "the failure is detected",
             TimelineStep.Kind.QUORUM, "votes are counted",
-            TimelineStep.Kind.PLAN, "the DC plans",
-            TimelineStep.Kind.FENCING, "the lost node is fenced",
+            TimelineStep.Kind.PLAN, "the DC plans the recovery",
+            TimelineStep.Kind.FENCING, "the failed node is fenced",
             TimelineStep.Kind.MACHINES, "virtual machines start",
-            TimelineStep.Kind.CONNECTION, "guests connect",
+            TimelineStep.Kind.CONNECTION, "guest nodes connect",
             TimelineStep.Kind.SERVICES, "services start");
 
     /// What can be asked.

@@ -1,6 +1,8 @@
 package org.quorate.lesson;
 
+import java.util.List;
 import java.util.Optional;
+import org.quorate.finding.FindingId;
 import org.quorate.model.Scenario;
 import org.quorate.rules.RulePage;
 import org.quorate.rules.Rules;
@@ -12,19 +14,40 @@ import org.quorate.rules.Rules;
 /// @param rule     the rule that is to find nothing, or something; empty: it is about something else
 /// @param scenario what has to be played to see it; empty: it is seen at rest
 /// @param fault    what its rule finds in the start, if that is to go
-public record Goal(String text, Optional<String> actual, Optional<String> rule, Optional<Scenario> scenario, Optional<String> fault) {
+/// @param causes   the findings that keep it open
+public record Goal(String text, Optional<String> actual, Optional<String> rule, Optional<Scenario> scenario, Optional<String> fault,
+        List<Cause> causes) {
+
+    /// A finding that keeps a goal open.
+    ///
+    /// @param isFault  whether it is the one that the goal names as its fault
+    /// @param isHidden whether the learner has yet to find it
+    public record Cause(FindingId finding, boolean isFault, boolean isHidden) {
+    }
+
+    public Goal {
+        causes = List.copyOf(causes);
+    }
+
+    Goal(String text, Optional<String> actual, Optional<String> rule, Optional<Scenario> scenario, Optional<String> fault) {
+        this(text, actual, rule, scenario, fault, List.of());
+    }
+
+    Goal causedBy(List<Cause> findings) {
+        return new Goal(text, actual, rule, scenario, fault, findings);
+    }
 
     static Goal of(String text, boolean isMet, String actual) {
         return new Goal(text, isMet ? Optional.empty() : Optional.of(actual), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     Goal of(String newRule, Optional<String> found) {
-        return new Goal(text, actual, Optional.of(newRule), scenario, found);
+        return new Goal(text, actual, Optional.of(newRule), scenario, found, causes);
     }
 
     /// The same, and not met, unless it is missed anyway.
     Goal missed(String why) {
-        return new Goal(text, actual.or(() -> Optional.of(why)), rule, scenario, fault);
+        return new Goal(text, actual.or(() -> Optional.of(why)), rule, scenario, fault, causes);
     }
 
     public boolean isMet() {

@@ -49,26 +49,26 @@ public record Goals(List<String> gone, List<String> found, Severity clean, Map<K
         }
     }
 
-    /// What can be counted, in the words of the palette.
+    /// Kinds of objects that a goal can count.
     public enum Kind {
-        CLUSTER_NODE(Term.CLUSTER_NODE, topology -> topology.all(ClusterNode.class).map(Element::name)),
-        REMOTE_NODE(Term.REMOTE_NODE, topology -> primitives(topology).filter(Primitive::isRemoteConnection).map(Element::name)),
-        GUEST_NODE(Term.GUEST_NODE, topology -> primitives(topology).flatMap(primitive -> primitive.guestNode().stream())),
-        OPAQUE_MACHINE("opaque machine", topology -> primitives(topology).filter(Kind::isOpaque)
+        CLUSTER_NODE("cluster node", Term.CLUSTER_NODE, topology -> topology.all(ClusterNode.class).map(Element::name)),
+        REMOTE_NODE("remote node", Term.REMOTE_NODE,
+                topology -> primitives(topology).filter(Primitive::isRemoteConnection).map(Element::name)),
+        GUEST_NODE("guest node", Term.GUEST_NODE, topology -> primitives(topology).flatMap(primitive -> primitive.guestNode().stream())),
+        OPAQUE_MACHINE("opaque machine", Term.OPAQUE_VM, topology -> primitives(topology).filter(Kind::isOpaque)
                 .map(primitive -> primitive.machine().map(ElementId::value).orElse(primitive.name()))),
-        FENCE_DEVICE(Term.FENCE_DEVICE, topology -> primitives(topology).filter(Primitive::isFenceDevice).map(Element::name)),
-        SERVICE(Term.SERVICE, topology -> primitives(topology).filter(Kind::isService).map(Element::name)),
-        QUORUM_DEVICE(Term.QUORUM_DEVICE, topology -> topology.all(QuorumDevice.class).map(Element::name));
+        FENCE_DEVICE("fence device", Term.FENCE_DEVICE,
+                topology -> primitives(topology).filter(Primitive::isFenceDevice).map(Element::name)),
+        SERVICE("service", Term.SERVICE, topology -> primitives(topology).filter(Kind::isService).map(Element::name)),
+        QUORUM_DEVICE("quorum device", Term.QUORUM_DEVICE, topology -> topology.all(QuorumDevice.class).map(Element::name));
 
         private final String word;
+        private final Term term;
         private final Function<Topology, Stream<String>> names;
 
-        Kind(Term term, Function<Topology, Stream<String>> names) {
-            this(term.one(), names);
-        }
-
-        Kind(String word, Function<Topology, Stream<String>> names) {
+        Kind(String word, Term term, Function<Topology, Stream<String>> names) {
             this.word = word;
+            this.term = term;
             this.names = names;
         }
 
@@ -88,9 +88,14 @@ public record Goals(List<String> gone, List<String> found, Severity clean, Map<K
             return !isMachine(primitive) && !primitive.isFenceDevice() && !primitive.isRemoteConnection();
         }
 
-        /// As lessons call it.
+        /// The key in `lesson.yaml`.
         public String word() {
             return word;
+        }
+
+        /// The name that learners read.
+        String label() {
+            return term.one();
         }
 
         List<String> in(Topology topology) {

@@ -2,6 +2,7 @@ package org.quorate.lesson;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
+import org.quorate.finding.FindingId;
+import org.quorate.finding.FindingTarget;
 import org.quorate.finding.Severity;
 import org.quorate.lesson.Contents.Thing;
 import org.quorate.lesson.Goals.Wanted;
@@ -25,14 +28,15 @@ import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
+import org.quorate.text.Sentence;
 
 /// Says which goals of a lesson a design meets. Goals say what has to happen, so any design in which it does is right.
 public final class Judge {
 
     /// the goal of every lesson, for intentions are always locked
-    static final String UNTOUCHED = "what is locked is as it was";
-    static final String PLUGGED = "each power supply is plugged in";
-    static final String UNFOUND = "a mistake of the first design is still there";
+    static final String UNTOUCHED = "locked objects are unchanged";
+    static final String PLUGGED = "every power supply is connected";
+    private static final String UNFOUND = "a mistake from the starting design is not fixed yet";
 
     private static final int POINTS = 10;
     private static final int MOST_NAMES = 4;
@@ -42,9 +46,9 @@ public final class Judge {
     private final Contents contents;
     private final Checker checker = new Checker(Rules.standard());
     /// what each rule finds in the start, at first
-    private final Map<String, String> planted;
+    private final Map<String, Finding> planted;
     /// of all findings of the start
-    private final Set<String> messages;
+    private final Set<FindingId> startIds;
     private final List<Goal> atStart;
 
     /// @param start the design that learners begin with
@@ -53,8 +57,8 @@ public final class Judge {
         this.start = start;
         contents = Contents.of(start);
         Checked first = checked(start);
-        planted = first.findings().stream().collect(Collectors.toMap(Finding::rule, Judge::message, (one, _) -> one));
-        messages = first.findings().stream().map(Finding::message).collect(Collectors.toSet());
+        planted = first.findings().stream().collect(Collectors.toMap(Finding::rule, finding -> finding, (one, _) -> one));
+        startIds = first.findings().stream().map(Finding::id).collect(Collectors.toSet());
         atStart = goals(first, List.of());
     }
 
@@ -134,18 +138,20 @@ public final class Judge {
         Facts facts = checked.facts();
         List<Finding> findings = checked.findings();
         List<Goal> goals = new ArrayList<>();
-        List<String> bad =
-                findings.stream().filter(finding -> finding.severity().compareTo(lesson.goals().clean()) <= 0).map(this::told).distinct()
-                        .toList();
-        goals.add(Goal.of(lesson.goals().cleanly(), bad.isEmpty(), Names.first(bad, MOST_NAMES)));
+        List<Thing> changed = contents.changedTo(Contents.of(design));
+        goals.add(without(lesson.goals().cleanly(),
+                findings.stream().filter(finding -> finding.severity().compareTo(lesson.goals().clean()) <= 0).toList(), design, changed));
         lesson.goals().gone().forEach(rule -> {
-            List<String> found = findings.stream().filter(finding -> keepsOpen(finding, rule)).map(this::told).toList();
-            goals.add(Goal.of(rule + " is gone", found.isEmpty(), Names.first(found, MOST_NAMES)).of(rule,
-                    Optional.ofNullable(planted.get(rule))));
+            List<Finding> found = findings.stream().filter(finding -> keepsOpen(finding, rule)).toList();
+            // a fault that remains is shown with its present numbers
+            Optional<Finding> fault = found.stream().filter(finding -> finding.rule().equals(rule) && isFault(finding)).findFirst()
+                    .or(() -> Optional.ofNullable(planted.get(rule)));
+            goals.add(without(rule + " is fixed", found, design, changed).of(rule, fault.map(Judge::message)));
         });
         lesson.goals().found().forEach(rule -> goals.add(
-                Goal.of(rule + " is found", findings.stream().anyMatch(finding -> finding.rule().equals(rule)), "it is not").of(rule,
-                        Optional.empty())));
+                Goal.of(rule + " is reported", findings.stream().anyMatch(finding -> finding.rule().equals(rule)),
+                        "the rule reports nothing").of(rule,
+                                Optional.empty())));
         lesson.goals().have().forEach((kind, wanted) -> goals.add(goal(kind, wanted, kind.in(design.topology()))));
         lesson.goals().least().forEach((time, seconds) -> goals.add(goal(time, seconds, time.millis(facts, design.info()))));
         WhatIf whatIf = WhatIf.of(facts, design.info(), Engine.BUILT_IN);
@@ -158,12 +164,11 @@ public final class Judge {
             if (!unplugged.isEmpty()) {
                 Set<String> open = known.stream().filter(goal -> !goal.isMet()).map(Goal::text).collect(Collectors.toSet());
                 goals.replaceAll(
-                        goal -> open.contains(goal.text()) ? goal.missed("not known while a power supply hangs on nothing") : goal);
+                        goal -> open.contains(goal.text()) ? goal.missed("connect every power supply to a PDU or power feed first") : goal);
             }
             goals.add(Goal.of(PLUGGED, unplugged.isEmpty(),
-                    "not known where: " + Names.first(unplugged, MOST_NAMES)));
+                    "no power source is specified for " + Names.first(unplugged, MOST_NAMES)));
         }
-        List<Thing> changed = contents.changedTo(Contents.of(design));
         List<String> locked = locked(changed);
         goals.add(Goal.of(UNTOUCHED, locked.isEmpty(), Names.first(locked, MOST_NAMES) + " changed"));
         lesson.goals().changes().ifPresent(most -> goals.add(Goal.of("at most " + Count.of(most, "change"), changed.size() <= most,
@@ -172,15 +177,34 @@ public final class Judge {
         return goals;
     }
 
-    /// Who has touched a mistake has found it, and is told why it is still one.
-    private String told(Finding finding) {
-        boolean isTouched = lesson.goals().gone().contains(finding.rule()) && !messages.contains(finding.message());
-        return lesson.areMistakesSought() && planted.containsKey(finding.rule()) && !isTouched ? UNFOUND
-                : finding.rule() + " " + message(finding);
+    /// Returns a goal that is met if there are no such findings.
+    private Goal without(String text, List<Finding> findings, Design design, List<Thing> changed) {
+        Set<String> told = new LinkedHashSet<>();
+        List<Goal.Cause> causes = new ArrayList<>();
+        for (Finding finding : findings) {
+            // a learner who has touched a mistake has found it, and is told why it is still one
+            boolean isHidden = lesson.areMistakesSought() && planted.containsKey(finding.rule())
+                    && !(lesson.goals().gone().contains(finding.rule()) && isTouched(finding, design, changed));
+            causes.add(new Goal.Cause(finding.id(), isFault(finding), isHidden));
+            told.add(isHidden ? UNFOUND : finding.rule() + " " + message(finding));
+        }
+        return Goal.of(text, findings.isEmpty(), Names.first(List.copyOf(told), MOST_NAMES)).causedBy(causes);
+    }
+
+    private boolean isFault(Finding finding) {
+        return Optional.ofNullable(planted.get(finding.rule())).filter(first -> first.id().equals(finding.id())).isPresent();
+    }
+
+    /// Whether the finding is new, or the learner has changed the object or the cluster option that it concerns.
+    private boolean isTouched(Finding finding, Design design, List<Thing> changed) {
+        FindingTarget target = finding.target();
+        return !startIds.contains(finding.id()) || target.object()
+                .map(id -> !start.topology().elements().find(id).equals(design.topology().elements().find(id)))
+                .orElseGet(() -> changed.stream().map(Thing::name).anyMatch(name -> target.option().equals(Optional.of(name))));
     }
 
     private static String message(Finding finding) {
-        return finding.message().replaceFirst("\\.$", "");
+        return Sentence.withoutStop(finding.message());
     }
 
     private static boolean isPlugged(Equipment thing) {
@@ -190,16 +214,16 @@ public final class Judge {
     private static Goal goal(Goals.Kind kind, Wanted wanted, List<String> present) {
         if (wanted.count().isPresent()) {
             int count = wanted.count().get();
-            return Goal.of(Count.of(count, kind.word()), present.size() == count, "there are " + present.size());
+            return Goal.of(Count.of(count, kind.label()), present.size() == count, "the design has " + present.size());
         }
         List<String> missing = wanted.names().stream().filter(name -> !present.contains(name)).toList();
-        return Goal.of("%s: %s".formatted(kind.word(), String.join(", ", wanted.names())), missing.isEmpty(),
-                Names.listed(missing, MOST_NAMES) + " is not one");
+        return Goal.of("%s: %s".formatted(kind.label(), String.join(", ", wanted.names())), missing.isEmpty(),
+                "the design has no %s named %s".formatted(kind.label(), Names.first(missing, MOST_NAMES)));
     }
 
     private static Goal goal(Time time, int seconds, long millis) {
-        return Goal.of("%s is %d s or more".formatted(time.subject(), seconds), millis >= seconds * 1000L,
-                millis < 0 ? "another node has it: a delay protects the target of its device"
+        return Goal.of("%s is at least %d s".formatted(time.subject(), seconds), millis >= seconds * 1000L,
+                millis < 0 ? "another node has the head start; a delay protects the target of the fence device"
                         : "it is " + (millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms"));
     }
 
@@ -216,12 +240,12 @@ public final class Judge {
             }
             if (scenario.expected().within().isPresent() && !goals.stream().allMatch(Goal::isMet)) {
                 // the time is the last check, and a cluster that recovers nothing is done soon
-                goals.add(goals.removeLast().missed("not all that is expected happens"));
+                goals.add(goals.removeLast().missed("the scenario's other goals must be met first"));
             }
             return goals;
         } catch (UnclearEventException unclear) {
             List<String> expected = known.stream().filter(goal -> goal.scenario().equals(Optional.of(scenario))).map(Goal::text).toList();
-            return (expected.isEmpty() ? List.of(scenario.name() + " can be tried") : expected).stream()
+            return (expected.isEmpty() ? List.of(scenario.name() + ": the scenario can be simulated") : expected).stream()
                     .map(text -> Goal.of(text, false, String.valueOf(unclear.getMessage()))).toList();
         }
     }

@@ -94,7 +94,8 @@ public record LessonFolder(String name, String place, Map<String, String> texts)
         }
         Optional<Template> template = start.template().flatMap(Templates::named);
         if (template.isEmpty()) {
-            throw text.unusable(text.place("start", "template"), "A template is expected, as quorate new lists them, or a design.");
+            throw text.unusable(text.place("start", "template"),
+                    "start needs an existing template or a design. Use 'quorate new' to list the templates.");
         }
         try {
             return template.get().create(start.set());

@@ -84,57 +84,59 @@ record LessonText(String name, Lesson lesson, Mapping root) {
     };
 
     private static final Form<String> RULE =
-            Forms.scalar("the id of a rule, as quorate rules lists them", text -> Optional.of(text).filter(RULES::contains), Scalar::text,
+            Forms.scalar("a rule id (see 'quorate rules')", text -> Optional.of(text).filter(RULES::contains), Scalar::text,
                     Schema.TEXT);
 
     private static final Form<Fact> FACT =
             Forms.scalar("one of " + Fact.known(), Fact::parse, fact -> Scalar.text(fact.words()), Schema.TEXT);
 
-    private static final RecordForm<Start> START = RecordForm.of(Start.class, "the start", "What the first design is made of.",
-            Field.optional("template", Forms.TEXT, "A template, as `quorate new` lists them."),
-            Field.withDefault("set", Forms.map(Optional::of, Function.identity(), Forms.WHOLE_NUMBER, Style.FLOW), Map.of(), "Its counts."),
-            Field.optional("design", Forms.TEXT, "Or a design in the lesson's folder."),
+    private static final RecordForm<Start> START = RecordForm.of(Start.class, "the start", "The source of the starting design.",
+            Field.optional("template", Forms.TEXT, "A template name (see `quorate new`)."),
+            Field.withDefault("set", Forms.map(Optional::of, Function.identity(), Forms.WHOLE_NUMBER, Style.FLOW), Map.of(),
+                    "The template's parameters."),
+            Field.optional("design", Forms.TEXT, "A design file in the lesson's folder, instead of a template."),
             Field.withDefault("plant", Forms.lines(ENTRY), List.of(),
-                    "Its faults: `{remove: NAME}`, `{add: LIST, entry: {...}}`, `{change: NAME, KEY: VALUE}`; null takes a key away."));
+                    "Faults to add: `{remove: NAME}`, `{add: LIST, entry: {...}}`, `{change: NAME, KEY: VALUE}`; null removes a key."));
 
     private static final Choice<Step> STEP = Choice.of(
-            RecordForm.of(Step.Read.class, "a text", "Something to read.",
-                    Field.required("text", Forms.TEXT, "What is read.").as("read")),
-            RecordForm.of(Step.Ask.class, "a question", "A question that is answered before its scenario is played.",
+            RecordForm.of(Step.Read.class, "a text", "A step with text to read.",
+                    Field.required("text", Forms.TEXT, "The text.").as("read")),
+            RecordForm.of(Step.Ask.class, "a question", "A question that learners answer before its scenario is simulated.",
                     Field.required("question", Forms.TEXT, "The question.").as("ask"),
                     Field.required("play", Forms.TEXT, "The scenario."),
-                    Field.required("answer", FACT, "The fact that is asked for."),
-                    Field.required("then", Forms.TEXT, "What is said afterwards, with facts in braces.")),
+                    Field.required("answer", FACT, "The simulation result that the question asks for."),
+                    Field.required("then", Forms.TEXT, "The explanation after the answer. Placeholders in braces insert results.")),
             RecordForm.of(Step.Solve.class, "a task", "The task.",
-                    Field.required("text", Forms.TEXT, "What is to be reached.").as("solve")));
+                    Field.required("text", Forms.TEXT, "The task description.").as("solve")));
 
-    private static final RecordForm<Goals> GOALS = RecordForm.of(Goals.class, "goals", "What the design has to be like.",
-            Field.list("gone", RULE, "Rules that find nothing."),
-            Field.list("found", RULE, "Rules that find something."),
-            Field.withDefault("clean", Forms.word(Severity.class), Severity.ERROR, "The severity that nothing has."),
+    private static final RecordForm<Goals> GOALS = RecordForm.of(Goals.class, "goals", "Conditions that the design must meet.",
+            Field.list("gone", RULE, "Rules that must report no finding."),
+            Field.list("found", RULE, "Rules that must report a finding."),
+            Field.withDefault("clean", Forms.word(Severity.class), Severity.ERROR, "No finding may have this severity or a higher one."),
             Field.withDefault("have",
                     Forms.map(word -> word(Goals.Kind.values(), Goals.Kind::word, word), Goals.Kind::word, WANTED, Style.FLOW),
-                    Map.of(), "Kinds with a number or names."),
-            Field.optional("changes", Forms.WHOLE_NUMBER, "How many elements and options may differ from the start."),
+                    Map.of(), "Required objects: a count or a list of names for each kind."),
+            Field.optional("changes", Forms.WHOLE_NUMBER, "The maximum number of objects and options that may be changed."),
             Field.withDefault("least", Forms.map(word -> word(Time.values(), Time::word, word), Time::word, Forms.WHOLE_NUMBER, Style.FLOW),
-                    Map.of(), "Times, with the seconds that they must not fall below."));
+                    Map.of(), "Minimum times, in seconds."));
 
     private static final Form<Lesson.Panel> PANEL =
             Forms.scalar("one of " + Arrays.stream(Lesson.Panel.values()).map(Lesson.Panel::word).collect(Collectors.joining(", ")),
                     word -> word(Lesson.Panel.values(), Lesson.Panel::word, word), panel -> Scalar.text(panel.word()), Schema.TEXT);
 
     private static final RecordForm<Lesson> LESSON = RecordForm.of(Lesson.class, "a lesson", "A lesson.",
-            Field.required("title", Forms.TEXT, "Its title.").as("lesson"),
-            Field.required("minutes", Forms.WHOLE_NUMBER, "How long it takes."),
-            Field.required("learn", Forms.TEXT, "What is learnt, one sentence."),
-            Field.optional("start", START, "What the first design is made of, where there is no start.yaml."),
-            Field.withDefault("scenarios", Forms.lines(ScenarioForms.SCENARIO), List.of(), "Failures; what they expect are goals."),
-            Field.required("steps", Forms.lines(STEP), "Texts, questions and the task, in their order."),
-            Field.withDefault("goals", GOALS, Goals.NONE, "What the design has to be like."),
-            Field.list("lock", Forms.TEXT, "Names of what stays as it is."),
-            Field.list("hide", PANEL, "What is not shown until the lesson is solved."),
-            Field.withDefault("hints", Forms.lines(Forms.TEXT), List.of(), "Hints; the last one says what to do."),
-            Field.required("end", Forms.TEXT, "What to remember.")).inLines();
+            Field.required("title", Forms.TEXT, "The title.").as("lesson"),
+            Field.required("minutes", Forms.WHOLE_NUMBER, "The duration in minutes."),
+            Field.required("learn", Forms.TEXT, "What the lesson teaches, in one sentence."),
+            Field.optional("start", START, "The source of the starting design, if there is no start.yaml."),
+            Field.withDefault("scenarios", Forms.lines(ScenarioForms.SCENARIO), List.of(),
+                    "Failures to simulate. Their expected results are goals."),
+            Field.required("steps", Forms.lines(STEP), "Texts, questions and the task, in order."),
+            Field.withDefault("goals", GOALS, Goals.NONE, "Conditions that the design must meet."),
+            Field.list("lock", Forms.TEXT, "Names of objects and options that must not be changed."),
+            Field.list("hide", PANEL, "Panels that are hidden until the lesson is solved."),
+            Field.withDefault("hints", Forms.lines(Forms.TEXT), List.of(), "Hints. The last one gives the solution."),
+            Field.required("end", Forms.TEXT, "The summary, shown when the lesson is solved.")).inLines();
 
     private static <E> Optional<E> word(E[] all, Function<E, String> words, String word) {
         return Stream.of(all).filter(each -> words.apply(each).equals(word)).findFirst();
@@ -170,7 +172,7 @@ record LessonText(String name, Lesson lesson, Mapping root) {
                 Step.Ask.BRACES.matcher(ask.then()).results().map(found -> found.group(1))
                         .filter(fact -> !fact.equals(Step.Ask.ANSWER) && Fact.parse(fact).isEmpty())
                         .forEach(fact -> problems.error(step.value("then").orElseThrow().place(),
-                                "{%s} is no fact; there are answer, %s.".formatted(fact, Fact.known())));
+                                "The placeholder {%s} does not exist. Use one of: answer, %s.".formatted(fact, Fact.known())));
             }
         }
     }

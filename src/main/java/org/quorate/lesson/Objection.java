@@ -38,25 +38,25 @@ public final class Objection {
         Optional<String> extra = answer.stream().filter(each -> question.choice(each).isPresent() && !question.right().contains(each))
                 .findFirst();
         return switch (fact.kind()) {
-            case QUORATE -> first.equals("Yes") ? "Then the nodes that are left would need enough votes for quorum. Count them."
-                    : "Then healthy nodes would stop all that they run. They do that only when they lack votes. Count them.";
+            case QUORATE -> first.equals("Yes") ? "The remaining nodes would need enough votes for quorum. Count their votes."
+                    : "Healthy nodes would then stop all their resources. That happens only if they have too few votes. Count their votes.";
             case VOTES -> votes(Integer.parseInt(first));
             case NEEDED -> needed(Integer.parseInt(first));
             case GOES_ON -> extra.map(this::goesOn).orElse(
-                    "Then a healthy node would stop all that it runs. How many votes does each have, and how many does it need?");
+                    "A healthy node would then stop all its resources. How many votes does each node have, and how many does it need?");
             case FENCED -> extra.map(this::fenced).orElse(
-                    "Then a lost node would be left as it is. It might still be running, so its services could start nowhere else.");
+                    "A failed node would then not be fenced. It might still be running, so its resources could not start elsewhere.");
             case UNFENCEABLE -> extra.map(this::unfenceable).orElse(
-                    "Then every other node that is lost would be switched off for certain. Is there a way that works, for each of them?");
+                    "Fencing would then succeed for every other failed node. Does each of them have a working fence device?");
             case RUNS -> extra.map(this::runsOn).orElse(
-                    "Then %s would stay down on a node that is ready for it. What would keep the cluster from starting it?"
+                    "%s would then stay stopped although a node could run it. What would prevent the cluster from starting it?"
                             .formatted(fact.resource()));
             case ORDER -> order(answer);
             case NOTICED -> isLess(first)
-                    ? "Then the others would give up before their timeouts have run out. Have you counted all that they wait for?"
-                    : "Then the others would go on waiting although their timeouts have run out.";
-            case SETTLED -> isLess(first) ? "Then a step would have to be left out. Noticing, fencing and starting each take their time."
-                    : "Then the cluster would stand idle for a while. It begins each step as soon as the one before is done.";
+                    ? "The other nodes would then react before their timeouts expire. Did you add up all the timeouts?"
+                    : "The other nodes would then keep waiting after their timeouts have expired.";
+            case SETTLED -> isLess(first) ? "That is too short for all the steps. Detection, fencing and starting each take time."
+                    : "That is longer than the steps take. The cluster starts each step as soon as the previous step is complete.";
         };
     }
 
@@ -73,29 +73,30 @@ public final class Objection {
     private String votes(int left) {
         int all = allVotes();
         if (left > all) {
-            return "Then the cluster would have gained a vote by the failure. What has a vote, and what has none?";
+            return "That is more votes than the cluster had before the failure. Which objects have a vote?";
         }
-        return left == all ? "Then the failure would cost no vote at all. Did anything that it took along have one?"
-                : "Then the failure would cost %s. What has it taken along, and which of that had a vote?"
+        return left == all ? "The failure would then cost no votes. Does any of the failed objects have a vote?"
+                : "The failure would then cost %s. Which objects fail, and which of them have a vote?"
                         .formatted(Count.of(all - left, "vote"));
     }
 
     private String needed(int votes) {
         int all = allVotes();
         if (!isLess(Integer.toString(votes))) {
-            return votes > all ? "Then the cluster would never run: it has %s.".formatted(Count.of(all, "vote"))
-                    : "Then a group with %d of the %d votes would stop, although no other group could have as many.".formatted(votes - 1,
+            return votes > all ? "The cluster would then never have quorum: it has only %s.".formatted(Count.of(all, "vote"))
+                    : "A partition with %d of the %d votes would then lose quorum, although it has the majority.".formatted(votes - 1,
                             all);
         }
         return 2 * votes <= all
-                ? "Then two groups with %s each could both go on, and run the same service twice.".formatted(Count.of(votes, "vote"))
-                : "Then %s would make a quorum. This cluster is set up to ask for more.".formatted(Count.of(votes, "vote"));
+                ? "Two partitions with %s each could then both have quorum and run the same service.".formatted(Count.of(votes, "vote"))
+                : "Quorum would then be %s. This cluster is configured to require more.".formatted(Count.of(votes, "vote"));
     }
 
     private String goesOn(String node) {
         return outcome.partitions().stream().filter(partition -> partition.nodes().contains(node)).findFirst()
-                .map(partition -> "Then %s would need %s on its side. Count them.".formatted(node, Count.of(partition.quorum(), "vote")))
-                .orElse("Then %s would have to be up. It has failed.".formatted(node));
+                .map(partition -> "%s would need %s in its partition. Count the votes.".formatted(node,
+                        Count.of(partition.quorum(), "vote")))
+                .orElse("%s has failed, so it cannot have quorum.".formatted(node));
     }
 
     private Optional<Fencing> fencing(String node) {
@@ -103,45 +104,48 @@ public final class Objection {
     }
 
     private String fenced(String node) {
-        return fencing(node).isPresent() ? "Then something would have to confirm that %s is off. What could do that now?".formatted(node)
-                : "Then %s would be switched off. Only a node that is lost to those who go on is, and only by them.".formatted(node);
+        return fencing(node).isPresent()
+                ? "A fence device would have to confirm that %s is off. Which device can still do that?".formatted(node)
+                : "%s would then be powered off. Only a partition with quorum fences, and only nodes that it has lost.".formatted(node);
     }
 
     private String unfenceable(String node) {
         return fencing(node).isPresent()
-                ? "Then all that ran on %s would wait for a person. Is every way to switch it off really gone?".formatted(node)
-                : "Then somebody would have to try it first. Nobody has a reason to fence %s.".formatted(node);
+                ? "The resources of %s would then wait for an administrator. Do all of its fencing levels really fail?".formatted(node)
+                : "No node has a reason to fence %s, so fencing is never attempted.".formatted(node);
     }
 
     private String runsOn(String place) {
         String resource = fact.resource();
         Optional<Node> node = facts.nodes().find(place);
         if (node.isEmpty()) {
-            return "Then the cluster would have to start %s inside of %s. It starts services on its nodes only. Is %s one?"
+            return "The cluster would have to start %s inside %s. It starts resources only on nodes. Is %s a node?"
                     .formatted(resource, place, place);
         }
         if (Snapshot.of(facts, List.of(outcome), outcome.settled()).isGone(place)) {
-            return "Then %s would have to be in the cluster afterwards. Does it come through this failure?"
+            return "%s would have to be online afterwards. Does it survive this failure?"
                     .formatted(place);
         }
         if (!prediction.places(resource).isEmpty()) {
-            return "Then %s would have to be the best place for %s. Constraints, stickiness and the load of the nodes decide that."
+            return ("%s would have to be the best node for %s. That depends on constraints, node load and stickiness"
+                    + " (a resource's preference for its current node).")
                     .formatted(place, resource);
         }
         return prediction.fates(resource).flatMap(fate -> fate.reason().stream()).flatMap(reason -> heldBack(reason, place).stream())
-                .findFirst().orElse("Then %s would have to be allowed on %s. Does a constraint keep it away?".formatted(resource, place));
+                .findFirst().orElse("%s would have to be allowed on %s. Does a constraint prevent that?".formatted(resource, place));
     }
 
     private Optional<String> heldBack(FateReason reason, String place) {
         String resource = fact.resource();
         return Optional.ofNullable(switch (reason) {
             case FateReason.MayStillRun(String lost, boolean _) ->
-                    "Then %s would start on %s. Should %s be alive after all, it would run twice. What makes sure that %s is off?"
+                    "If %s started on %s while %s is still running, it would run twice. What confirms that %s is off?"
                             .formatted(resource, place, lost, lost);
             case FateReason.StartsWait _ ->
-                    "Then %s would start on %s while a lost node may be alive. What makes sure that it is off?".formatted(resource, place);
+                    "%s would then start on %s while a failed node may still be running. What confirms that the node is off?"
+                            .formatted(resource, place);
             case FateReason.QuorumLost _, FateReason.NobodyMayFence _, FateReason.NoClusterNode _ ->
-                    "Then the nodes that are left would need quorum, or they start nothing. Count their votes.";
+                    "The remaining nodes need quorum to start resources. Count their votes.";
             default -> null;
         });
     }
@@ -155,12 +159,12 @@ public final class Objection {
 
     private static String without(TimelineStep.Kind step) {
         return switch (step) {
-            case EVENT, DETECTION -> "Then the others would act on a loss of which they know nothing yet.";
-            case QUORUM -> "Then a group would act without knowing that it is the majority, and so might another one.";
-            case PLAN -> "Then something would be done that nobody has decided.";
-            case FENCING -> "Should the lost node be alive after all, its services would then run twice.";
-            case MACHINES, CONNECTION -> "Then the cluster would work inside of a machine that it does not reach yet.";
-            case SERVICES, STOP, LOSS -> "Then it would not wait for the services that it needs.";
+            case EVENT, DETECTION -> "The other nodes cannot react to a failure that they have not detected.";
+            case QUORUM -> "A partition must know that it has quorum before it acts. Otherwise two partitions could both act.";
+            case PLAN -> "The DC must plan an action before the cluster performs it.";
+            case FENCING -> "If the failed node is still running, its services would then run twice.";
+            case MACHINES, CONNECTION -> "The cluster cannot start resources in a VM until it is connected to that VM.";
+            case SERVICES, STOP, LOSS -> "That step must wait for the services that it depends on.";
         };
     }
 }

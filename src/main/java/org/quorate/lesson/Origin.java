@@ -28,7 +28,7 @@ public final class Origin {
             }
         }
         return score.isSolved() || common(start, design) >= (isTitledAlike ? QUARTER : HALF) ? Optional.empty()
-                : Optional.of("has little in common with the first design of this lesson");
+                : Optional.of("is not based on the starting design of this lesson");
     }
 
     /// The share of the larger design's elements that both have alike.

@@ -42,7 +42,7 @@ final class Planting {
             return DesignText.parse("the start", YamlPrinter.print(planting.design, Comments.NONE)).design();
         } catch (UnusableFileException wrong) {
             throw lesson.unusable(lesson.place("start", "plant"),
-                    "With its faults, the start is no design: " + wrong.problems().getFirst().message());
+                    "The faults in plant make the starting design invalid: " + wrong.problems().getFirst().message());
         }
     }
 
@@ -54,12 +54,13 @@ final class Planting {
             case "change" -> changeOne(fault.place(), object, item -> List.of(
                     merged(item, fault.withEntries(fault.entries().subList(1, fault.entries().size())))));
             case "add" -> {
-                Node entry = fault.value("entry").orElseThrow(() -> lesson.unusable(fault.place(), "entry is missing: what is added."));
+                Node entry = fault.value("entry")
+                        .orElseThrow(() -> lesson.unusable(fault.place(), "add has no entry. Specify the new object with entry: {...}."));
                 if (changeLists(object, items -> with(items, entry)) == 0) {
-                    throw lesson.unusable(fault.place(), "The design has no list %s.".formatted(object));
+                    throw lesson.unusable(fault.place(), "The design has no list named %s.".formatted(object));
                 }
             }
-            default -> throw lesson.unusable(fault.place(), "A fault begins with remove, add or change.");
+            default -> throw lesson.unusable(fault.place(), "A fault must begin with remove, add or change.");
         }
     }
 
@@ -84,8 +85,8 @@ final class Planting {
             return Stream.of(item);
         }).toList());
         if (found[0] != 1) {
-            throw lesson.unusable(at, found[0] == 0 ? "Nothing in the design is called %s.".formatted(words)
-                    : "%d things in the design are called %s; write its list before it, such as host:%s.".formatted(found[0], name, name));
+            throw lesson.unusable(at, found[0] == 0 ? "%s does not exist in the design.".formatted(words)
+                    : "%d objects in the design are named %s. Add the type as a prefix, such as host:%s.".formatted(found[0], name, name));
         }
     }
 

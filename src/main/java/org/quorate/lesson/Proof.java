@@ -68,13 +68,13 @@ public record Proof(Lesson lesson, String file, List<Line> steps, List<FileProbl
             Score first = judge.score(start);
             steps.add(new Line(!first.isSolved() && first.points() == 0 && first.of() > 0, told("start", first)));
             if (first.isSolved()) {
-                problem(text.place("goals"), "The start solves the lesson already: no goal is open.");
+                problem(text.place("goals"), "The starting design already meets all goals. Add a fault or a goal.");
             } else if (first.of() == 0) {
                 problem(text.place("goals"),
-                        "No open goal brings points: name a rule under gone, or let a scenario expect what the start misses.");
+                        "No goal earns points. Add a rule to gone, or a scenario result that the starting design does not meet.");
             }
             if (text.lesson().steps().isEmpty() || !(text.lesson().steps().getLast() instanceof Step.Solve)) {
-                problem(text.place("steps"), "The last step is no task, so the lesson has no end. End the steps with solve.");
+                problem(text.place("steps"), "The last step is not a task, so learners cannot finish. Add a solve step at the end.");
             }
             expectations();
             locks();
@@ -94,7 +94,8 @@ public record Proof(Lesson lesson, String file, List<Line> steps, List<FileProbl
                 case Scalar scalar -> {
                     if (Draft.Texts.isUnwritten(scalar.text())) {
                         problems.add(new FileProblem(Severity.WARNING, node.place().line(), node.place().column(),
-                                "Learners would read \"%s\". Write your own words in the place of the capitals.".formatted(scalar.text())));
+                                "Learners would read \"%s\". Replace the placeholder in capitals with your own text."
+                                        .formatted(scalar.text())));
                     }
                 }
             }
@@ -125,16 +126,19 @@ public record Proof(Lesson lesson, String file, List<Line> steps, List<FileProbl
                 for (Map.Entry<String, String> run : expected.runs().entrySet()) {
                     Place at = text.place("scenarios", scenario, "expect", "runs", run.getKey());
                     if (!hasResource(run.getKey())) {
-                        problem(at, "%s is expected to run, and neither the start nor the solution has it.".formatted(run.getKey()));
+                        problem(at, "%s is expected to run, but does not exist in the starting design or the solution."
+                                .formatted(run.getKey()));
                     } else if (!run.getValue().equals(ANY) && !hasNode(run.getValue())) {
-                        problem(at, "%s is expected on %s, which is no node of the start or the solution.".formatted(run.getKey(),
-                                run.getValue()));
+                        problem(at,
+                                "%s is expected on node %s, which does not exist in the starting design or the solution.".formatted(
+                                        run.getKey(),
+                                        run.getValue()));
                     }
                 }
                 Stream.of(Map.entry("fenced", expected.fenced()), Map.entry("unfenceable", expected.unfenceable()))
                         .forEach(list -> list.getValue().stream().filter(node -> !hasNode(node)).forEach(node -> problem(
                                 text.place("scenarios", scenario, "expect", list.getKey()),
-                                "%s is no node of the start or the solution.".formatted(node))));
+                                "Node %s does not exist in the starting design or the solution.".formatted(node))));
             }
         }
 
@@ -145,7 +149,7 @@ public record Proof(Lesson lesson, String file, List<Line> steps, List<FileProbl
                 String name = locked.get(i);
                 if (!names.contains(name)) {
                     problem(text.place("lock", i),
-                            "%s is locked, and the start does not have it.%s".formatted(name, Similar.hint(name, names)));
+                            "%s is locked, but does not exist in the starting design.%s".formatted(name, Similar.hint(name, names)));
                 }
             }
         }
@@ -168,7 +172,7 @@ public record Proof(Lesson lesson, String file, List<Line> steps, List<FileProbl
                     ask.facts().map(Fact::resource).distinct()
                             .filter(name -> !name.isEmpty() && start.topology().named(Resource.class, name).isEmpty())
                             .forEach(name -> problem(step,
-                                    "The question is about where %s runs, and the start has no such resource.".formatted(name)));
+                                    "The question refers to resource %s, which does not exist in the starting design.".formatted(name)));
                     spoilers(ask, all.subList(i + 1, all.size()), text.place("steps", i, "then"));
                     Optional<Prediction> outcome = play(ask, at);
                     outcome.ifPresent(
@@ -183,7 +187,7 @@ public record Proof(Lesson lesson, String file, List<Line> steps, List<FileProbl
                 if (step instanceof Step.Ask other && text.lesson().playsTheSame(ask, other)
                         && ask.then().contains("{" + other.answer().words() + "}")) {
                     problems.add(new FileProblem(Severity.WARNING, at.line(), at.column(),
-                            "{%s} is the answer to a later question. Tell it there.".formatted(other.answer().words())));
+                            "{%s} reveals the answer to a later question. Move it to that question.".formatted(other.answer().words())));
                 }
             }
         }
@@ -192,7 +196,7 @@ public record Proof(Lesson lesson, String file, List<Line> steps, List<FileProbl
             try {
                 return Optional.of(text.lesson().played(ask, start));
             } catch (UnclearEventException unclear) {
-                problem(at, "%s cannot be played on the start: %s.".formatted(ask.play(), unclear.getMessage()));
+                problem(at, "Scenario \"%s\" cannot be simulated on the starting design: %s".formatted(ask.play(), unclear.getMessage()));
                 return Optional.empty();
             }
         }

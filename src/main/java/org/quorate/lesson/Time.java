@@ -18,7 +18,7 @@ public enum Time {
     /// after which corosync gives up on the token
     TOKEN_TIMEOUT("token timeout", "the token timeout"),
     /// how much later the cluster node with the most services is fenced than another
-    HEAD_START("head start", "the head start of the node with the services");
+    HEAD_START("head start", "the head start of the node that runs the most services");
 
     private final String word;
     private final String subject;

@@ -27,7 +27,7 @@ public record AgentName(String standard, Optional<String> provider, String type)
             case 2 -> new AgentName(parts[0], Optional.empty(), parts[1]);
             case 3 -> "ocf".equals(parts[0]) ? ocf(parts[1], parts[2])
                     : new AgentName(parts[0], Optional.empty(), parts[1] + ":" + parts[2]);
-            default -> throw new IllegalArgumentException("an agent is written standard:type or ocf:provider:type: " + text);
+            default -> throw new IllegalArgumentException("expected an agent as standard:type or ocf:provider:type, found: " + text);
         };
     }
 

@@ -13,7 +13,7 @@ public enum ClusterPart {
 
     /// `fence devices`
     public String words() {
-        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        return this == RIGHTS ? "ACLs" : name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     /// Whether it bears on what runs where, and on who is fenced.

@@ -12,7 +12,7 @@ public record ElementId(String value) implements Comparable<ElementId> {
     /// @throws IllegalArgumentException if the value has another form
     public ElementId {
         if (!isValid(value)) {
-            throw new IllegalArgumentException("an id has letters, digits, '.', '_' and '-', at most 200, and starts with a letter or digit: " + value);
+            throw new IllegalArgumentException("an id must start with a letter or digit and contain at most 200 letters, digits, '.', '_' or '-': " + value);
         }
     }
 

@@ -30,7 +30,7 @@ public final class Elements implements Iterable<Element> {
         Map<ElementId, Element> map = new LinkedHashMap<>();
         for (Element element : elements) {
             if (map.put(element.id(), element) != null) {
-                throw new IllegalArgumentException("two elements have the id " + element.id());
+                throw new IllegalArgumentException("two objects have the id " + element.id());
             }
         }
         return new Elements(map);

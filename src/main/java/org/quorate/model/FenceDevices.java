@@ -29,7 +29,7 @@ public final class FenceDevices {
 
     /// One that switches outlets of a PDU.
     ///
-    /// @param hosts which outlets are whose: `node1:3;node2:4,5`; empty: nobody's yet
+    /// @param hosts which outlets are whose: `node1:3;node2:4,5`
     public static Primitive byOutlets(ElementId id, String name, Pdu pdu, Nv community, String hosts) {
         List<Nv> parameters = new ArrayList<>();
         pdu.address().ifPresent(address -> parameters.add(Nv.of("ip", address)));

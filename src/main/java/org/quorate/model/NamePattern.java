@@ -3,12 +3,13 @@ package org.quorate.model;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/// An extended regular expression of a configuration (`rsc-pattern`, `target-pattern`) that is searched for in names.
+/// An extended regular expression from a user: `rsc-pattern`, `target-pattern`, or a pattern in the description of an agent.
 ///
 /// Java's matcher backtracks, so each search has a budget. [Limits] refuses a design in which a search exceeds it.
 public final class NamePattern {
@@ -17,8 +18,9 @@ public final class NamePattern {
     static final int MOST_STEPS = 100_000;
 
     private static final List<String> CLASSES = List.of("Alpha", "Digit", "Alnum", "Upper", "Lower", "Space", "Punct", "XDigit");
-    /// An escaped character, a bracket expression, or (group 1) the start of a group.
-    private static final Pattern TOKEN = Pattern.compile("\\\\.|\\[\\^?+]?+[^\\]]*+]|(\\((?:\\?:|(?!\\?)))");
+    /// Quoted text, an escaped character, a bracket expression, or (group 1) the start of a group.
+    private static final Pattern TOKEN =
+            Pattern.compile("\\\\Q.*?(?:\\\\E|$)|\\\\.|\\[\\^?+]?+[^\\]]*+]|(\\((?:\\?[\\w-]*+:|\\?<\\w++>|(?!\\?)))");
     /// Matches everywhere, but reads a character: groups that match nothing would otherwise backtrack without using the budget.
     private static final String STEP = "(?>\\b|\\B)";
 
@@ -30,17 +32,22 @@ public final class NamePattern {
 
     /// Empty if the text is no regular expression.
     public static Optional<NamePattern> of(String regex) {
+        try {
+            return Optional.of(compile(regex));
+        } catch (PatternSyntaxException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    /// @throws PatternSyntaxException if the text is no regular expression
+    public static NamePattern compile(String regex) {
         String translated = regex;
         for (String name : regex.contains("[:") ? CLASSES : List.<String>of()) {
             translated = translated.replace("[:" + name.toLowerCase(Locale.ROOT) + ":]", "\\p{" + name + "}");
         }
-        try {
-            Pattern plain = Pattern.compile(translated);
-            return Optional.of(new NamePattern(!translated.contains("(") ? plain : Pattern.compile(TOKEN.matcher(translated)
-                    .replaceAll(token -> Matcher.quoteReplacement(token.group() + (token.group(1) == null ? "" : STEP))))));
-        } catch (PatternSyntaxException invalid) {
-            return Optional.empty();
-        }
+        Pattern plain = Pattern.compile(translated);
+        return new NamePattern(!translated.contains("(") ? plain : Pattern.compile(TOKEN.matcher(translated)
+                .replaceAll(token -> Matcher.quoteReplacement(token.group() + (token.group(1) == null ? "" : STEP)))));
     }
 
     /// Whether a name contains a match. An invalid pattern matches nothing.
@@ -52,7 +59,7 @@ public final class NamePattern {
     public Optional<MatchResult> find(String name) {
         try {
             return search(name);
-        } catch (BudgetExceededException | StackOverflowError tooCostly) {
+        } catch (BudgetExceededException tooCostly) {
             return Optional.empty();
         }
     }
@@ -61,17 +68,34 @@ public final class NamePattern {
         try {
             var _ = search(name);
             return false;
-        } catch (BudgetExceededException | StackOverflowError tooCostly) {
+        } catch (BudgetExceededException tooCostly) {
             return true;
         }
     }
 
-    private Optional<MatchResult> search(String name) {
-        Matcher matcher = pattern.matcher(new MeteredText(name));
-        return matcher.find() ? Optional.of(matcher.toMatchResult()) : Optional.empty();
+    /// Whether the whole text matches.
+    ///
+    /// @throws BudgetExceededException if the answer is not known within the budget
+    public boolean matchesWhole(String text) {
+        return run(text, Matcher::matches).isPresent();
     }
 
-    private static final class BudgetExceededException extends RuntimeException {
+    private Optional<MatchResult> search(String name) {
+        return run(name, Matcher::find);
+    }
+
+    private Optional<MatchResult> run(String text, Predicate<Matcher> operation) {
+        // with transparent bounds, STEP asks for the length, and so uses the budget on an empty text too
+        Matcher matcher = pattern.matcher(new MeteredText(text)).useTransparentBounds(text.isEmpty());
+        try {
+            return operation.test(matcher) ? Optional.of(matcher.toMatchResult()) : Optional.empty();
+        } catch (StackOverflowError tooDeep) {
+            throw new BudgetExceededException();
+        }
+    }
+
+    /// Signals that a match needs more steps than the budget has.
+    public static final class BudgetExceededException extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
 
@@ -87,14 +111,19 @@ public final class NamePattern {
 
         @Override
         public char charAt(int index) {
+            step();
+            return text.charAt(index);
+        }
+
+        private void step() {
             if (--stepsLeft < 0) {
                 throw new BudgetExceededException();
             }
-            return text.charAt(index);
         }
 
         @Override
         public int length() {
+            step();
             return text.length();
         }
 

@@ -15,7 +15,7 @@ public enum Term {
     STORAGE("shared storage"),
     HOST("host"),
     HYPERVISOR("hypervisor"),
-    CONTROLLER("management controller"),
+    CONTROLLER("BMC"),
     VIRTUAL_MACHINE("virtual machine"),
     /// short, for drawings
     VM("VM"),
@@ -29,9 +29,9 @@ public enum Term {
     QUORUM_DEVICE("quorum device"),
     RESOURCE("resource"),
     SERVICE("service"),
-    VM_RESOURCE("resource of a virtual machine", "resources of virtual machines"),
+    VM_RESOURCE("VM resource"),
     FENCE_DEVICE("fence device"),
-    CONNECTION("connection to a remote node", "connections to remote nodes"),
+    CONNECTION("remote connection"),
     GROUP("group"),
     CLONE("clone"),
     BUNDLE("bundle"),
@@ -39,7 +39,7 @@ public enum Term {
     CONSTRAINT("constraint"),
     LOCATION("location constraint"),
     COLOCATION("colocation constraint"),
-    ORDER("order constraint"),
+    ORDER("ordering constraint"),
     TICKET("ticket constraint"),
     FENCING_LEVEL("fencing level"),
     TAG("tag"),
@@ -47,7 +47,7 @@ public enum Term {
     ACL_USER("ACL user"),
     ACL_GROUP("ACL group"),
     ALERT("alert"),
-    UNMODELLED("part of the CIB without a type", "parts of the CIB without a type"),
+    UNMODELLED("preserved CIB entry", "preserved CIB entries"),
     NOTE("note");
 
     private final String one;

@@ -27,7 +27,7 @@ public sealed interface Value {
         /// @throws IllegalArgumentException if the name has another form
         public Secret {
             if (!ElementId.isValid(name)) {
-                throw new IllegalArgumentException("a secret's name has letters, digits, '.', '_' and '-': " + name);
+                throw new IllegalArgumentException("a secret name can contain only letters, digits, '.', '_' and '-': " + name);
             }
         }
     }

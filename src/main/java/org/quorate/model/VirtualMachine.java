@@ -11,13 +11,21 @@ import java.util.Optional;
 /// @param storage  the [SharedStorage] its disks are on; empty: local or not known
 /// @param drifting whether the hypervisor may migrate it on its own account (DRS and the like)
 /// @param reserved whether its processor and memory are reserved
+/// @param disks    the paths of its image files and block devices on the host; empty: none is known
 public record VirtualMachine(ElementId id, String name, Optional<ElementId> host, List<Port> ports, Optional<Integer> cores,
                              Optional<Integer> memory, List<ElementId> storage, boolean drifting,
-                             Optional<Boolean> reserved) implements Machine {
+                             Optional<Boolean> reserved, List<String> disks) implements Machine {
 
     public VirtualMachine {
         ports = List.copyOf(ports);
         storage = List.copyOf(storage);
+        disks = List.copyOf(disks);
+    }
+
+    /// A virtual machine whose disks are not known. This constructor is part of the released rule API.
+    public VirtualMachine(ElementId id, String name, Optional<ElementId> host, List<Port> ports, Optional<Integer> cores,
+                          Optional<Integer> memory, List<ElementId> storage, boolean drifting, Optional<Boolean> reserved) {
+        this(id, name, host, ports, cores, memory, storage, drifting, reserved, List.of());
     }
 
     /// A virtual machine of which nothing but the name is known.
@@ -27,23 +35,27 @@ public record VirtualMachine(ElementId id, String name, Optional<ElementId> host
     }
 
     public VirtualMachine withHost(Optional<ElementId> newHost) {
-        return new VirtualMachine(id, name, newHost, ports, cores, memory, storage, drifting, reserved);
+        return new VirtualMachine(id, name, newHost, ports, cores, memory, storage, drifting, reserved, disks);
     }
 
     @Override
     public VirtualMachine withPorts(List<Port> newPorts) {
-        return new VirtualMachine(id, name, host, newPorts, cores, memory, storage, drifting, reserved);
+        return new VirtualMachine(id, name, host, newPorts, cores, memory, storage, drifting, reserved, disks);
     }
 
     public VirtualMachine withStorage(List<ElementId> newStorage) {
-        return new VirtualMachine(id, name, host, ports, cores, memory, newStorage, drifting, reserved);
+        return new VirtualMachine(id, name, host, ports, cores, memory, newStorage, drifting, reserved, disks);
     }
 
     public VirtualMachine withDrifting(boolean newDrifting) {
-        return new VirtualMachine(id, name, host, ports, cores, memory, storage, newDrifting, reserved);
+        return new VirtualMachine(id, name, host, ports, cores, memory, storage, newDrifting, reserved, disks);
     }
 
     public VirtualMachine withReserved(Optional<Boolean> newReserved) {
-        return new VirtualMachine(id, name, host, ports, cores, memory, storage, drifting, newReserved);
+        return new VirtualMachine(id, name, host, ports, cores, memory, storage, drifting, newReserved, disks);
+    }
+
+    public VirtualMachine withDisks(List<String> newDisks) {
+        return new VirtualMachine(id, name, host, ports, cores, memory, storage, drifting, reserved, newDisks);
     }
 }

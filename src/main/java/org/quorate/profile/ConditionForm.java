@@ -16,18 +16,19 @@ import org.quorate.designfile.yaml.Node.Sequence;
 /// A condition: a text, a list of texts of which one has to fit, or a mapping.
 final class ConditionForm implements Form<Condition> {
 
-    private static final Form<Quantity> QUANTITY = Forms.scalar("a number, a share such as 1/3, or a time such as 90s", Quantity::parse,
+    private static final Form<Quantity> QUANTITY = Forms.scalar("a number, a fraction such as 1/3, or a duration such as 90s",
+            Quantity::parse,
             quantity -> Node.Scalar.text(quantity.text()), Schema.TEXT);
 
     private static final Form<Subnet> SUBNET = Forms.scalar("a network such as 10.0.0.0/8", Subnet::parse,
             subnet -> Node.Scalar.text(subnet.text()), Schema.TEXT);
 
-    private static final RecordForm<Condition> MAPPING = RecordForm.of(Condition.class, "a condition", "What a value has to be.",
-            Field.withDefault("is", new Texts(), List.of(), "Texts, one of which it has to be."),
-            Field.withDefault("not", new Texts(), List.of(), "Texts, none of which it may be."),
-            Field.optional("within", SUBNET, "The network that an address has to be in."),
-            Field.optional("atLeast", QUANTITY, "The least number."),
-            Field.optional("atMost", QUANTITY, "The largest number."));
+    private static final RecordForm<Condition> MAPPING = RecordForm.of(Condition.class, "a condition", "The requirements for a value.",
+            Field.withDefault("is", new Texts(), List.of(), "Allowed values."),
+            Field.withDefault("not", new Texts(), List.of(), "Forbidden values."),
+            Field.optional("within", SUBNET, "The network that must contain the address."),
+            Field.optional("atLeast", QUANTITY, "The minimum value."),
+            Field.optional("atMost", QUANTITY, "The maximum value."));
 
     @Override
     public Optional<Condition> read(Node node, String what, Reading reading) {

@@ -24,9 +24,8 @@ record HouseRule(String id, Severity severity, Optional<Harm> harm, String says,
 
     @Override
     public RulePage page() {
-        String reason = why.isEmpty() ? "The team asks for it." : why;
-        String markdown = "# %s %s\n\n- Severity: %s\n- Kind: %s\n\n## Why\n\n%s\n".formatted(id, says, severity.word(),
-                RulePage.Kind.HOUSE.term(), reason);
+        String reason = why.isEmpty() ? "Your team's profile requires this." : why;
+        String markdown = "# %s %s\n\n- Severity: %s\n- Kind: custom rule\n\n## Why\n\n%s\n".formatted(id, says, severity.word(), reason);
         return new RulePage(id, says, severity, RulePage.Kind.HOUSE, harm, says,
                 Map.of("Why", reason, "Remedy", says, "Source", "the profile"), markdown);
     }
@@ -34,14 +33,14 @@ record HouseRule(String id, Severity severity, Optional<Harm> harm, String says,
     @Override
     public Optional<String> missing(Facts facts) {
         if (!subjects.areKnown(facts)) {
-            return Optional.of("Which %s there are is not known.".formatted(subjects.word()));
+            return Optional.of("The design does not specify its %s.".formatted(subjects.word()));
         }
         List<Subject> judged = subjects.in(facts).toList();
         List<String> unknown = Stream.concat(where.keySet().stream(), require.keySet().stream())
                 .filter(key -> !judged.isEmpty() && judged.stream().allMatch(subject -> subject.fact(key).isUnknown()))
                 .toList();
         return unknown.containsAll(require.keySet()) || where.keySet().stream().anyMatch(unknown::contains)
-                ? unknown.stream().findFirst().map("The value of %s is not known."::formatted)
+                ? unknown.stream().findFirst().map("The design does not specify %s."::formatted)
                 : Optional.empty();
     }
 
@@ -57,9 +56,10 @@ record HouseRule(String id, Severity severity, Optional<Harm> harm, String says,
         List<String> wrong = require.entrySet().stream().flatMap(entry -> {
             Known<String> fact = subject.fact(entry.getKey());
             return fact.isUnknown() || entry.getValue().holds(fact.value()) ? Stream.empty()
-                    : Stream.of("%s is %s; it has to be %s.".formatted(entry.getKey(), fact.value().orElse("not set"), entry.getValue()));
+                    : Stream.of("%s is %s; expected: %s.".formatted(entry.getKey(), fact.value().orElse("not set"), entry.getValue()));
         }).toList();
-        String message = "%s breaks the rule: %s".formatted(subject.called(), says);
-        return wrong.isEmpty() ? Stream.empty() : Stream.of(new Problem(message, subject.elements(), wrong, List.of(), Optional.empty()));
+        String message = "%s violates a custom rule: %s".formatted(subject.called(), says);
+        Problem problem = new Problem(message, subject.elements(), wrong, List.of(), Optional.empty()).withCase("requirement");
+        return wrong.isEmpty() ? Stream.empty() : Stream.of(subject.value().map(problem::atValue).orElse(problem));
     }
 }

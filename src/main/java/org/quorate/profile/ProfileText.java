@@ -51,22 +51,25 @@ final class ProfileText {
             Forms.scalar("one of " + Stream.of(Harm.values()).map(Harm::word).collect(Collectors.joining(", ")),
                     Harm::parse, harm -> Scalar.text(harm.word()), Schema.TEXT);
 
-    private static final RecordForm<HouseRule> RULE = RecordForm.of(HouseRule.class, "a rule", "A rule of the team.",
-            Field.required("id", Forms.scalar("an id such as SHOP-1", ProfileText::id, Scalar::text, Schema.TEXT), "Its id.").as("rule"),
-            Field.withDefault("severity", Forms.word(Severity.class), Severity.WARNING, "How bad it is."),
-            Field.optional("harm", HARM, "What follows when it is not kept."),
-            Field.required("says", Forms.TEXT, "What it asks for, a sentence."),
-            Field.withDefault("why", Forms.TEXT, "", "The reason."),
-            Field.required("subjects", Forms.word(Subjects.class), "What it judges.").as("for"),
-            Field.withDefault("where", CONDITIONS, Map.of(), "Which of them."),
-            Field.required("require", CONDITIONS, "What has to be so."));
+    private static final RecordForm<HouseRule> RULE = RecordForm.of(HouseRule.class, "a rule", "A custom rule.",
+            Field.required("id", Forms.scalar("an id such as SHOP-1", ProfileText::id, Scalar::text, Schema.TEXT),
+                    "The rule id.").as("rule"),
+            Field.withDefault("severity", Forms.word(Severity.class), Severity.WARNING, "The severity of its findings."),
+            Field.optional("harm", HARM, "The impact of a violation."),
+            Field.required("says", Forms.TEXT, "The requirement, as one sentence."),
+            Field.withDefault("why", Forms.TEXT, "", "The reason for the rule."),
+            Field.required("subjects", Forms.word(Subjects.class), "The type of object to check.").as("for"),
+            Field.withDefault("where", CONDITIONS, Map.of(), "Conditions that select the objects to check."),
+            Field.required("require", CONDITIONS, "Conditions that each selected object must meet."));
 
-    private static final RecordForm<Written> PROFILE = RecordForm.of(Written.class, "a profile", "What a team asks of its designs.",
+    private static final RecordForm<Written> PROFILE = RecordForm.of(Written.class, "a profile",
+            "A team's custom rules, severities and agent descriptions.",
             Field.optional("quorate", Forms.TEXT, "The format version."),
             Field.withDefault("severities", Forms.map(Optional::of, key -> key, Forms.word(Level.class), Style.FLOW), Map.of(),
-                    "Rule ids to severities."),
-            Field.list("rules", RULE, "Rules of the team."),
-            Field.withDefault("agents", Forms.map(Optional::of, key -> key, Forms.TEXT, Style.FLOW), Map.of(), "Agents of the team."));
+                    "Severity overrides, by rule id."),
+            Field.list("rules", RULE, "Custom rules."),
+            Field.withDefault("agents", Forms.map(Optional::of, key -> key, Forms.TEXT, Style.FLOW), Map.of(),
+                    "Descriptions of custom agents."));
 
     private ProfileText() {
     }
@@ -94,7 +97,7 @@ final class ProfileText {
         if (root instanceof Mapping mapping && mapping.value("severities").orElse(root) instanceof Mapping severities
                 && severities != root) {
             severities.entries().stream().filter(entry -> !known.contains(entry.name())).forEach(entry -> reading.problem(entry.key(),
-                    "There is no rule %s.%s".formatted(entry.name(), Similar.hint(entry.name(), known))));
+                    "Rule %s does not exist.%s".formatted(entry.name(), Similar.hint(entry.name(), known))));
         }
         return read(root, reading);
     }
@@ -103,10 +106,10 @@ final class ProfileText {
         if (root instanceof Mapping mapping) {
             mapping.value("quorate").filter(version -> !(version instanceof Scalar scalar && scalar.text().equals(FORMAT))).ifPresent(
                     version -> reading.problem(version,
-                            "This Quorate reads profiles of format %s, and profiles without a version.".formatted(FORMAT)));
+                            "Unsupported profile format. Use quorate: %s, or remove the line.".formatted(FORMAT)));
             mapping.entries().stream().filter(entry -> entry.name().equals("agents") && mapping.value("quorate").isEmpty())
                     .forEach(entry -> reading.problem(entry.key(),
-                            "The key agents needs format %1$s. Add the line quorate: %1$s.".formatted(FORMAT)));
+                            "The key agents requires format %1$s. Add the line quorate: %1$s.".formatted(FORMAT)));
             mapping.value("agents").filter(Mapping.class::isInstance).map(Mapping.class::cast)
                     .ifPresent(agents -> agents.entries().forEach(agent -> checkAgent(agent, reading)));
         }
@@ -127,9 +130,9 @@ final class ProfileText {
     private static void check(Mapping rule, Set<String> known, Rules standard, Reading reading) {
         rule.value("rule").filter(Scalar.class::isInstance).map(Scalar.class::cast).ifPresent(id -> {
             if (!known.add(id.text())) {
-                reading.problem(id, "There is a rule %s already.".formatted(id.text()));
+                reading.problem(id, "Rule id %s is already in use. Choose another id.".formatted(id.text()));
             } else if (standard.ids().stream().anyMatch(other -> family(other).equals(family(id.text())))) {
-                reading.problem(id, "%s belongs to Quorate's own rules; another word is to stand before the hyphen.".formatted(id.text()));
+                reading.problem(id, "The prefix of %s is reserved for built-in rules. Use a different prefix.".formatted(id.text()));
             }
         });
         Optional<Subjects> subjects = rule.value("for").flatMap(word -> Stream.of(Subjects.values())
@@ -141,7 +144,7 @@ final class ProfileText {
 
     private static void unknown(Entry entry, Subjects subjects, Reading reading) {
         String rest = entry.name().substring(entry.name().indexOf('.') + 1);
-        reading.problem(entry.key(), "%s is no fact of %s; they have %s.%s".formatted(entry.name(), subjects.word(),
+        reading.problem(entry.key(), "Unknown key %s for %s. Valid keys: %s.%s".formatted(entry.name(), subjects.word(),
                 subjects.keys().stream().map(key -> key.endsWith(".") ? key + "NAME" : key).collect(Collectors.joining(", ")),
                 Similar.hint(entry.name(), subjects.keys().stream().map(key -> key.endsWith(".") ? key + rest : key).toList())));
     }

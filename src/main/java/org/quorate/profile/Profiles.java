@@ -7,12 +7,15 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.agents.CostlyPatternException;
+import org.quorate.analysis.AgentPatterns;
 import org.quorate.analysis.Facts;
 import org.quorate.designfile.DesignFile;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.model.Topology;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
@@ -26,8 +29,8 @@ public record Profiles(Rules standard, Optional<Path> given, Path own) {
     /// Judges a design. A profile that cannot be used is one more finding.
     public CheckResult check(Design design, Facts facts, Optional<Path> file) {
         try {
-            return checker(design, file).checkInParallel(design, facts);
-        } catch (IOException | UnusableFileException wrong) {
+            return tried(checker(design, file), design).checkInParallel(design, facts);
+        } catch (IOException | UnusableFileException | CostlyPatternException wrong) {
             return without(String.valueOf(wrong.getMessage()), design, facts);
         }
     }
@@ -45,6 +48,23 @@ public record Profiles(Rules standard, Optional<Path> given, Path own) {
         } catch (IOException | UnusableFileException unusable) {
             return new Checker(standard);
         }
+    }
+
+    /// The same for the window, which also continues without a profile whose patterns exceed their budget in this design.
+    public Checker inWindow(Design design, Optional<Path> file) {
+        try {
+            return tried(usable(design, file), design);
+        } catch (CostlyPatternException costly) {
+            return new Checker(standard);
+        }
+    }
+
+    private static Checker tried(Checker checker, Design design) {
+        Topology described = checker.described(design).topology();
+        if (!described.ownAgents().isEmpty()) {
+            AgentPatterns.tryAll(Facts.of(described));
+        }
+        return checker;
     }
 
     /// What judges a design.

@@ -11,7 +11,12 @@ import org.quorate.model.NvSet;
 ///
 /// @param called how findings call it
 /// @param facts  the value of each key
-record Subject(String called, List<ElementId> elements, Function<String, Known<String>> facts) {
+/// @param value  the address, if it is one and not a whole object
+record Subject(String called, List<ElementId> elements, Function<String, Known<String>> facts, Optional<String> value) {
+
+    Subject(String called, List<ElementId> elements, Function<String, Known<String>> facts) {
+        this(called, elements, facts, Optional.empty());
+    }
 
     Known<String> fact(String key) {
         return facts.apply(key);

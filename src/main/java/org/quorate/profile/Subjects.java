@@ -116,7 +116,7 @@ enum Subjects {
                             .flatMap(set -> set.pairs().stream()).filter(pair -> !pair.name().contains("mask"))
                             .forEach(pair -> add(owners, pair.text(), resource.id())));
             return owners.entrySet().stream().map(entry -> new Subject(entry.getKey(), List.copyOf(entry.getValue()),
-                    _ -> Subject.known(Optional.of(entry.getKey()))));
+                    _ -> Subject.known(Optional.of(entry.getKey())), Optional.of(entry.getKey())));
         }
 
         private static void add(Map<String, Set<ElementId>> owners, Optional<String> address, ElementId owner) {

@@ -71,16 +71,16 @@ public final class AcceptanceTests {
     private AcceptanceTest atRest() {
         var votes = review.facts().votes();
         List<String> idle = review.idle();
-        return new AcceptanceTest("The cluster is at rest", List.of(new Stage(
+        return new AcceptanceTest("The cluster is stable", List.of(new Stage(
                 List.of(),
                 List.of(Deed.command(commands.status()), Deed.command("corosync-quorumtool -s")),
-                List.of(new Line("Every node is online%s, every resource%s runs, and there are no failed actions."
-                        .formatted(review.setAside().map(" (%s)"::formatted).orElse(""), idle.isEmpty() ? "" : " but " + Ranges.of(idle)),
+                List.of(new Line("Every node is online%s, every resource%s is running, and there are no failed actions."
+                        .formatted(review.setAside().map(" (%s)"::formatted).orElse(""),
+                                idle.isEmpty() ? "" : " except " + Ranges.of(idle)),
                         0, 0),
-                        new Line("%s expected, and %d %s quorum.".formatted(Count.of(votes.expected(), "vote is", "votes are"),
-                                votes.quorum(),
-                                Count.form(votes.quorum(), "makes", "make")), 0, 0)))),
-                "versions of Pacemaker, corosync and " + commands.tool());
+                        new Line("%s expected, and quorum requires %d.".formatted(Count.of(votes.expected(), "vote is", "votes are"),
+                                votes.quorum()), 0, 0)))),
+                "versions of Pacemaker, Corosync and " + commands.tool());
     }
 
     // ---- fencing by hand
@@ -94,18 +94,18 @@ public final class AcceptanceTests {
                 .map(FencingMatrix.ByDevice::node)
                 .forEach(node -> time(node).ifPresent(times -> alike.computeIfAbsent(times, _ -> new ArrayList<>()).add(node.name())));
         List<Line> lines = alike.entrySet().stream().flatMap(entry -> (entry.getValue().size() > MOST_LINES
-                ? Stream.of(Ranges.of(entry.getValue()) + ", one after the other: each is fenced, and the command ends without an error.")
-                : entry.getValue().stream().map(node -> node + " is fenced, and the command ends without an error."))
+                ? Stream.of(Ranges.of(entry.getValue()) + ", one at a time: each node is fenced, and the command succeeds.")
+                : entry.getValue().stream().map(node -> node + " is fenced, and the command succeeds."))
                 .map(text -> new Line(text, entry.getKey().typical(), entry.getKey().bound()))).toList();
         return lines.isEmpty() ? Optional.empty()
                 : Optional.of(new AcceptanceTest(
                         "Every node%s can be fenced"
-                                .formatted(review.unfenceable().isEmpty() ? "" : " but " + Ranges.of(review.unfenceable())),
+                                .formatted(review.unfenceable().isEmpty() ? "" : " except " + Ranges.of(review.unfenceable())),
                         List.of(new Stage(
                                 List.of(),
                                 List.of(Deed.command(commands.fence("NODE")),
-                                        Deed.byHand("From another cluster node. See that it hits the named machine and no other, "
-                                                + "and bring that back before the next.")),
+                                        Deed.byHand("Run the command on another cluster node. Check that only the named node is fenced. "
+                                                + "Let that node rejoin before you fence the next one.")),
                                 lines)), ""));
     }
 
@@ -188,33 +188,36 @@ public final class AcceptanceTests {
                 .min(Comparator.<Primitive, Boolean>comparing(
                         service -> deeds.of(crash(service), List.of(), placement).stream().noneMatch(Deed::isCommand))
                         .thenComparing(ServiceFailure::isAid))
-                .ifPresent(service -> trials.add(trial("A service dies", crash(service))));
+                .ifPresent(service -> trials.add(trial("A service crashes", crash(service))));
         running(placement, primitive -> primitive.guestNode().isPresent()).findFirst()
-                .ifPresent(vm -> trials.add(trial("A guest's machine crashes", new Event.Crash(Part.of(vm.id())))));
+                .ifPresent(vm -> trials.add(trial("The VM of a guest node crashes", new Event.Crash(Part.of(vm.id())))));
         List<Node> members = review.facts().nodes().clusterNodes();
         // the one with the most services, or else one with a guest, so that the failover that counts is seen
         Function<Node, Stream<Primitive>> load =
                 node -> running(placement, each -> !each.isRemoteConnection() && node.name().equals(placement.get(each.name())));
         members.stream().min(Comparator.<Node>comparingLong(node -> -load.apply(node).filter(each -> each.guestNode().isEmpty()).count())
                 .thenComparing(node -> load.apply(node).findAny().isEmpty())).ifPresent(node -> {
-                    trials.add(trial("A cluster node dies", new Event.Fail(Part.of(node.machine().orElse(node.element())))));
+                    trials.add(trial("A cluster node fails", new Event.Fail(Part.of(node.machine().orElse(node.element())))));
                     if (members.size() > 1) {
                         eachLink(node).ifPresent(trials::add);
                         Set<String> others = members.stream().filter(other -> !other.equals(node)).map(Node::name)
                                 .collect(Collectors.toCollection(LinkedHashSet::new));
                         trials.add(
-                                trial("A cluster node is cut off from the others", new Event.Split(List.of(Set.of(node.name()), others))));
+                                trial("A cluster node is isolated from the others", new Event.Split(List.of(Set.of(node.name()), others))));
                     }
                 });
         review.design().topology().quorumDevice()
                 .ifPresent(device -> trials.add(trial("The quorum device fails", new Event.Fail(Part.of(device.id())))));
         review.facts().nodes().of(Node.Kind.REMOTE).findFirst()
-                .ifPresent(node -> trials.add(trial("A remote node dies", new Event.Fail(Part.of(node.machine().orElse(node.element()))))));
+                .ifPresent(
+                        node -> trials.add(trial("A remote node fails", new Event.Fail(Part.of(node.machine().orElse(node.element()))))));
         Stream.of(PowerFeed.class, Rack.class, Site.class).flatMap(kind -> review.design().topology().all(kind).findFirst().stream())
                 .map(Element.class::cast)
                 .filter(place -> review.failures().failures().stream()
                         .anyMatch(failure -> failure.quorate() && failure.failed().equals(List.of(Part.of(place.id())))))
-                .forEach(place -> trials.add(trial(place instanceof PowerFeed ? "A power feed fails" : "A whole place loses its power",
+                .forEach(place -> trials.add(trial(
+                        place instanceof PowerFeed ? "A power feed fails" : place instanceof Rack ? "A rack loses power"
+                                : "A site loses power",
                         new Event.Fail(Part.of(place.id())))));
         return trials;
     }
@@ -223,7 +226,7 @@ public final class AcceptanceTests {
     private Optional<Trial> eachLink(Node node) {
         Part first = Part.link(node.element(), 0);
         return Math.min(review.facts().links().count(), review.facts().links().most()) < 2 ? Optional.empty()
-                : Optional.of(new Trial("One of corosync's links fails, and later another", review.whatIf().play(Stream
+                : Optional.of(new Trial("Two Corosync links fail, one at a time", review.whatIf().play(Stream
                         .of(new Event.Fail(first), new Event.Return(first), new Event.Fail(Part.link(node.element(), 1)))
                         .map(List::<Event>of).toList())));
     }
@@ -234,7 +237,7 @@ public final class AcceptanceTests {
 
     private Optional<Trial> firstWayFails() {
         return review.facts().nodes().clusterNodes().stream()
-                .flatMap(node -> firstWay(node).stream().map(device -> trial("The first way to fence a node fails",
+                .flatMap(node -> firstWay(node).stream().map(device -> trial("The first fencing level of a node fails",
                         new Event.Fail(Part.of(device)), new Event.Fail(Part.of(node.machine().orElse(node.element()))))))
                 .findFirst();
     }
@@ -275,7 +278,7 @@ public final class AcceptanceTests {
                         .map(step -> step.kind() == Kind.LOSS ? afterFencing(step, outcome) : step).toList();
         if (steps.isEmpty()) {
             return List.of(new Line(
-                    outcome.isQuorate() ? "Quorum holds; nothing stops, and nothing moves." : "Quorum is lost.", 0, 0));
+                    outcome.isQuorate() ? "Quorum is kept. No resource stops or moves." : "Quorum is lost.", 0, 0));
         }
         Optional<List<Line>> chance = chance(outcome, steps);
         if (chance.isPresent()) {
@@ -309,10 +312,10 @@ public final class AcceptanceTests {
         }).findFirst().map(survivor -> {
             List<TimelineStep> shots = steps.stream().filter(step -> step.kind() == Kind.FENCING).toList();
             List<TimelineStep> later = steps.stream().filter(step -> step.kind() != Kind.FENCING).toList();
-            Line shot = new Line("Either %s or %s is fenced; which one is chance.".formatted(Ranges.of(survivor), Ranges.of(fenced)),
+            Line shot = new Line("Either %s or %s is fenced. Both results pass.".formatted(Ranges.of(survivor), Ranges.of(fenced)),
                     last(shots, TimelineStep::typical), last(shots, TimelineStep::bound));
             // where the prediction lets the side with the services win, it has no time for the other outcome
-            return review.services().isEmpty() ? List.of(shot) : List.of(shot, new Line("What ran there runs on the side that is left.",
+            return review.services().isEmpty() ? List.of(shot) : List.of(shot, new Line("The services run in the surviving partition.",
                     last(later, TimelineStep::typical), last(later, TimelineStep::bound)));
         });
     }

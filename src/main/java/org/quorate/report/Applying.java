@@ -35,40 +35,44 @@ record Applying(Comparison comparison, List<String> sources, List<Finding> refut
         List<Html> lines = new ArrayList<>();
         comparison.hazards().forEach(hazard -> lines.add(Html.of("li", hazard.told())));
         if (comparison.hazards().stream().anyMatch(Hazard::isStop)) {
-            lines.add(Html.of("li", "That stop ends with starting the cluster again. "
-                    + "Meanwhile the services are stopped or, in maintenance mode, not watched."));
+            lines.add(Html.of("li", "Start the cluster again after that step. "
+                    + "Until then, services are stopped or, in maintenance mode, not monitored."));
         }
         lines.add(Html.of("li", moves(),
                 doubts.filter(_ -> comparison.status().isEmpty())
-                        .map(" With its faults (%s), the cluster as found may well stand otherwise."::formatted)
-                        .orElse(""), " On a node, the script of ", Html.of("code", "quorate export DESIGN --format pcs"), " with ",
-                Html.of("code", "--plan"), " tells what the running cluster would do."));
+                        .map(" Because of its findings (%s), the running cluster may place resources differently."::formatted)
+                        .orElse(""),
+                " To preview the actions on the running cluster, run the script from ",
+                Html.of("code", "quorate export DESIGN --format pcs"), " with ",
+                Html.of("code", "--plan"), " on a cluster node."));
         List<String> alone = Placement.estimate(Facts.of(comparison.before().topology()), comparison.before().info()).unmanaged();
         if (!alone.isEmpty()) {
-            lines.add(Html.of("li", ("As found, the cluster leaves %s alone, so the files do not say whether and where that runs. "
-                    + "Here it counts as stopped: look before the push.").formatted(Ranges.of(alone))));
+            lines.add(Html.of("li", ("As found, the cluster does not manage %s. The files do not show the state of unmanaged resources, "
+                    + "so this report assumes that they are stopped. Check the cluster status before you push the CIB.")
+                    .formatted(Ranges.of(alone))));
         }
         Renamed.of(comparison).forEach(renamed -> lines.add(Html.of("li",
-                "%s and %s are one thing: it is down between that stop and that start.".formatted(renamed.from(), renamed.to()))));
+                "%s is renamed to %s. The service is down while the old resource stops and the new one starts.".formatted(renamed.from(),
+                        renamed.to()))));
         if (ChangeScript.restartsQuorumDevice(comparison.before(), comparison.after())) {
-            lines.add(Html.of("li", "The quorum device is changed while the cluster runs: pcs does not refuse that, although its help "
-                    + "asks for a stopped cluster. It restarts corosync-qdevice on all nodes, "
-                    + "and the device's votes are missing meanwhile. "
-                    + "See that all cluster nodes are up, and afterwards that pcs quorum status shows the votes."));
+            lines.add(Html.of("li", "The script changes the quorum device while the cluster is running. pcs allows this, although its help "
+                    + "requires a stopped cluster. pcs restarts corosync-qdevice on all nodes, "
+                    + "and the device's votes are missing during the restart. "
+                    + "First check that all cluster nodes are online. Afterwards, check the votes with pcs quorum status."));
         }
-        refuted.forEach(finding -> lines.add(Html.of("li", "By hand, before: put this right on the machine. " + finding.message())));
+        refuted.forEach(finding -> lines.add(Html.of("li", "Before you run the script, fix this on the host: " + finding.message())));
         rewired().ifPresent(text -> lines.add(Html.of("li", text)));
         newAddresses().forEach(text -> lines.add(Html.of("li", text)));
-        comparison.script(Optional.empty()).leftOut().forEach(work -> lines.add(Html.of("li", "By hand: " + work.message())));
+        comparison.script(Optional.empty()).leftOut().forEach(work -> lines.add(Html.of("li", "Manual step: " + work.message())));
         String command = "quorate diff %s DESIGN --format pcs%s".formatted(sources.size() == 1 ? word(sources.getFirst()) : "FOLDER",
                 comparison.hazards().isEmpty() ? "" : " --allow-unsafe");
         return List.of(Html.of("h2", "Apply the changes"),
                 Html.of("p", Html.of("code", command),
-                        " writes a script that applies them with pcs, except for work by hand; DESIGN is the file of this design%s."
-                                .formatted(sources.size() == 1 ? "" : ", FOLDER has the cluster's files"),
+                        " creates a pcs script that applies the changes, except for manual steps. DESIGN is this design's file%s."
+                                .formatted(sources.size() == 1 ? "" : ", and FOLDER contains the cluster's files"),
                         ClusterCommands.of(Facts.of(comparison.after().topology())).crmsh()
-                                ? " It needs pcs on the node; with crmsh alone, enter the values of the table above." : "",
-                        " The changes come before the acceptance tests."),
+                                ? " The script needs pcs on the node. If you have only crmsh, enter the values from the table above." : "",
+                        " Apply the changes before you run the acceptance tests."),
                 Html.of("ul", lines));
     }
 
@@ -78,9 +82,9 @@ record Applying(Comparison comparison, List<String> sources, List<Finding> refut
                 Collectors.mapping(ResourceMove::resource, Collectors.toList()))).entrySet().stream()
                 .map(each -> each.getKey().word().toLowerCase(Locale.ROOT) + " " + Ranges.of(each.getValue().stream().distinct().toList()))
                 .toList();
-        return "If the services stand where %s, %s.".formatted(
-                comparison.status().isPresent() ? "the status in the CIB has them" : "a fresh start of the cluster as found puts them",
-                deeds.isEmpty() ? "the script stops and moves none of them" : "Pacemaker will " + String.join("; ", deeds));
+        return "If services are placed %s, %s.".formatted(
+                comparison.status().isPresent() ? "as in the CIB status" : "as after a fresh start of the unchanged cluster",
+                deeds.isEmpty() ? "the script does not stop or move any service" : "Pacemaker will " + String.join("; ", deeds));
     }
 
     /// No script gives a machine its address.
@@ -89,7 +93,7 @@ record Applying(Comparison comparison, List<String> sources, List<Finding> refut
         return Facts.of(comparison.after().topology()).nodes().all().stream().flatMap(node -> old.find(node.name()).stream()
                 .flatMap(earlier -> Inventory.addresses(comparison.after().topology(), node).stream()
                         .filter(address -> !Inventory.addresses(comparison.before().topology(), earlier).contains(address)))
-                .map(address -> "By hand, before: see that %s answers at %s.".formatted(node.name(), address)));
+                .map(address -> "Before you run the script, check that %s is reachable at %s.".formatted(node.name(), address)));
     }
 
     /// Whether a device reaches the machine that it names is in no file.
@@ -99,7 +103,7 @@ record Applying(Comparison comparison, List<String> sources, List<Finding> refut
                 .flatMap(change -> comparison.after().topology().find(change.element(), Primitive.class).stream())
                 .filter(Primitive::isFenceDevice).map(Primitive::name).toList();
         return devices.isEmpty() ? Optional.empty()
-                : Optional.of("By hand, before: see that the changed targets of %s lead to the right machines."
+                : Optional.of("Before you run the script, check that the changed targets of %s refer to the correct hosts."
                         .formatted(Ranges.of(devices)));
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.report;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.quorate.finding.Finding;
+import org.quorate.finding.FindingChanges;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.Settings;
@@ -32,8 +33,10 @@ record AsFound(List<Finding> inFiles, List<Finding> all, List<String> sources) {
     }
 
     private static List<Finding> without(List<Finding> these, List<Finding> those) {
-        return these.stream().filter(each -> each.severity() != Severity.INFO).filter(each -> those.stream().noneMatch(other -> other.rule()
-                .equals(each.rule()) && (other.message().equals(each.message()) || other.subjects().equals(each.subjects())))).toList();
+        return FindingChanges.between(these, those).removed().stream().filter(each -> each.severity() != Severity.INFO)
+                .filter(each -> those.stream()
+                        .noneMatch(other -> other.rule().equals(each.rule()) && other.subjects().equals(each.subjects())))
+                .toList();
     }
 
     String sentences() {
@@ -41,11 +44,11 @@ record AsFound(List<Finding> inFiles, List<Finding> all, List<String> sources) {
         int more = without(all, inFiles).size();
         return "As found%s, the cluster has %s and %s%s.".formatted(sources.isEmpty() ? "" : " in " + Names.listed(sources, NAMED),
                 count(Severity.ERROR, "error"), count(Severity.WARNING, "warning"),
-                more == 0 ? "" : ", and %d more by what the design says beyond these files".formatted(more))
+                more == 0 ? "" : ". Additional data in the design reveals %d more".formatted(more))
                 + (refuted.isEmpty() ? ""
-                        : " The design takes for granted that this is put right on the machines, which no script does: %s%s".formatted(
+                        : " The design assumes that you fix the following manually on the hosts: %s%s".formatted(
                                 refuted.stream().limit(NAMED).map(Finding::message).collect(Collectors.joining(" ")),
-                                refuted.size() <= NAMED ? "" : " And %d more.".formatted(refuted.size() - NAMED)));
+                                refuted.size() <= NAMED ? "" : " (%d more not shown.)".formatted(refuted.size() - NAMED)));
     }
 
     private String count(Severity severity, String word) {

@@ -53,16 +53,19 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
     /// What a cluster has until the changes are applied to it; empty: the earlier design is not that of a cluster.
     Optional<String> asFound() {
         return !isOfCluster() ? Optional.empty()
-                : Optional.of(found.sentences() + " " + (comparison.isSame() ? "The design changes nothing of it."
-                        : "All that follows is of the changed design, which the cluster does not have yet."
+                : Optional.of(found.sentences() + " " + (comparison.isSame() ? "The design does not change the cluster."
+                        : "The rest of this report describes the changed design, which is not yet applied to the cluster."
                                 + (comparison.hazards().stream().anyMatch(Hazard::isStop)
-                                        ? " To apply the changes, the whole cluster has to be stopped." : "")));
+                                        ? " To apply the changes, you must stop the whole cluster." : "")));
     }
 
     /// of what came or went
     private Severity weight(Consequence consequence) {
-        return consequence.severity().or(() -> found.all().stream().filter(finding -> finding.message().equals(consequence.before()))
-                .map(Finding::severity).findFirst()).orElse(Severity.INFO);
+        return consequence.severity().or(() -> earlier(consequence).map(Finding::severity)).orElse(Severity.INFO);
+    }
+
+    private Optional<Finding> earlier(Consequence consequence) {
+        return consequence.earlierFinding().flatMap(id -> found.all().stream().filter(finding -> finding.id().equals(id)).findFirst());
     }
 
     List<Html> section(Rules rules) {
@@ -70,22 +73,22 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
         if (isOfCluster() && comparison.isSame()) {
             return List.of();
         }
-        List<Html> section = new ArrayList<>(List.of(Html.of("h2", isOfCluster() ? "What the changes do"
+        List<Html> section = new ArrayList<>(List.of(Html.of("h2", isOfCluster() ? "Impact of the changes"
                 : "Changed since " + (revision.isBlank() ? "the earlier design" : "revision " + revision))));
         List<Consequence> all = comparison.consequences().stream().filter(each -> !each.isOfPairs())
                 .sorted(Comparator.comparing((Consequence each) -> each.isGain() || weight(each) == Severity.INFO)
                         .thenComparing(this::weight))
                 .toList();
         if (comparison.isSame()) {
-            section.add(Html.of("p", "Nothing in meaning."));
+            section.add(Html.of("p", "The configuration is unchanged."));
             return section;
         }
         long gains = all.stream().filter(Consequence::isGain).count();
         section.add(Html.of("p", objects() + (all.isEmpty() ? ""
-                : " In the findings and in single failures, %s better and %s worse.".formatted(Count.of(gains, "point is", "points are"),
-                        gains == all.size() ? "none" : all.size() - gains))));
+                : " Findings and single failures show %s and %s.".formatted(Count.of(gains, "improvement"),
+                        Count.of(all.size() - gains, "regression")))));
         if (all.isEmpty()) {
-            section.add(Html.of("p", "The findings are the same, and single failures stop what they stopped before."));
+            section.add(Html.of("p", "The findings and the impact of single failures are unchanged."));
             section.addAll(pairs());
             return section;
         }
@@ -93,15 +96,16 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
         int most = !isOfCluster() ? MOST
                 : Math.max(MOST, 1 + all.stream().map(each -> error(each).isPresent()).toList().lastIndexOf(true));
         idle().ifPresent(text -> section.add(Html.of("p", text)));
-        Table table = new Table().column("What", 22).column(then(), 46).column(now(), 32);
+        Table table = new Table().column("Subject", 22).column(then(), 46).column(now(), 32);
         all.stream().limit(most).forEach(consequence -> table.row(
                 List.of(sign(consequence).html(), Html.of("span", topic(consequence, rules))),
                 List.of(said(consequence.before()),
                         error(consequence).map(each -> Html.of("small", Wording.harm(each, rules))).stream().toList()),
-                List.of(consequence.isGain() && consequence.now().isEmpty() ? "settled" : said(consequence.now()), because(consequence))));
+                List.of(consequence.isGain() && consequence.now().isEmpty() ? "resolved" : said(consequence.now()), because(consequence))));
         section.add(table.html("changes"));
         if (isOfCluster() && comparison.guessesWhatIsBlocked()) {
-            section.add(Html.of("p", "A node that cannot be fenced blocks whatever runs there. The names are those after a fresh start.")
+            section.add(Html
+                    .of("p", "A node that cannot be fenced blocks all its resources. The names assume the placement after a fresh start.")
                     .styled("small"));
         }
         for (boolean isGain : List.of(false, true)) {
@@ -112,7 +116,7 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
                                     : topic(each, rules) + ": " + each.now() + ".")
                             .distinct().toList();
             if (!rest.isEmpty()) {
-                section.add(Html.of("p", "Also %s: %s".formatted(isGain ? "settled or better" : "worse", String.join(" ", rest)))
+                section.add(Html.of("p", "Also %s: %s".formatted(isGain ? "resolved or improved" : "worse", String.join(" ", rest)))
                         .styled("small"));
             }
         }
@@ -122,8 +126,7 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
 
     /// The error of a cluster that a consequence tells of.
     private Optional<Finding> error(Consequence consequence) {
-        return found.all().stream().filter(finding -> isOfCluster() && finding.severity() == Severity.ERROR
-                && finding.message().equals(consequence.before())).findFirst();
+        return earlier(consequence).filter(finding -> isOfCluster() && finding.severity() == Severity.ERROR);
     }
 
     /// What the cluster as found does not run although nothing has failed.
@@ -132,37 +135,37 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
         List<String> names = !isOfCluster() ? List.of()
                 : Placement.estimate(Facts.of(before.topology()), before.info()).idle().stream().map(Idle::resource).toList();
         return names.isEmpty() ? Optional.empty()
-                : Optional.of("As found, the cluster does not start %s, although nothing has failed.".formatted(Ranges.of(names)));
+                : Optional.of("As found, the cluster does not start %s, even without a failure.".formatted(Ranges.of(names)));
     }
 
     /// What two failures at once hit depends on where things happen to run, so only a few that end worse are named.
     private List<Html> pairs() {
         List<Consequence> worse = comparison.consequences().stream().filter(each -> each.isOfPairs() && !each.isGain()).toList();
         if (!worse.isEmpty()) {
-            Table table = new Table().column("Two at once", 22).column(then(), 46).column(now(), 32);
+            Table table = new Table().column("Double failure", 22).column(then(), 46).column(now(), 32);
             worse.stream().limit(MOST_REASONS).forEach(each -> table.row(words(each.topic()), said(each.before()), each.now()));
-            return List.of(Html.of("p", "When two things fail at once, something can happen that did not before%s:"
+            return List.of(Html.of("p", "Some double failures have a new impact after the changes%s:"
                     .formatted(worse.size() > MOST_REASONS ? ", for example (quorate diff lists all)" : "")), table.html("changes"));
         }
         return comparison.consequences().stream().noneMatch(Consequence::isOfPairs) ? List.of()
-                : List.of(Html.of("p", "Two failures at once are not counted here; quorate diff lists those that end better.")
+                : List.of(Html.of("p", "Double failures are not counted here. Run quorate diff --verbose to list those that improve.")
                         .styled("small"));
     }
 
     private String then() {
-        return isOfCluster() ? "As found" : "Then";
+        return isOfCluster() ? "As found" : "Before";
     }
 
     private String now() {
         return isOfCluster() ? "With the changes" : "Now";
     }
 
-    /// `Error QUO-03` of a finding: a rule's title says what is right, and so the opposite of what was found
+    /// `Error QUO-03` for a finding
     private String topic(Consequence consequence, Rules rules) {
         return rules.page(consequence.topic()).map(page -> switch (weight(consequence)) {
             case ERROR -> "Error ";
             case WARNING -> "Warning ";
-            case INFO -> "Note ";
+            case INFO -> "Info ";
         } + page.id()).orElse(words(consequence.topic()));
     }
 
@@ -174,7 +177,7 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
     private List<Html> because(Consequence consequence) {
         List<String> titles = reasons.because().getOrDefault(consequence, List.of()).stream()
                 .map(change -> "the %s %s".formatted(change.kind().name().toLowerCase(Locale.ROOT), change.title())).toList();
-        return titles.isEmpty() ? List.of() : List.of(Html.of("small", "because of " + Names.listed(titles, MOST_REASONS)));
+        return titles.isEmpty() ? List.of() : List.of(Html.of("small", "Cause: " + Names.listed(titles, MOST_REASONS)));
     }
 
     /// Old and new values, for those who check the work.
@@ -186,7 +189,8 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
             for (List<String> row : rows(change)) {
                 if (rows.size() < MOST_VALUES) {
                     table.row(
-                            List.of(change.title(), without.map(each -> Html.of("small", "Without this: " + each.now())).stream().toList()),
+                            List.of(change.title(),
+                                    without.map(each -> Html.of("small", "Without this change: " + each.now())).stream().toList()),
                             row.get(0), row.get(1), row.get(2));
                 }
                 without = Optional.empty();
@@ -196,9 +200,10 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
         if (rows.size() > MOST_VALUES) {
             table.row("and %d more".formatted(rows.size() - MOST_VALUES), "", "", "");
         }
-        List<Html> section = new ArrayList<>(List.of(Html.of("h2", "The changes, value by value"), table.html("changes")));
+        List<Html> section = new ArrayList<>(List.of(Html.of("h2", "Changed settings"), table.html("changes")));
         if (rows.stream().flatMap(List::stream).anyMatch(cell -> cell.contains("QUORATE-SECRET("))) {
-            section.add(Html.of("p", "QUORATE-SECRET(NAME) stands for a password, which is not in the design.").styled("small"));
+            section.add(Html.of("p", "QUORATE-SECRET(NAME) is a placeholder for a password. The design does not store the password.")
+                    .styled("small"));
         }
         return rows.isEmpty() ? List.of() : section;
     }
@@ -206,7 +211,7 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
     /// each a setting, as it was and as it is
     private static List<List<String>> rows(ObjectChange change) {
         return switch (change.kind()) {
-            case REMOVED -> List.of(List.of(told(change, ValueChange::before), "there", "removed"));
+            case REMOVED -> List.of(List.of(told(change, ValueChange::before), "present", "removed"));
             case ADDED -> List.of(List.of(told(change, ValueChange::after), "–", "added"));
             case CHANGED -> change.values().stream()
                     .map(value -> List.of(value.name(), value.before().orElse("not set"), value.after().orElse("not set"))).toList();

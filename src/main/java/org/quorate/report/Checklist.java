@@ -15,7 +15,7 @@ final class Checklist {
     private static final List<String> FILES = List.of("password_script", "passwd_script", "identity_file", "snmp_priv_passwd_script");
 
     private final Review review;
-    private final Table table = new Table().column("Done", 7).column("What", 15).column("On each of them", 78);
+    private final Table table = new Table().column("Done", 7).column("Item", 15).column("Requirement", 78);
 
     private Checklist(Review review) {
         this.review = review;
@@ -23,8 +23,8 @@ final class Checklist {
 
     static List<Html> of(Review review) {
         List<Preparation> all = Preparation.of(review.facts());
-        return all.isEmpty() ? List.of() : List.of(Html.of("h2", "Prepare the machines"),
-                Html.of("p", "This is what the cluster itself needs. The services have ports and files of their own."),
+        return all.isEmpty() ? List.of() : List.of(Html.of("h2", "Preparation checklist"),
+                Html.of("p", "This list covers the cluster software only. Your services may need additional ports and files."),
                 new Checklist(review).filled(all));
     }
 
@@ -38,14 +38,14 @@ final class Checklist {
                 row("Files", "for the fence devices: " + Ranges.of(files()));
             }
             if (kind == Term.QUORUM_DEVICE && device.filter(each -> !"off".equals(each.net().get("tls"))).isPresent()) {
-                row("Certificates", "its own, and one for the cluster's nodes; %s makes them when the device is added"
+                row("Certificates", "one for the qnetd host and one for the cluster nodes; %s creates both when you add the quorum device"
                         .formatted(ClusterCommands.of(review.facts()).tool()));
             }
         }
-        table.group("all of them");
-        row("Names", "they resolve " + new Inventory(review).names() + device.flatMap(QuorumDevice::host)
-                .filter(host -> !Addresses.isNumeric(host)).map("; the cluster nodes also "::concat).orElse(""));
-        row("Time", "synchronised");
+        table.group("All of the above");
+        row("Names", "must resolve " + new Inventory(review).names() + device.flatMap(QuorumDevice::host)
+                .filter(host -> !Addresses.isNumeric(host)).map("; cluster nodes must also resolve "::concat).orElse(""));
+        row("Time", "clocks are synchronised");
         return table.html("prepare");
     }
 

@@ -14,10 +14,9 @@ import org.quorate.simulate.Placement;
 import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Outcome.Fate;
 import org.quorate.simulate.whatif.Outcome.Fencing;
 import org.quorate.simulate.whatif.Outcome.PartitionOutcome;
-import org.quorate.simulate.whatif.Outcome.Turn;
+import org.quorate.simulate.whatif.ServiceImpact;
 import org.quorate.text.Ranges;
 
 /// Report section showing how unfixed errors affect startup, a split and the worst single failure.
@@ -33,27 +32,27 @@ final class ErrorEffectsSection {
         if (!review.isRefused()) {
             return List.of();
         }
-        Table table = new Table().column("If this happens", 36).column("this follows", 64);
+        Table table = new Table().column("Event", 36).column("Impact", 64);
         Optional<String> refusal = review.whatIf().refusal();
         if (refusal.isPresent()) {
-            table.row("The cluster is started", "No node comes up: " + refusal.get() + ".");
+            table.row("The cluster starts", "No node can start: " + refusal.get() + ".");
         } else {
             List<String> alone = Placement.estimate(review.facts(), review.design().info()).unmanaged();
             boolean isInMaintenance =
                     review.design().topology().cluster().property("maintenance-mode").filter(CibBoolean::isTrue).isPresent();
             String follows = review.idle().stream()
-                    .collect(Collectors.groupingBy(name -> isInMaintenance ? ": nothing is started in maintenance mode."
-                            : alone.contains(name) ? ": the cluster does not start what it does not manage, nor what needs that. "
-                                    + "It may run all the same." : " cannot run on any node.", LinkedHashMap::new, Collectors.toList()))
+                    .collect(Collectors.groupingBy(name -> isInMaintenance ? ": Pacemaker starts no resources in maintenance mode."
+                            : alone.contains(name) ? ": Pacemaker does not start unmanaged resources or their dependents. "
+                                    + "They may be running anyway." : " cannot run on any node.", LinkedHashMap::new, Collectors.toList()))
                     .entrySet().stream().map(each -> Ranges.of(each.getValue()) + each.getKey()).collect(Collectors.joining(" "));
             if (!follows.isEmpty()) {
-                table.row(event("The cluster starts, and nothing fails"), follows);
+                table.row(event("The cluster starts without any failure"), follows);
             }
             split().ifPresent(event -> row(table, event));
             worst().ifPresent(event -> row(table, event));
         }
         return table.isEmpty() ? List.of()
-                : Stream.<Html>concat(Stream.of(Html.of("h2", "What it does today"), table.html("survive")),
+                : Stream.<Html>concat(Stream.of(Html.of("h2", "Impact of unfixed errors"), table.html("survive")),
                         review.doubts().map(text -> Html.of("p", text)).stream()).toList();
     }
 
@@ -62,7 +61,7 @@ final class ErrorEffectsSection {
     }
 
     private void row(Table table, Event event) {
-        String follows = follows(review.whatIf().next(review.whatIf().running(), List.of(event)));
+        List<Object> follows = follows(review.whatIf().next(review.whatIf().running(), List.of(event)));
         String phrase = review.whatIf().words().phrase(event);
         if (!follows.isEmpty()) {
             boolean isName = review.design().topology().elements().stream().anyMatch(each -> phrase.startsWith(each.name() + " "));
@@ -89,24 +88,23 @@ final class ErrorEffectsSection {
                 .map(failure -> new Event.Fail(failure.failed().getFirst()));
     }
 
-    private static String follows(Outcome outcome) {
+    /// Returns the lasting impact on services, followed by the causes; empty if there is nothing to report.
+    private List<Object> follows(Outcome outcome) {
         List<String> sentences = new ArrayList<>();
         long acting = outcome.partitions().stream().filter(PartitionOutcome::acts).count();
         if (outcome.partitions().size() > 1 && acting > 1) {
-            sentences.add(outcome.fenced().isEmpty() ? "All parts go on, and each may start the same services."
-                    : "All parts go on, and fence each other: who survives is chance.");
-        } else if (acting == 0) {
-            sentences.add("Quorum is lost, and everything stops.");
+            sentences.add(outcome.fenced().isEmpty() ? "All partitions continue, and each may start the same services (split-brain)."
+                    : "All partitions continue and fence each other. The survivor is unpredictable.");
         }
         List<String> unfenced = outcome.fenced().stream().filter(fencing -> !fencing.possible()).map(Fencing::node).toList();
         if (!unfenced.isEmpty()) {
-            sentences.add("%s cannot be fenced: what ran there stays blocked until a person confirms that it is down."
+            sentences.add("%s cannot be fenced. Recovery is blocked until the administrator confirms the fencing manually."
                     .formatted(Ranges.of(unfenced)));
         }
-        List<String> lost = outcome.fates(Turn.LOST).map(Fate::resource).distinct().filter(name -> !unfenced.contains(name)).toList();
-        if (!lost.isEmpty() && acting > 0) {
-            sentences.add(Ranges.of(lost) + " cannot run any more.");
+        ServiceImpact impact = ServiceImpact.of(review.whatIf(), outcome);
+        if (!impact.isRecovered()) {
+            return List.of(impact.endState(), sentences.stream().map(sentence -> Html.of("small", sentence)).toList());
         }
-        return String.join(" ", sentences);
+        return sentences.isEmpty() ? List.of() : List.of(String.join(" ", sentences));
     }
 }

@@ -58,14 +58,15 @@ final class EvidenceSections {
 
     Html quorum() {
         var votes = review.facts().votes();
-        String device = votes.device() > 0 ? " and %d of the quorum device".formatted(votes.device()) : "";
-        String needed = "%d of %d %s needed%s".formatted(votes.quorum(), votes.expected(), Count.form(votes.quorum(), "is", "are"),
+        String device = votes.device() > 0 ? " and the quorum device has %d".formatted(votes.device()) : "";
+        String needed = "Quorum requires %d of %s%s".formatted(votes.quorum(), Count.of(votes.expected(), "vote"),
                 votes.twoNode() ? " (two_node)" : "");
-        String tie = votes.tieNode().map(" Exactly half of the votes are enough for the side that has %s (auto_tie_breaker)."::formatted)
+        String tie = votes.tieNode().map(" In an even split, the partition that contains %s keeps quorum (auto_tie_breaker)."::formatted)
                 .orElse("");
         String text =
-                "The cluster nodes have %d votes%s, and %s: %s.%s".formatted(votes.nodeVotes(), device, needed, review.allowance(), tie);
-        Table table = new Table().column("Lost at once", 28).column("Votes left", 53).column("Result", 19);
+                "The cluster nodes have %s%s. %s: %s.%s".formatted(Count.of(votes.nodeVotes(), "vote"), device, needed, review.allowance(),
+                        tie);
+        Table table = new Table().column("Failed nodes", 28).column("Remaining votes", 53).column("Result", 19);
         for (QuorumTable.Row row : telling(review.quorum().byCount())) {
             table.row(
                     lost(row),
@@ -88,8 +89,9 @@ final class EvidenceSections {
             int others = review.quorum().byCount().indexOf(row) - 1;
             return votes.tieNode().orElseThrow() + (others == 0 ? "" : " and %d more".formatted(others));
         }
+        int count = review.quorum().byCount().indexOf(row);
         return row.left() == votes.expected() || row.left() == 0 ? row.lost()
-                : row.lost().replace("any cluster node", "one cluster node").replace("any ", "") + ", at worst";
+                : Count.form(count, "one cluster node", count + " cluster nodes") + ", at worst";
     }
 
     /// Down to the first loss of quorum; of many losses the first and the last ones.
@@ -129,7 +131,7 @@ final class EvidenceSections {
         List<FencingMatrix.ByDevice> rows = review.facts().fencingMatrix().byDevice().toList();
         int ways = Math.clamp(rows.stream().mapToInt(row -> row.ways().size()).max().orElse(1), 1, 4);
         Table table = new Table().column("Node", 18);
-        List<String> heads = List.of("First way", "Second way", "Third way", "Fourth way");
+        List<String> heads = List.of("Tried first", "Tried second", "Tried third", "Tried fourth");
         for (int i = 0; i < ways; i++) {
             table.column(heads.get(i), WIDTHS.get(ways - 1).get(i));
         }
@@ -138,27 +140,27 @@ final class EvidenceSections {
         folded.stream().limit(MOST_ROWS).forEach(alike -> table.row(cells(alike, ways)));
         List<FencingMatrix.ByDevice> more = folded.stream().skip(MOST_ROWS).flatMap(List::stream).toList();
         Map<String, List<FencingMatrix.WithHost>> guests = review.facts().fencingMatrix().withHost()
-                .collect(Collectors.groupingBy(row -> row.verdict().kind() == Verdict.Kind.UNKNOWN ? "as sure as the fencing of its hosts"
+                .collect(Collectors.groupingBy(row -> row.verdict().kind() == Verdict.Kind.UNKNOWN ? "depends on the fencing of its hosts"
                         : row.verdict().text(), LinkedHashMap::new, Collectors.toList()));
         guests.forEach((text, alike) -> table.row(
                 name(Ranges.of(alike.stream().map(row -> row.node().name()).toList()),
                         alike.size() == 1 ? Node.Kind.GUEST.term() : Node.Kind.GUEST.term() + "s"),
                 Html.of("td", sign(alike.getFirst().verdict()).html(),
-                        alike.getFirst().verdict().isPossible() ? "its virtual machine is recovered"
+                        alike.getFirst().verdict().isPossible() ? "fenced by VM recovery"
                                 + (alike.getFirst().verdict().kind() == Verdict.Kind.WORKS ? "" : ": " + text) : text)
                         .with("colspan", Integer.toString(ways))));
         List<Html> section = new ArrayList<>(List.of(
                 Html.of("h2", "Fencing"),
                 Html.of("p",
-                        "A lost node is fenced before anything that ran on it starts elsewhere. "
-                                + "The ways are tried from left to right; devices joined by + must all succeed."),
+                        "Pacemaker fences a failed node before it recovers that node's resources. "
+                                + "It tries the fencing levels or devices from left to right. Devices joined by + must all succeed."),
                 table.html("matrix")));
         Stream.concat(review.granted().fencing().stream(), delays().stream()).forEach(text -> section.add(Html.of("p", text)));
         if (!more.isEmpty()) {
             long broken = more.stream().filter(row -> !row.verdict().isPossible()).count();
             section.add(Html
-                    .of("p", "And %d more, %s.".formatted(more.size(),
-                            broken == 0 ? "which can all be fenced" : "of which %d cannot be fenced".formatted(broken)))
+                    .of("p", "Not shown: %s, %s.".formatted(Count.of(more.size(), "more node"),
+                            broken == 0 ? "all of which can be fenced" : "of which %d cannot be fenced".formatted(broken)))
                     .styled("small"));
         }
         return Html.of("section", section);
@@ -178,11 +180,12 @@ final class EvidenceSections {
                 review.design().topology().cluster().property("priority-fencing-delay").flatMap(Durations::millis).orElse(0L) > 0;
         List<String> fenced = split.fenced().stream().filter(Outcome.Fencing::possible).map(Outcome.Fencing::node).toList();
         return fenced.size() != 1 ? Optional.empty()
-                : Optional.of("When the two nodes lose sight of each other, each tries to fence the other. "
-                        + (isChance ? "Which one is left is chance%s.".formatted(
-                                split.warnings().stream().anyMatch(Warning.FencingRace.class::isInstance) ? "; it may be neither" : "")
-                                : isByPriority ? "A delay favours the one whose services have the higher priority."
-                                : "A delay decides: %s is fenced, also if it runs the services."
+                : Optional.of("In a split, each of the two nodes tries to fence the other. "
+                        + (isChance ? "The survivor is unpredictable%s.".formatted(
+                                split.warnings().stream().anyMatch(Warning.FencingRace.class::isInstance) ? ", and both nodes may be fenced"
+                                        : "")
+                                : isByPriority ? "priority-fencing-delay favours the node whose resources have the higher priority."
+                                : "Because of the fencing delay, %s is fenced, even if it runs the services."
                                         .formatted(fenced.getFirst())));
     }
 
@@ -249,7 +252,7 @@ final class EvidenceSections {
         if (accepted.isEmpty()) {
             return List.of();
         }
-        Table table = new Table().column("Finding", 42).column("Reason", 30).column("Accepted by", 16).column("Until", 12);
+        Table table = new Table().column("Finding", 42).column("Reason", 30).column("Accepted by", 16).column("Expires", 12);
         accepted.forEach(muted -> {
             Optional<Settings.Waiver> waiver = muted.waiver();
             table.row(
@@ -270,11 +273,11 @@ final class EvidenceSections {
                 .collect(Collectors.groupingBy(Finding::rule, LinkedHashMap::new, Collectors.toList()))
                 .forEach((rule, alike) -> lines.add(Html.of("li",
                         alike.getFirst().message() + " " + told(alike.getFirst().because())
-                                + (alike.size() == 1 ? "" : "And %d more like it. ".formatted(alike.size() - 1)),
-                        Html.of("small", "What can be done: " + Wording.remedy(alike.getFirst(), review.rules()) + " ",
+                                + (alike.size() == 1 ? "" : "(%s not shown.) ".formatted(Count.of(alike.size() - 1, "similar finding"))),
+                        Html.of("small", "Fix: " + Wording.remedy(alike.getFirst(), review.rules()) + " ",
                                 Html.of("span", rule).styled("rule")))));
         passwords().ifPresent(text -> lines.add(Html.of("li", text)));
-        return lines.isEmpty() ? List.of() : List.of(Html.of("h2", "Worth knowing"), Html.of("ul", lines));
+        return lines.isEmpty() ? List.of() : List.of(Html.of("h2", "Info findings"), Html.of("ul", lines));
     }
 
     /// The import has replaced them by names; the cluster still has them.
@@ -284,9 +287,9 @@ final class EvidenceSections {
                         .anyMatch(pair -> pair.value() instanceof Value.Secret))
                 .map(Primitive::name).toList();
         return owners.isEmpty() || !review.isOfCluster() ? Optional.empty()
-                : Optional.of(List.of(("The CIB holds the passwords of %s. Whoever has an unmasked copy of it can read them. "
-                        + "They are not in the design, nor in this report. ").formatted(Ranges.of(owners)),
-                        Html.of("small", "What can be done: Change them if such a copy was sent. Keep the new ones out of the CIB, "
+                : Optional.of(List.of(("The CIB contains the passwords of %s. Anyone with an unmasked copy of the CIB can read them. "
+                        + "The design and this report do not contain the passwords. ").formatted(Ranges.of(owners)),
+                        Html.of("small", "Fix: If such a copy was shared, change the passwords. Keep the new passwords out of the CIB "
                                 + "with a fence agent's password_script or with cibsecret.")));
     }
 
@@ -303,7 +306,7 @@ final class EvidenceSections {
         unjudged.forEach(
                 (reason, rules) -> lines.add(Html.of("li", reason + " ", Html.of("span", Names.listed(rules, MOST_RULES)).styled("rule"))));
         return lines.isEmpty() ? List.of()
-                : List.of(Html.of("h2", "What could not be judged"), Html.of("ul", lines));
+                : List.of(Html.of("h2", "Missing data and skipped rules"), Html.of("ul", lines));
     }
 
     /// What a verdict takes for granted that does not refuse the design.
@@ -315,32 +318,33 @@ final class EvidenceSections {
         long silent = review.result().unjudged().stream().map(CheckResult.Unjudged::rule).distinct().count();
         boolean isAccepted = review.result().muted().stream().anyMatch(muted -> muted.waiver().isPresent());
         List<String> lines = new ArrayList<>();
-        lines.add("The design was held against %d rules%s%s. %s".formatted(rules,
-                silent == 0 ? "; none lacked a fact" : "; %d lacked a fact".formatted(silent),
-                isAccepted ? "" : ", and no finding is accepted",
+        lines.add("Quorate checked the design against %d rules%s%s. %s".formatted(rules,
+                silent == 0 ? " and skipped none" : " and skipped %d of them".formatted(silent),
+                isAccepted ? "" : ". There are no accepted findings",
                 risks.tried()));
         List<String> conditions = review.facts().fencingMatrix().byDevice().flatMap(row -> row.ways().stream())
                 .flatMap(way -> way.cells().stream()).map(FencingMatrix.Cell::verdict)
                 .filter(verdict -> verdict.kind() == Verdict.Kind.CONDITIONAL).flatMap(verdict -> verdict.reasons().stream())
                 .map(Verdict.Reason::text).distinct().toList();
         if (!conditions.isEmpty()) {
-            lines.add("Fencing takes for granted: %s.".formatted(String.join("; ", conditions)));
+            lines.add("Assumptions about fencing: %s.".formatted(String.join("; ", conditions)));
         }
         if (review.facts().origins().corosync() && review.facts().nodes().clusterNodes().size() > 1 && review.facts().links().count() == 1
                 && Stream.concat(review.result().findings().stream(), review.result().muted().stream().map(CheckResult.Muted::finding))
                         .noneMatch(finding -> finding.has(Trait.SINGLE_LINK))) {
-            lines.add("corosync has a single link. That a bond, the hypervisor or the cloud makes it redundant is taken for granted.");
+            lines.add("Corosync has a single link. This report assumes that a bond, the hypervisor or the cloud makes it redundant.");
         }
         List<String> unseen = review.design().topology().all(Host.class)
                 .filter(host -> host.cores().isEmpty() && host.memory().isEmpty() && host.ports().isEmpty()).map(Host::name).toList();
         if (!unseen.isEmpty()) {
-            lines.add("Processors, memory and network cards of %s are not known.".formatted(Ranges.of(unseen)));
+            lines.add("The CPUs, memory and network interfaces of %s are unknown.".formatted(Ranges.of(unseen)));
         }
-        lines.add("Times are estimates: what a step mostly takes, and at the latest what the design's timeouts allow.");
+        lines.add("Times are estimates. Worst cases and time limits assume that every step takes as long as its timeout allows.");
         lines.add(
-                "No rule sees the services themselves, their own configuration, replication, data and backups, "
-                        + "whether a password is right, "
-                        + "and the network beyond what is drawn.");
-        return List.of(Html.of("h2", "What this rests on"), Html.of("ul", lines.stream().map(line -> (Html) Html.of("li", line)).toList()));
+                "Not checked: the applications and their configuration, replication, data and backups; "
+                        + "whether passwords are correct; "
+                        + "and networks that are not in the design.");
+        return List.of(Html.of("h2", "Scope and assumptions"),
+                Html.of("ul", lines.stream().map(line -> (Html) Html.of("li", line)).toList()));
     }
 }

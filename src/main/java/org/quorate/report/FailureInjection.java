@@ -60,7 +60,7 @@ final class FailureInjection {
             case Event.Return(Part part) when part.aspect() == Part.Aspect.LINK -> network.restoreLink(name(part), part.number());
             case Event.Return(Part part) -> restore(part, earlier);
             case Event.StartFails _, Event.StopFails _ ->
-                    List.of(Deed.byHand("Bring it about that " + review.whatIf().words().phrase(event) + "."));
+                    List.of(Deed.byHand("Cause this failure manually: " + review.whatIf().words().phrase(event) + "."));
         };
     }
 
@@ -69,11 +69,11 @@ final class FailureInjection {
             return List.of(Deed.command(device.host().orElse(device.name()), "systemctl start corosync-qnetd"));
         }
         if (!isNode(part) && element(part).filter(Host.class::isInstance).isEmpty()) {
-            return List.of(Deed.byHand("Put %s back in service.".formatted(name(part))));
+            return List.of(Deed.byHand("Return %s to service.".formatted(name(part))));
         }
         String node = review.facts().nodes().on(part.element()).map(Node::name).orElse(name(part));
         return Stream.concat(network.afterRestart(node, earlier).stream(), Stream.of(Deed.byHand(
-                "Wait until %s has started again; switch it on if it stays off, and start the cluster on it.".formatted(name(part)))))
+                "Wait until %s has rebooted, or power it on if it stays off. Then start its cluster services.".formatted(name(part)))))
                 .toList();
     }
 
@@ -105,15 +105,14 @@ final class FailureInjection {
     }
 
     private Deed crash(Primitive service, String node) {
-        String type = service.agent().type();
         if (service.guestNode().isPresent()) {
             return Deed.command(node, "virsh destroy " + word(domain(service)));
         }
         // a kill would not do: some units have no process, and systemd starts others again before the monitor looks
-        return service.agent().standard().equals("systemd") ? Deed.command(node, "systemctl stop " + word(type))
+        return service.agent().standard().equals("systemd") ? Deed.command(node, "systemctl stop " + word(service.agent().type()))
                 : ServiceFailure.command(service).map(command -> Deed.command(node, command))
-                        .orElseGet(() -> Deed.byHand("Make %s fail on %s: %s.".formatted(service.name(), node,
-                                type.equals("Dummy") ? "remove its state file" : "end what " + type + " has started there")));
+                        .orElseGet(() -> Deed
+                                .byHand("Make %s fail on %s: %s.".formatted(service.name(), node, ServiceFailure.manual(service))));
     }
 
     /// libvirt's name of the machine that a resource runs, which is that of its file
@@ -125,22 +124,22 @@ final class FailureInjection {
     private Deed fail(Part part) {
         String name = name(part);
         return switch (part.aspect()) {
-            case CONTROLLER -> Deed.byHand("Unplug the management controller of %s.".formatted(name));
-            case SUPPLY -> Deed.byHand("Pull power cord %d of %s.".formatted(part.number(), name));
+            case CONTROLLER -> Deed.byHand("Unplug the BMC of %s.".formatted(name));
+            case SUPPLY -> Deed.byHand("Unplug power cord %d of %s.".formatted(part.number(), name));
             case PORT -> Deed.byHand("Unplug port %d of %s.".formatted(part.number(), name));
             case WHOLE, LINK, POWER, SWITCHES -> switch (element(part).orElse(null)) {
                 case Host host -> Deed.command(review.facts().nodes().on(host.id()).map(Node::name).orElse(host.name()), CRASH);
                 case VirtualMachine vm -> Deed.command(vm.host().flatMap(review.design().topology()::find).map(Element::name)
                         .or(() -> host(vm)).orElse("its host"), "virsh destroy " + word(vm.name()));
                 case Primitive device when device.isFenceDevice() ->
-                        Deed.byHand("Unplug the network of the device that %s talks to.".formatted(name));
+                        Deed.byHand("Unplug the network cable of the hardware that fence device %s connects to.".formatted(name));
                 case Element _ when isNode(part) -> Deed.command(name, CRASH);
                 case QuorumDevice device -> Deed.command(device.host().orElse(name), "systemctl stop corosync-qnetd");
-                case PowerFeed feed -> Deed.byHand("Switch off power feed %s.".formatted(feed.name()));
-                case Rack _, Site _ -> Deed.byHand("Cut the power of everything in %s, at one moment.".formatted(name));
-                case SiteLink _ -> Deed.byHand("Cut the link %s.".formatted(name));
-                case Switch _ -> Deed.byHand("Switch off switch %s.".formatted(name));
-                case null, default -> Deed.byHand("Switch off %s.".formatted(name));
+                case PowerFeed feed -> Deed.byHand("Power off feed %s.".formatted(feed.name()));
+                case Rack _, Site _ -> Deed.byHand("Power off all equipment in %s at the same time.".formatted(name));
+                case SiteLink _ -> Deed.byHand("Disconnect site link %s.".formatted(name));
+                case Switch _ -> Deed.byHand("Power off switch %s.".formatted(name));
+                case null, default -> Deed.byHand("Power off %s.".formatted(name));
             };
         };
     }

@@ -23,6 +23,11 @@ record FailureWords(Review review) {
                 : review.design().topology().find(part.element()).map(Term::of).orElse(Term.RESOURCE);
     }
 
+    /// `rack rack-a`
+    String one(Part part) {
+        return kind(part).one() + " " + name(part);
+    }
+
     /// `Rack rack-a or host remote1`, `Any one of 6 PDUs, switch sw-2`
     String named(List<Part> parts, String between) {
         Map<Term, List<String>> byKind = new LinkedHashMap<>();

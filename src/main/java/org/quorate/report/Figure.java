@@ -57,10 +57,11 @@ final class Figure {
         String width = String.format(Locale.ROOT, "%.1fmm", shown.width() * Math.min(1, room.scale(shown)) / PIXELS_PER_MM);
         String sized = shown.svg().replaceFirst("<svg ", "<svg class=\"drawing\" style=\"width:" + width + "\" ");
         return Html
-                .of("section", List.of(Html.of("h2", "The design"), Html.of("figure", new Html.Made(sized))), promoted(review),
+                .of("section", List.of(Html.of("h2", "Diagram"), Html.of("figure", new Html.Made(sized))), promoted(review),
                         review.leftElsewhere()
                                 .map(left -> Html.of("p",
-                                        "The drawing shows a fresh start. Going by its files, the cluster has %s.".formatted(left)))
+                                        "The diagram shows the placement after a fresh start. According to its files, the cluster runs %s."
+                                                .formatted(left)))
                                 .stream().toList(),
                         undrawn(review))
                 .styled(isAcross ? "figure keep wide new" : "figure keep");
@@ -80,7 +81,7 @@ final class Figure {
         List<String> numbers =
                 IntStream.range(0, links.count()).filter(link -> links.network(link).isEmpty()).mapToObj(Integer::toString).toList();
         return numbers.isEmpty() || numbers.size() == links.count() ? List.of()
-                : List.of(Html.of("p", "Not drawn: corosync's %s %s, whose network is not known."
+                : List.of(Html.of("p", "Not shown: Corosync %s %s (network unknown)."
                         .formatted(Count.form(numbers.size(), "link", "links"), Names.listed(numbers))).styled("small"));
     }
 }

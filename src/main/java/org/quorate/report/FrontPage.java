@@ -14,7 +14,6 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Cluster;
 import org.quorate.model.Note;
-import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 import org.quorate.report.Recoveries.Recovery;
 import org.quorate.report.Risks.Risk;
@@ -25,6 +24,7 @@ import org.quorate.rules.Harm;
 import org.quorate.rules.RulePage;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.prevention.Prevention;
+import org.quorate.simulate.whatif.Downtime;
 import org.quorate.simulate.whatif.Event;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -36,7 +36,7 @@ final class FrontPage {
     private static final int MOST_RISKS = 20;
     /// elements times risks for which changes are tried out; a large design gets no advice, so that its report stays quick
     private static final int EFFORT = 300;
-    private static final String OTHER = "Other things";
+    private static final String OTHER = "Other findings";
 
     private final Review review;
     private final Risks all;
@@ -89,7 +89,7 @@ final class FrontPage {
         }
         return cluster.validateWith().isEmpty() ? ""
                 : review.changes().flatMap(Changes::asFound).isPresent() ? " · Imported from a cluster" + epoch
-                : " · Imported from a cluster%s. This report judges the design: its changes since then count once they are applied."
+                : " · Imported from a cluster%s. This report checks the design. Later edits affect the cluster only after you apply them."
                         .formatted(epoch);
     }
 
@@ -97,31 +97,33 @@ final class FrontPage {
 
     Html verdict() {
         if (review.isRefused() && review.result().count(Severity.ERROR) == 0) {
-            return verdict(Sign.UNKNOWN, "Not ready: too little is known", "", "%s Bring the whole CIB, as cibadmin --query prints it."
-                    .formatted(review.facts().origins().cib() ? "There are no cluster nodes."
-                            : "Nothing is known of resources, constraints and fencing."));
+            return verdict(Sign.UNKNOWN, "Not ready: cluster data is missing",
+                    "%s Import the complete CIB (the output of cibadmin --query)."
+                            .formatted(review.facts().origins().cib() ? "The design has no cluster nodes."
+                                    : "The resources, constraints and fencing configuration are unknown."));
         }
         String found = Stream.of(review.changes().flatMap(Changes::asFound), review.uncompared()).flatMap(Optional::stream)
                 .collect(Collectors.joining(" "));
         if (review.isRefused()) {
-            return verdict(Sign.ERROR, "Not ready: %s first".formatted(Count.of(corrections.size(), "correction")), found, wrong());
+            return verdict(Sign.ERROR, "Not ready: %s required".formatted(Count.of(corrections.size(), "fix", "fixes")), found, wrong());
         }
         List<String> open = Stream.of(review.isAheadOfCluster() ? "the changes are applied" : "",
-                review.changes().filter(changes -> !changes.found().refuted().isEmpty()).isEmpty() ? "" : "the machines are put right",
-                review.uncompared().isEmpty() ? "" : "all files of the cluster are compared",
+                review.changes().filter(changes -> !changes.found().refuted().isEmpty()).isEmpty() ? "" : "the hosts are reconfigured",
+                review.uncompared().isEmpty() ? "" : "all cluster files are compared",
                 review.facts().origins().corosync() ? "" : "corosync.conf is reviewed",
-                corrections.isEmpty() ? "" : Count.of(corrections.size(), "warning is", "warnings are") + " settled",
+                corrections.isEmpty() ? "" : Count.of(corrections.size(), "warning is", "warnings are") + " resolved",
                 risks.isEmpty() ? "" : Count.of(risks.size(), "risk is", "risks are") + " decided").filter(text -> !text.isEmpty())
                 .toList();
+        ServiceSummary services = new ServiceSummary(review, survival);
         return verdict(open.isEmpty() ? Sign.OK : Sign.ONLY,
                 "Ready for acceptance tests" + (open.isEmpty() ? "" : ", once " + Names.listed(open)),
-                found, right());
+                found, services.outages(), services.failover(), right());
     }
 
-    /// @param found what is said of the cluster as it was found; mostly empty
-    private static Html verdict(Sign sign, String headline, String found, String text) {
+    /// @param paragraphs empty ones are left out
+    private static Html verdict(Sign sign, String headline, String... paragraphs) {
         return Html.of("section", Html.of("h2", sign.html(), headline),
-                Stream.of(found, text).filter(each -> !each.isEmpty()).map(each -> Html.of("p", each)).toList())
+                Stream.of(paragraphs).filter(each -> !each.isEmpty()).map(each -> Html.of("p", each)).toList())
                 .styled("verdict " + sign.name().toLowerCase(java.util.Locale.ROOT));
     }
 
@@ -133,13 +135,13 @@ final class FrontPage {
                 page(finding).flatMap(RulePage::harm).map(harm -> danger(harm) + ":").stream(),
                 Stream.concat(Stream.of(finding.message()), finding.because().stream().limit(1))).collect(Collectors.joining(" ")))
                 .orElse("");
-        return "%s %s. Quorate can correct %s itself.".formatted(
+        return "%s %s. Quorate can apply %s automatically.".formatted(
                 worst,
                 corrections.size() == findings
-                        ? Count.of(findings, "finding") + " to correct"
-                        : "%s %s all %d findings".formatted(Count.of(corrections.size(), "correction"),
-                                Count.form(corrections.size(), "settles", "settle"), findings),
-                own == 0 ? "none of them" : own == corrections.size() ? Count.form(own, "it", "them") : own + " of them");
+                        ? Count.of(findings, "finding needs", "findings need") + " a fix"
+                        : "%s %s all %d findings".formatted(Count.of(corrections.size(), "fix", "fixes"),
+                                Count.form(corrections.size(), "resolves", "resolve"), findings),
+                own == 0 ? "no fix" : Count.of(own, "fix", "fixes"));
     }
 
     private String right() {
@@ -147,41 +149,24 @@ final class FrontPage {
         long accepted = review.result().muted().stream().filter(muted -> muted.waiver().isPresent()).count();
         long silent = review.result().unjudged().stream().map(CheckResult.Unjudged::rule).distinct().count();
         long notes = review.notes().size();
-        sentences.add((corrections.isEmpty() ? "No error or warning is left in the design"
-                : Count.of(corrections.size(), "warning is", "warnings are") + " left")
+        sentences.add((corrections.isEmpty() ? "The design has no errors or warnings"
+                : "The design has " + Count.of(corrections.size(), "warning"))
                 + (accepted == 0 ? "" : "; " + Count.of(accepted, "finding is", "findings are") + " accepted")
-                + (notes == 0 ? "" : "; the rules have " + Count.of(notes, "note"))
-                + (silent == 0 ? "" : "; " + Count.of(silent, "rule") + " could not judge") + ".");
-        sentences.add("By the votes, %s%s.".formatted(review.allowance(),
-                review.facts().origins().corosync() ? "" : ", if corosync.conf is as usual"));
-        unproven().ifPresent(nodes -> sentences.add("That %s can be fenced is taken for granted until it is tested.".formatted(nodes)));
+                + (notes == 0 ? "" : "; " + Count.of(notes, "info finding is", "info findings are") + " listed below")
+                + (silent == 0 ? "" : "; " + Count.of(silent, "rule was", "rules were") + " skipped") + ".");
+        sentences.add("Quorum: %s%s.".formatted(review.allowance(),
+                review.facts().origins().corosync() ? "" : ", assuming default settings in corosync.conf"));
+        unproven().ifPresent(nodes -> sentences.add("Fencing of %s is assumed to work and must be tested.".formatted(nodes)));
         sentences.addAll(review.granted().hosts());
-        if (review.facts().topology().all(Primitive.class).allMatch(Primitive::isFenceDevice)) {
-            sentences.add("The cluster has no services, so no failure can be seen to stop one.");
-        }
         List<String> idle = review.idle();
         if (!idle.isEmpty()) {
-            sentences.add("The cluster would not start %s, which the predictions leave out.".formatted(Ranges.of(idle)));
+            sentences.add("The cluster does not start %s. The predictions cover only running resources.".formatted(Ranges.of(idle)));
         }
-        Optional<Recovery> slowest = recoveries.stream().findFirst().filter(recovery -> recovery.typical() > 0);
-        slowest.ifPresent(recovery -> {
-            Optional<Integer> asked = review.design().topology().intentions().failOver();
-            sentences.add("After a loss of equipment that the cluster gets over, it is typically at rest again within %d s%s.".formatted(
-                    recovery.typical(), asked.map(seconds -> ", where %d s were asked for".formatted(seconds)).orElse("")));
-            if (asked.filter(seconds -> recovery.bound() > seconds).isPresent()) {
-                sentences.add("Should every step take as long as its timeout allows, it lasts %d s, which is longer than asked for."
-                        .formatted(recovery.bound()));
-            }
-        });
         // an option is one word; the other gaps are told further on
         List<String> guessed = survival.gaps().stream().filter(gap -> !gap.option().contains(" "))
                 .map(gap -> gap.option() + ": " + gap.taken().split("[,;]", 2)[0]).toList();
         if (!guessed.isEmpty()) {
-            sentences.add("That rests on guesses (%s).".formatted(String.join("; ", guessed)));
-        }
-        List<String> worst = risks.stream().filter(Risk::isWorst).map(Risk::what).toList();
-        if (!worst.isEmpty()) {
-            sentences.add("Everything stops when this fails: %s.".formatted(Names.listed(worst, 4)));
+            sentences.add("The predictions use assumed values (%s).".formatted(String.join("; ", guessed)));
         }
         return String.join(" ", sentences);
     }
@@ -216,7 +201,7 @@ final class FrontPage {
                 .computeIfAbsent(heading(cause.finding()),
                         _ -> new ArrayList<>())
                 .add(cause));
-        Table table = new Table().numbers("No.", 4).column("What is wrong, and what it leads to", 50).column("Correction", 29)
+        Table table = new Table().numbers("No.", 4).column("Finding and impact", 50).column("Fix", 29)
                 .column("Owner", 12).column("Done", 5);
         int number = 1;
         for (Map.Entry<String, List<Cause>> group : byHarm.entrySet()) {
@@ -229,11 +214,11 @@ final class FrontPage {
                         Html.of("td", Table.box()).styled("tick"));
             }
         }
-        return List.of(Html.of("h2", "Correct, in this order"), table.html("correct"));
+        return List.of(Html.of("h2", "Required fixes, in order"), table.html("correct"));
     }
 
     private String heading(Finding finding) {
-        return corrections.size() > 1 && ActivatingFixes.is(finding) ? "Last, since the cluster then acts on all the rest"
+        return corrections.size() > 1 && ActivatingFixes.is(finding) ? "Fix last: these fixes make the cluster act on its configuration"
                 : page(finding).flatMap(RulePage::harm).map(FrontPage::danger).orElse(OTHER);
     }
 
@@ -242,8 +227,8 @@ final class FrontPage {
         return switch (harm) {
             case DATA_DAMAGED -> "Data is at risk";
             case RECOVERY_HANGS -> "Recovery can hang";
-            case NEEDLESS_FENCING -> "A machine can be fenced without need";
-            case WRONG_PLACE -> "A service can stand in the wrong place, or nowhere";
+            case NEEDLESS_FENCING -> "A node can be fenced unnecessarily";
+            case WRONG_PLACE -> "A service can run on the wrong node or stay stopped";
         };
     }
 
@@ -251,7 +236,7 @@ final class FrontPage {
         Finding finding = cause.finding();
         List<Object> small = new ArrayList<>();
         small.add(Wording.harm(finding, review.rules()) + " ");
-        cause.consequences().forEach(other -> small.addAll(List.of(Html.of("br"), "Hence also: " + other.message() + " ")));
+        cause.consequences().forEach(other -> small.addAll(List.of(Html.of("br"), "Related: " + other.message() + " ")));
         small.add(Html.of("span", String.join(", ", cause.findings().map(Finding::rule).distinct().toList())).styled("rule"));
         return List.of(Sign.of(finding.severity()).orElse(Sign.WARNING).html(), Html.of("b", finding.message()),
                 Html.of("small", small));
@@ -271,19 +256,20 @@ final class FrontPage {
         if (risks.isEmpty()) {
             return List.of();
         }
-        Table table = new Table().column("If this fails", 26).column("this stops", 40).column("Decision", 21).column("Owner", 13);
+        Table table = new Table().column("Failure", 26).column("Impact on services", 40).column("Decision", 21).column("Owner", 13);
         risks.stream().limit(MOST_RISKS).forEach(risk -> table.row(
                 risk.what(), List.of(risk.stops(), advice(risk).stream().toList()),
                 Html.of("td", Table.box(), "\u00a0accept \u00a0\u00a0", Table.box(), "\u00a0change").styled("dec"), Table.blank()));
         List<Html> section = new ArrayList<>(List.of(
-                Html.of("h2", "Decide before signing"),
+                Html.of("h2", "Risks to decide before sign-off"),
                 Html.of("p",
-                        "Each of these failures, alone, stops something until it is repaired, or for too long. The worst stands first. "
+                        "Each of these single failures needs manual recovery or exceeds the failover goal. The worst is listed first. "
                                 + (review.design().topology().all(VirtualMachine.class).findAny().isEmpty() ? ""
-                                        : "A virtual machine that fails here stays broken; after a mere crash it is restarted.")),
+                                        : "Here a failed VM cannot be started again. Pacemaker restarts a VM that only crashes.")),
                 table.html("decide")));
         if (risks.size() > MOST_RISKS) {
-            section.add(Html.of("p", "And %d more; quorate sweep lists all.".formatted(risks.size() - MOST_RISKS)).styled("small"));
+            section.add(Html.of("p", "%d more not shown. Run quorate sweep to list all failures.".formatted(risks.size() - MOST_RISKS))
+                    .styled("small"));
         }
         return section;
     }
@@ -305,32 +291,31 @@ final class FrontPage {
         if (recoveries.isEmpty()) {
             return List.of();
         }
-        Table table = new Table().column("If one of these fails", 44).column("this happens", 33).numbers("Back after", 11)
-                .numbers("At the latest", 12);
+        Table table = new Table().column("Failure", 25).column("Impact on services and redundancy", 53).numbers("Downtime", 11)
+                .numbers("Worst case", 11);
         recoveries.forEach(recovery -> table.row(
-                List.of((recovery.unfenced().isEmpty() && risks.stream().noneMatch(risk -> risk.what().equals(recovery.what())) ? Sign.OK
-                        : Sign.ONLY).html(), Html.of("span", recovery.what())),
-                List.of(recovery.happens(), recovery.unfenced().isEmpty() ? List.of()
-                        : List.of(Html.of("small", "until it is repaired, %s cannot be fenced".formatted(recovery.unfenced())))),
-                Table.number(time(recovery.typical())),
-                Table.number(time(recovery.bound()))));
-        List<Html> section = new ArrayList<>(List.of(Html.of("h2", "What it survives")));
+                List.of((recovery.needsAttention() ? Sign.ONLY : Sign.OK).html(), Html.of("span", recovery.what())),
+                List.of(recovery.result(), recovery.details().stream().map(detail -> Html.of("small", detail)).toList()),
+                time(recovery.slowest().downtime().map(Downtime::seconds)),
+                time(recovery.slowest().downtime().map(Downtime::worstSeconds))));
+        List<Html> section = new ArrayList<>(List.of(Html.of("h2", "Tolerated failures")));
         if (Risks.isPowerUnknown(review)) {
-            section.add(Html.of("p", (review.granted().hosts().isEmpty() ? "A host that fails here keeps its power, as in a crash. "
-                    : "A host that fails here is one node's virtual machine, which crashes while its hypervisor goes on. ")
-                    + "Power, networks, switches and places that the design does not have were not tried."));
+            section.add(Html.of("p", (review.granted().hosts().isEmpty() ? "Here a host failure is a crash: the host keeps its power. "
+                    : "Here a host failure is a crash of one node's VM: its hypervisor continues to run. ")
+                    + "Power sources, networks, switches, racks and sites that are not in the design were not simulated."));
         }
         section.add(table.html("survive"));
         if (!review.services().isEmpty()) {
-            section.add(Html.of("p", "A service that dies by itself is not in the table: it is down until its monitor notices.")
+            section.add(Html.of("p",
+                    "The table excludes service crashes. A crashed service is down until its monitor operation detects the failure.")
                     .styled("small"));
         }
         if (!review.services().isEmpty()) {
             section.add(Html.of("p",
                     Status.beginning(review.facts(), review.design().info())
-                            .map("The predictions begin with %s, as the drawing shows."::formatted)
-                            .orElse("The predictions begin with the services where a fresh start puts them, as the drawing shows."
-                                    + (review.isOfCluster() ? " In the running cluster they may stand elsewhere." : ""))));
+                            .map("The predictions start with %s, as the diagram shows."::formatted)
+                            .orElse("The predictions start with services placed as after a fresh cluster start, as the diagram shows."
+                                    + (review.isOfCluster() ? " The running cluster may place them on other nodes." : ""))));
         }
         Stream.of(survival.room(), review.doubts(), survival.loose(), all.spared(), survival.unused(),
                 review.granted().storage().stream().findFirst(), survival.untried())
@@ -339,7 +324,7 @@ final class FrontPage {
         return section;
     }
 
-    private static String time(long seconds) {
-        return seconds == 0 ? "–" : seconds + " s";
+    private static Html time(Optional<Long> seconds) {
+        return Table.number(seconds.map(each -> each + " s").orElse("–"));
     }
 }

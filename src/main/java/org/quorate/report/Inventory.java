@@ -59,16 +59,16 @@ final class Inventory {
         boolean isPlaced = lines.stream().anyMatch(line -> !line.alike().place().isEmpty());
         boolean isSized = lines.stream().anyMatch(line -> !line.alike().size().isEmpty());
         boolean isNarrow = isPlaced || isSized || isPowered || isControlled;
-        Table table = new Table().column("Machine", 18).column("Role", 14);
+        Table table = new Table().column("Host or VM", 18).column("Role", 14);
         if (isPlaced) {
-            table.column("Place", 12);
+            table.column("Location", 12);
         }
         if (isSized) {
             table.column("Size", 16);
         }
         table.column("Addresses", 14 + (isPlaced ? 0 : 12) + (isSized ? 0 : 16) + (isControlled ? 0 : 13) + (isPowered ? 0 : 13));
         if (isControlled) {
-            table.column("Controller", 13);
+            table.column("BMC address", 13);
         }
         if (isPowered) {
             table.column("PDU / outlet", 13);
@@ -83,9 +83,9 @@ final class Inventory {
                     row.add(what.place());
                 }
                 if (isSized) {
-                    row.add(what.size().isEmpty() ? Html.of("td", "not known").styled("none") : what.size());
+                    row.add(what.size().isEmpty() ? Html.of("td", "unknown").styled("none") : what.size());
                 }
-                row.add(line.addresses().isEmpty() && !isOne ? Html.of("td", "not known").styled("none")
+                row.add(line.addresses().isEmpty() && !isOne ? Html.of("td", "unknown").styled("none")
                         : Html.of("td", isOne ? ends(same.stream().flatMap(each -> each.addresses().stream()).toList())
                                 : listed(line.addresses(), twice, isNarrow ? Html.of("br") : new Html.Text("\u00a0 \u00a0"))).styled("m"));
                 if (isControlled) {
@@ -126,7 +126,7 @@ final class Inventory {
             }
             parts.add(text);
             if (twice.contains(text)) {
-                parts.addAll(List.of(" ", Sign.ERROR.html(), Html.of("span", "twice").styled("dup")));
+                parts.addAll(List.of(" ", Sign.ERROR.html(), Html.of("span", "duplicate").styled("dup")));
             }
         }
         return parts;

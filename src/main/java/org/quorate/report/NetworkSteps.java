@@ -36,7 +36,7 @@ final class NetworkSteps {
         List<Deed> steps =
                 new ArrayList<>(rulesOfLastSplit(earlier).stream().filter(rule -> rule.node().equals(node)).map(Rule::insert).toList());
         if (!steps.isEmpty()) {
-            steps.addFirst(Deed.byHand("The network is still split. Add the rules again before corosync starts on %s:".formatted(node)));
+            steps.addFirst(Deed.byHand("The network is still split. Add the rules again before Corosync starts on %s:".formatted(node)));
         }
         return steps;
     }
@@ -61,8 +61,8 @@ final class NetworkSteps {
     private static List<Deed> insert(List<Rule> rules) {
         List<Deed> steps = new ArrayList<>();
         if (rules.stream().anyMatch(Rule::byName)) {
-            steps.add(Deed.byHand("Replace each host name with that node's addresses on all corosync links. "
-                    + "Skip the commands of an IP version that corosync does not use."));
+            steps.add(Deed.byHand("Replace each host name with that node's addresses on all Corosync links. "
+                    + "Skip the commands of an IP version that Corosync does not use."));
         }
         if (rules.stream().map(Rule::node).distinct().count() > 1) {
             steps.add(Deed.byHand("Run the commands on all these nodes within one second, for example from synchronised terminals. "

@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,13 +19,12 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.Element;
 import org.quorate.model.Network;
-import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Term;
+import org.quorate.simulate.sweep.SingleFailure;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult.Failure;
-import org.quorate.simulate.whatif.Event;
-import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Downtime;
 import org.quorate.simulate.whatif.Warning;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -35,50 +33,78 @@ import org.quorate.text.Ranges;
 /// The single failures that the cluster survives, in few rows, and what is to be said below them.
 final class Recoveries {
 
+    /// A row lists the lost redundancy for at most this many different results. Otherwise it gives one example.
+    private static final int MOST_DETAILS = 3;
+
     private final Review review;
     private final FailureWords words;
-    /// what follows when one node loses one of corosync's links
-    private final Map<Part, Outcome> links;
+    /// The failure of each Corosync link of each node.
+    private final List<SingleFailure> links;
     private final boolean survivesLinks;
-    /// what follows each failure that the cluster gets over
-    private final Map<Part, Outcome> outcomes = new LinkedHashMap<>();
+    private final Map<Part, SingleFailure> failures = new LinkedHashMap<>();
+    private final List<SingleFailure> tolerated = new ArrayList<>();
+    private final List<Recovery> rows;
 
     Recoveries(Review review) {
         this.review = review;
         words = new FailureWords(review);
         links = links(review);
-        review.failures().failures().stream().filter(failure -> !review.isRefused() && failure.isHarmless()).map(FailureWords::part)
-                .forEach(part -> outcomes.put(part, review.whatIf().next(review.whatIf().running(), List.of(new Event.Fail(part)))));
+        for (Failure failure : review.isRefused() ? List.<Failure>of() : review.failures().failures()) {
+            SingleFailure single = SingleFailure.of(review.whatIf(), FailureWords.part(failure));
+            failures.put(single.part(), single);
+            if (failure.isHarmless()) {
+                tolerated.add(single);
+            }
+        }
+        Set<Part> linkParts = links.stream().map(SingleFailure::part).collect(Collectors.toSet());
         survivesLinks = links.isEmpty() || Sweep.of(review.facts(), review.whatIf(), true).run(1, (_, _) -> {}, () -> false).failures()
-                .stream().filter(failure -> links.containsKey(FailureWords.part(failure))).allMatch(Failure::isHarmless)
-                && links.values().stream().flatMap(outcome -> outcome.warnings().stream()).noneMatch(Warning.FencingRace.class::isInstance);
+                .stream().filter(failure -> linkParts.contains(FailureWords.part(failure))).allMatch(Failure::isHarmless)
+                && links.stream().flatMap(link -> link.outcome().warnings().stream()).noneMatch(Warning.FencingRace.class::isInstance);
+        rows = rows();
     }
 
-    /// Failures that the cluster gets over by itself.
+    /// A group of similar failures from which the cluster recovers automatically.
     ///
-    /// @param typical in seconds; 0: nothing has to be done
-    /// @param unfenced who loses the last way to be fenced by one of them, in words; empty: nobody
-    record Recovery(String what, String happens, long typical, long bound, String unfenced, Outcome slowest) {}
+    /// @param result  the impact on services, without a full stop
+    /// @param details sentences about fencing and lost redundancy
+    record Recovery(String what, String result, List<String> details, boolean needsAttention, SingleFailure slowest) {}
 
-    /// Those that take longest first.
+    /// Returns every single failure of the sweep, tolerated or not.
+    List<SingleFailure> all() {
+        return List.copyOf(failures.values());
+    }
+
+    SingleFailure of(Part part) {
+        return Objects.requireNonNull(failures.get(part));
+    }
+
+    /// Returns the groups, the longest downtime first.
     List<Recovery> survived() {
-        Set<Term> felt = outcomes.entrySet().stream().filter(each -> isFelt(each.getValue())).map(each -> words.kind(each.getKey()))
-                .collect(Collectors.toSet());
-        Map<List<Object>, List<Part>> alike = new LinkedHashMap<>();
-        // which of several nodes runs a service is not known of a cluster that has been running: each counts as the worst of its kind
-        outcomes.forEach(
-                (part, outcome) -> alike.computeIfAbsent(review.isOfCluster() && felt.contains(words.kind(part)) ? List.of(words.kind(part))
-                        : isFelt(outcome) ? List.of(words.kind(part), !outcome.fenced().isEmpty(), changes(outcome) > 0)
-                        : List.of(unfenced(List.of(part)).isEmpty()), _ -> new ArrayList<>()).add(part));
-        return Stream.concat(alike.values().stream().map(parts -> recovery(words.named(parts, ", "), parts, outcomes)), link().stream())
-                .sorted(Comparator.comparingLong(Recovery::typical).reversed()).toList();
+        return rows;
+    }
+
+    private List<Recovery> rows() {
+        Set<Term> disruptive =
+                tolerated.stream().filter(SingleFailure::isDisruptive).map(each -> words.kind(each.part())).collect(Collectors.toSet());
+        // In a running cluster a service may be on any node, so each failure counts as the worst of its kind.
+        Map<List<Object>, List<SingleFailure>> alike = tolerated.stream().collect(Collectors.groupingBy(
+                each -> review.isOfCluster() && disruptive.contains(words.kind(each.part())) ? List.<Object>of(words.kind(each.part()))
+                        : List.<Object>of(words.kind(each.part()), each.outcome().fenced().isEmpty(), each.downtime().isPresent(),
+                                each.impact().isHarmless(), each.isDisruptive() || unfenced(List.of(each.part())).isEmpty()),
+                LinkedHashMap::new, Collectors.toList()));
+        return Stream.concat(alike.values().stream().map(group -> recovery(words.named(parts(group), ", "), group)), link().stream())
+                .sorted(Comparator.comparing(Recovery::slowest, SingleFailure.BY_DOWNTIME.reversed())).toList();
+    }
+
+    private static List<Part> parts(List<SingleFailure> group) {
+        return group.stream().map(SingleFailure::part).toList();
     }
 
     /// One node loses one of corosync's links; empty: there is none, or the cluster does not get over each such loss.
     private Optional<Recovery> link() {
         return links.isEmpty() || !survivesLinks ? Optional.empty()
-                : Optional.of(recovery(review.facts().links().count() == 1 ? "The cluster link of one node"
-                        : "One cluster link of one node, while its others work", List.copyOf(links.keySet()), links));
+                : Optional.of(recovery(review.facts().links().count() == 1 ? "The Corosync link of one node"
+                        : "One Corosync link of one node", links));
     }
 
     /// Whether corosync's links were made to fail.
@@ -86,34 +112,52 @@ final class Recoveries {
         return !links.isEmpty();
     }
 
-    private static Map<Part, Outcome> links(Review review) {
-        Map<Part, Outcome> outcomes = new LinkedHashMap<>();
+    private static List<SingleFailure> links(Review review) {
         List<Node> nodes = review.facts().nodes().clusterNodes();
-        if (!review.isRefused() && review.facts().origins().corosync() && nodes.size() > 1) {
-            nodes.stream()
-                    .flatMap(node -> IntStream.range(0, review.facts().links().count()).mapToObj(link -> Part.link(node.element(), link)))
-                    .filter(part -> review.facts().faultTree().number(part).isPresent())
-                    .forEach(part -> outcomes.put(part, review.whatIf().next(review.whatIf().running(), List.of(new Event.Fail(part)))));
-        }
-        return outcomes;
+        return review.isRefused() || !review.facts().origins().corosync() || nodes.size() < 2 ? List.of() : nodes.stream()
+                .flatMap(node -> IntStream.range(0, review.facts().links().count()).mapToObj(link -> Part.link(node.element(), link)))
+                .filter(part -> review.facts().faultTree().number(part).isPresent()).map(part -> SingleFailure.of(review.whatIf(), part))
+                .toList();
     }
 
-    private boolean isFelt(Outcome outcome) {
-        return !outcome.fenced().isEmpty() || changes(outcome) > 0;
+    private Recovery recovery(String what, List<SingleFailure> group) {
+        SingleFailure slowest = group.stream().max(SingleFailure.BY_DOWNTIME).orElseThrow();
+        boolean isUniform = group.stream().map(each -> each.impact().result()).distinct().count() == 1;
+        List<String> details = new ArrayList<>(fencing(slowest).stream().toList());
+        if (slowest.downtime().isEmpty()) {
+            details.addAll(lostRedundancy(group));
+        }
+        String unfenced = whoIsUnfenced(parts(group));
+        if (!unfenced.isEmpty()) {
+            details.add("Until the repair, %s cannot be fenced.".formatted(unfenced));
+        }
+        return new Recovery(what, (isUniform ? "" : "at worst (%s): ".formatted(words.name(slowest.part()))) + slowest.impact().result(),
+                details, !unfenced.isEmpty() || !group.stream().allMatch(SingleFailure::isAcceptable), slowest);
     }
 
-    private Recovery recovery(String what, List<Part> parts, Map<Part, Outcome> outcomes) {
-        List<Outcome> all = parts.stream().map(part -> Objects.requireNonNull(outcomes.get(part))).toList();
-        Outcome worst = all.stream().max(Comparator.comparing((Outcome each) -> changes(each) > 0)
-                .thenComparing(each -> !each.fenced().isEmpty())).orElseThrow();
-        String happens = !isFelt(worst) ? "nothing stops, nothing moves"
-                : (all.stream().map(this::happens).distinct().count() > 1 ? "at worst: " : "") + happens(worst);
-        if (!worst.fenced().isEmpty() && changes(worst) == 0 && !review.services().isEmpty()) {
-            happens += "; if services run there by then, they start again, and the time for that comes on top";
+    private Optional<String> fencing(SingleFailure failure) {
+        int nodes = failure.outcome().fenced().size();
+        boolean isIdle = failure.downtime().isEmpty() && !review.services().isEmpty();
+        return nodes == 0 ? Optional.empty()
+                : Optional.of(Count.of(nodes, "node is", "nodes are") + " fenced." + (!isIdle ? ""
+                        : " Services that have moved there would be down for about %d s plus their start time."
+                                .formatted(Downtime.toSeconds(failure.outcome().settled()))));
+    }
+
+    private List<String> lostRedundancy(List<SingleFailure> group) {
+        Map<String, List<String>> alike = group.stream().collect(Collectors.groupingBy(
+                each -> String.join(" ", each.impact().lostRedundancy()), LinkedHashMap::new,
+                Collectors.mapping(each -> words.name(each.part()), Collectors.toList())));
+        // A BMC or link has the name of its node, which the sentence contains already.
+        boolean isNamed = alike.size() > 1 && group.getFirst().part().aspect() == Part.Aspect.WHOLE;
+        alike.remove("");
+        if (alike.size() > MOST_DETAILS) {
+            return alike.entrySet().stream().max(Comparator.comparingInt(each -> each.getKey().length()))
+                    .map(each -> "For example%s: %s".formatted(isNamed ? ", " + each.getValue().getFirst() : "", each.getKey()))
+                    .stream().toList();
         }
-        return new Recovery(what, happens, isFelt(worst) ? seconds(parts, outcomes, Outcome::settled) : 0,
-                isFelt(worst) ? seconds(parts, outcomes, Outcome::settledAtLatest) : 0, whoIsUnfenced(parts),
-                all.stream().max(Comparator.comparingLong(Outcome::settled)).orElseThrow());
+        return alike.entrySet().stream().map(each -> (isNamed ? Ranges.of(each.getValue()) + ": " : "")
+                + each.getKey()).toList();
     }
 
     /// One device may be the only way for several nodes.
@@ -131,51 +175,29 @@ final class Recoveries {
                 .map(Map.Entry::getKey).toList();
     }
 
-    /// nobody feels that a fence device moves
-    long changes(Outcome outcome) {
-        return outcome.fates().stream()
-                .filter(fate -> switch (fate.turn()) {
-                    case MOVED, MIGRATED, RESTARTED, PROMOTED -> true;
-                    default -> false;
-                })
-                .filter(fate -> review.design().topology().named(Primitive.class, fate.resource()).filter(Primitive::isFenceDevice)
-                        .isEmpty())
-                .count();
-    }
-
-    private String happens(Outcome outcome) {
-        String moved =
-                changes(outcome) == 0 ? "" : outcome.fenced().isEmpty() ? "services move or start again" : "what ran there starts again";
-        String fenced = Count.form(outcome.fenced().size(), "one node is fenced", "several nodes are fenced");
-        return outcome.fenced().isEmpty() ? moved : moved.isEmpty() ? fenced : fenced + "; " + moved;
-    }
-
-    private static long seconds(List<Part> parts, Map<Part, Outcome> outcomes, ToLongFunction<Outcome> time) {
-        return Math.ceilDiv(parts.stream().map(part -> Objects.requireNonNull(outcomes.get(part))).mapToLong(time).max().orElse(0), 1000L);
-    }
-
     /// What nobody says, and the predictions take for granted.
     List<Gap> gaps() {
-        return review.whatIf().gaps(List.copyOf(outcomes.values()));
+        return review.whatIf().gaps(tolerated.stream().map(SingleFailure::outcome).toList());
     }
 
     /// The failures of the network that no table has.
     Optional<String> untried() {
-        String link = links.isEmpty() ? "The loss of a cluster link is in no table. "
-                : survivesLinks ? "" : "The loss of a node's cluster link can stop services: quorate sweep --all shows how. ";
+        String link = links.isEmpty() ? "Corosync link failures were not simulated. "
+                : survivesLinks ? "" : "The failure of a node's Corosync link can stop services. For details, run quorate sweep --all. ";
         boolean hasNetworks = review.design().topology().all(Network.class).findAny().isPresent();
         return review.facts().nodes().clusterNodes().size() < 2 ? Optional.empty()
-                : Optional.of(link + "The loss of a whole network is in no table" + (hasNetworks
-                        ? "; quorate sweep --all tries that of each network that is drawn."
-                        : ", and cannot be tried: the design has no networks."));
+                : Optional.of(link + "The failure of a whole network was not simulated" + (hasNetworks
+                        ? ". To simulate it for each network in the design, run quorate sweep --all."
+                        : ", because the design has no networks."));
     }
 
     /// The storages whose failure seems harmless, perhaps only because nothing says what is on them.
     Optional<String> unused() {
-        List<String> names = outcomes.keySet().stream()
+        List<String> names = parts(tolerated).stream()
                 .flatMap(part -> review.design().topology().find(part.element(), SharedStorage.class).stream()).map(Element::name).toList();
         return names.isEmpty() ? Optional.empty()
-                : Optional.of("No service is known to need %s. One that has its data there stops with it.".formatted(Ranges.of(names)));
+                : Optional.of("The design links no service to %s. If that storage fails, any service with data on it stops."
+                        .formatted(Ranges.of(names)));
     }
 
     /// A sentence on the services that neither a preference nor a stickiness holds where they run.
@@ -186,8 +208,8 @@ final class Recoveries {
                 .map(Element::name).toList();
         return names.isEmpty() ? Optional.empty()
                 : Optional.of("No resource-stickiness is set for " + Ranges.of(names)
-                        + ". Unless a constraint holds it, Pacemaker may stop such a service and start it elsewhere to even out the load: "
-                        + "when a node returns, or when another resource fails, even a fence device. A stickiness prevents that.");
+                        + ". Unless a constraint prevents it, Pacemaker may move such a service to balance the load "
+                        + "when a node returns or another resource fails, even a fence device. Set resource-stickiness to prevent this.");
     }
 
     /// What is left for further virtual machines after the worst of these failures; empty where no capacity is known.
@@ -198,15 +220,16 @@ final class Recoveries {
         List<String> missing =
                 least.entrySet().stream().filter(each -> each.getValue() < 0).map(each -> amount(each.getKey(), -each.getValue())).toList();
         if (!missing.isEmpty()) {
-            return Optional.of("After the worst of them, what runs asks for %s more than there is.".formatted(Names.listed(missing)));
+            return Optional
+                    .of("Capacity: after the worst tolerated failure, the remaining nodes lack %s.".formatted(Names.listed(missing)));
         }
         return Optional.of(least).filter(each -> !each.isEmpty())
-                .map(each -> "Whichever of them fails, %s are left for further virtual machines."
+                .map(each -> "Capacity: after any tolerated failure, the nodes have at least %s free for more VMs."
                         .formatted(Names.listed(each.entrySet().stream().map(one -> amount(one.getKey(), one.getValue())).toList())));
     }
 
     private static String amount(String name, int amount) {
         return name.equals(Capacity.MEMORY) && amount % 1024 == 0 ? "%d GiB of memory".formatted(amount / 1024)
-                : name.equals(Capacity.MEMORY) ? "%d MiB of memory".formatted(amount) : "%d of %s".formatted(amount, name);
+                : name.equals(Capacity.MEMORY) ? "%d MiB of memory".formatted(amount) : "%d %s".formatted(amount, name);
     }
 }

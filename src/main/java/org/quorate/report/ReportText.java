@@ -41,7 +41,7 @@ public final class ReportText {
     public static Optional<String> missing(Design design, Path file) {
         String names = design.title() + design.topology().elements().stream().map(Element::name).collect(Collectors.joining());
         return Optional.of(isPdf(file) ? PdfWriter.missing(names) : "").filter(letters -> !letters.isEmpty())
-                .map(letters -> "The PDF has no letters for %s; a report in HTML shows them.".formatted(letters));
+                .map(letters -> "The PDF fonts lack these characters: %s. Create the report as HTML to show them.".formatted(letters));
     }
 
     private static boolean isPdf(Path file) {
@@ -73,9 +73,10 @@ public final class ReportText {
         return out.toString();
     }
 
-    /// Four parts take long for a large design, and none needs another: they are made at the same time.
+    /// Five parts take long for a large design, and none needs another: they are made at the same time.
     private static List<Object> body(Review review) {
         ForkJoinTask<Html> figure = ForkJoinTask.adapt(() -> Figure.of(review)).fork();
+        ForkJoinTask<List<Html>> services = ForkJoinTask.adapt(() -> ServicesSection.of(review)).fork();
         ForkJoinTask<List<Html>> upkeep = forked(review, () -> new RollingUpdateSection(review).section());
         ForkJoinTask<List<Html>> tests = forked(review, () -> TestSheet.of(AcceptanceTests.of(review), review));
         Recoveries recoveries = new Recoveries(review);
@@ -88,7 +89,8 @@ public final class ReportText {
                 foundations.fencing(), foundations.accepted(), foundations.notes(), foundations.unknown(), foundations.ground(),
                 review.changes().map(Changes::values).orElse(List.of()),
                 review.changes().filter(_ -> !review.isRefused()).map(changes -> changes.applying(review.rules())).orElse(List.of()),
-                new Inventory(review).section(), figure.join(), Software.of(review), review.isRefused() ? List.of() : Checklist.of(review),
+                new Inventory(review).section(), services.join(), figure.join(), Software.of(review),
+                review.isRefused() ? List.of() : Checklist.of(review),
                 tests.join(), upkeep.join(), signatures(review, front.hasRisks()));
     }
 
@@ -98,22 +100,24 @@ public final class ReportText {
     }
 
     private static Html signatures(Review review, boolean hasRisks) {
-        List<String> who = review.isRefused() ? List.of("Reviewed", "Corrections taken on")
+        List<String> who = review.isRefused() ? List.of("Reviewed", "Fixes assigned")
                 : Stream.of(review.isOfCluster() ? "Reviewed" : "", "Design accepted", review.isAheadOfCluster() ? "Changes applied" : "",
                         "Tests passed",
-                        "Taken over").filter(step -> !step.isEmpty()).toList();
+                        "Handed over").filter(step -> !step.isEmpty()).toList();
         Table table = new Table().column("", 25).column("Name", 27).column("Date", 14).column("Signature", 34);
         who.forEach(each -> table.row(Table.rowHead(each), "", "", ""));
         return Html.of("section",
                 Html.of("h2", "Signatures"),
                 Html.of("p", review.isRefused()
                         ? "This review does not accept the design. "
-                                + "Acceptance tests come with the report of the corrected one, "
-                                + "since the corrections change what must happen in them."
-                        : "They hold for this design only%s. Each line is signed when its step is done."
-                                .formatted(hasRisks ? ", and for the risks as they are decided above" : "")),
+                                + "Apply the fixes and create a new report to get the acceptance tests, "
+                                + "because the fixes change the expected results."
+                        : "The signatures apply only to this version of the design%s. Sign each line when its step is complete."
+                                .formatted(hasRisks ? " and to the risk decisions above" : "")),
                 table.html("sign-off"),
-                Html.of("p", review.files().isEmpty() ? "SHA-256 of the design: " : "SHA-256 of what quorate import makes of these files: ",
+                Html.of("p",
+                        review.files().isEmpty() ? "SHA-256 of the design: "
+                                : "SHA-256 of the design that quorate import creates from these files: ",
                         Html.of("code", review.hash()).styled("sha")).styled("small"))
                 .styled("keep");
     }

@@ -165,7 +165,7 @@ public record Review(
     /// A sentence, if the design has a part that the earlier files lack.
     public Optional<String> uncompared() {
         return changes.flatMap(Changes::lacked)
-                .map("%s was not compared: what was wrong and what has changed there is missing."::formatted);
+                .map("%s was not compared, so the report omits its original findings and its changes."::formatted);
     }
 
     /// The same, of a design that was imported.
@@ -185,7 +185,7 @@ public record Review(
     }
 
     String title() {
-        return design.title().isBlank() ? "Cluster without a name" : design.title();
+        return design.title().isBlank() ? "Unnamed cluster" : design.title();
     }
 
     /// Whether nothing can be accepted or predicted: there are errors, or nothing is known of resources and fencing.
@@ -214,7 +214,7 @@ public record Review(
     /// A sentence on the findings, accepted ones too, whose harm the predictions do not show.
     Optional<String> doubts() {
         return Wording.doubted(Stream.concat(result.findings().stream(), result.muted().stream().map(CheckResult.Muted::finding)).toList(),
-                rules).map("In doubt: the predictions may not take %s into account."::formatted);
+                rules).map("The predictions may be wrong: they may not include the impact of %s."::formatted);
     }
 
     /// The nodes that have no way to be fenced although nothing has failed.
@@ -233,8 +233,8 @@ public record Review(
             return quorum.allowance();
         }
         int without = QuorumOutlook.of(facts).toleratedWithoutDevice().orElse(0);
-        return "%s while the quorum device answers, and %s without it".formatted(quorum.allowance(),
-                without == 0 ? "none" : without == 1 ? "one" : without);
+        return "%s while the quorum device is reachable, and %s without it".formatted(quorum.allowance(),
+                without == 0 ? "none" : without);
     }
 
     /// Whether the design began as a cluster, in which services may stand anywhere.

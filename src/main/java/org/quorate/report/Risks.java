@@ -19,9 +19,10 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
-import org.quorate.report.Recoveries.Recovery;
 import org.quorate.simulate.sweep.Pinged;
+import org.quorate.simulate.sweep.SingleFailure;
 import org.quorate.simulate.sweep.SweepResult.Failure;
+import org.quorate.simulate.whatif.Downtime;
 import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.text.Count;
@@ -54,10 +55,10 @@ final class Risks {
     /// @param stops what follows until it is repaired
     /// @param example the first of what fails
     /// @param advice  what would prevent it, where that need not be sought
-    record Risk(String what, String stops, boolean isWorst, Optional<Part> example, Optional<String> advice) {
+    record Risk(String what, String stops, Optional<Part> example, Optional<String> advice) {
 
-        Risk(String what, String stops, boolean isWorst, Optional<Part> example) {
-            this(what, stops, isWorst, example, Optional.empty());
+        Risk(String what, String stops, Optional<Part> example) {
+            this(what, stops, example, Optional.empty());
         }
     }
 
@@ -86,19 +87,17 @@ final class Risks {
         List<Risk> risks = new ArrayList<>();
         ofOneKind.values().forEach(losses -> {
             if (losses.size() < MANY) {
-                losses.forEach(loss -> risks
-                        .add(new Risk(words.named(alike.getOrDefault(loss, List.of()).stream().map(FailureWords::part).toList(), " or "),
-                                stops(loss),
-                                !loss.quorate(), alike.getOrDefault(loss, List.of()).stream().map(FailureWords::part).findFirst())));
+                for (Loss loss : losses) {
+                    List<Part> parts = alike.getOrDefault(loss, List.of()).stream().map(FailureWords::part).toList();
+                    risks.add(new Risk(words.named(parts, " or "), stops(loss, parts.getFirst()), Optional.of(parts.getFirst())));
+                }
             } else {
                 List<Part> parts =
                         losses.stream().flatMap(loss -> alike.getOrDefault(loss, List.of()).stream().limit(1)).map(FailureWords::part)
                                 .toList();
                 risks.add(new Risk(
                         "One of the " + words.kind(parts.getFirst()).many() + " " + Ranges.of(parts.stream().map(words::name).toList()),
-                        "what depends on it: " + Ranges.of(services(losses.stream()
-                                .flatMap(loss -> Stream.concat(loss.unfenceable().stream(), loss.lost().stream())).distinct().toList())),
-                        !losses.getFirst().quorate(), Optional.of(parts.getFirst())));
+                        stopsOneOf(losses, parts), Optional.of(parts.getFirst())));
             }
         });
         return risks;
@@ -107,9 +106,9 @@ final class Risks {
     /// The addresses outside the design whose silence stops something.
     List<Risk> silent() {
         return pinged.stream().filter(each -> !each.lost().isEmpty())
-                .map(each -> new Risk("The address %s, which the resource %s asks".formatted(each.address(), Ranges.of(each.by())),
-                        Ranges.of(services(each.lost())) + ": every node then counts as cut off", false, Optional.empty(),
-                        Optional.of("Ping several addresses, and let the constraint ask for one that answers.")))
+                .map(each -> new Risk("Ping target %s of %s".formatted(each.address(), Ranges.of(each.by())),
+                        "no node passes the connectivity check, so Pacemaker stops " + Ranges.of(services(each.lost())), Optional.empty(),
+                        Optional.of("Ping several addresses, and require only one reachable address in the location constraint.")))
                 .toList();
     }
 
@@ -117,24 +116,21 @@ final class Risks {
     Optional<String> spared() {
         List<String> addresses = pinged.stream().filter(each -> each.lost().isEmpty()).map(Pinged::address).toList();
         return addresses.isEmpty() ? Optional.empty()
-                : Optional.of("The cluster pings %s. No service is left without a node while %s is silent."
-                        .formatted(Names.listed(addresses), Count.form(addresses.size(), "it", "one of them")));
+                : Optional.of("The cluster pings %s. No service stays stopped if %s is unreachable."
+                        .formatted(Names.listed(addresses), Count.form(addresses.size(), "this address", "one of these addresses")));
     }
 
     /// The recoveries that take longer than was asked for.
     List<Risk> slow() {
-        return review.design().topology().intentions().failOver().stream()
-                .flatMap(asked -> recoveries.survived().stream()
-                        .filter(recovery -> recovery.typical() > asked && recoveries.changes(recovery.slowest()) > 0)
-                        .map(recovery -> new Risk(recovery.what(),
-                                "what runs there, for %d s; %d s are asked for".formatted(recovery.typical(), asked), false,
-                                Optional.empty(), together(recovery))))
+        return recoveries.survived().stream().filter(recovery -> recovery.slowest().impact().missesGoal())
+                .map(recovery -> new Risk(recovery.what(), recovery.result() + ". " + recovery.slowest().goals(), Optional.empty(),
+                        together(recovery.slowest())))
                 .toList();
     }
 
     /// What fencing several nodes at a time would make of a recovery.
-    private Optional<String> together(Recovery recovery) {
-        if (review.facts().fencing().isConcurrent(review.design().info().pacemaker()) || recovery.slowest().fenced().size() < 2) {
+    private Optional<String> together(SingleFailure failure) {
+        if (review.facts().fencing().isConcurrent(review.design().info().pacemaker()) || failure.outcome().fenced().size() < 2) {
             return Optional.empty();
         }
         Topology topology = review.design().topology();
@@ -142,21 +138,21 @@ final class Risks {
                 NvSet.with(topology.cluster().properties(), "concurrent-fencing", Optional.of(Value.of("true"))))),
                 review.facts().observed()),
                 review.design().info(), Engine.BUILT_IN);
-        return Optional.of(Math.ceilDiv(concurrent.next(concurrent.running(), recovery.slowest().events()).settled(), 1000L))
-                .filter(seconds -> seconds < recovery.typical())
-                .map("The nodes are fenced one after the other. With concurrent-fencing=true it takes %d s."::formatted);
+        return SingleFailure.of(concurrent, failure.part()).downtime().map(Downtime::seconds)
+                .filter(seconds -> seconds < failure.downtime().map(Downtime::seconds).orElse(0L))
+                .map("Pacemaker fences the nodes one at a time. With concurrent-fencing=true, failover takes about %d s."::formatted);
     }
 
     /// How many single failures were tried, and of what.
     String tried() {
-        List<String> kinds = new ArrayList<>(List.of(Count.of(review.failures().tried(), "part") + " of the design"));
+        List<String> kinds = new ArrayList<>(List.of(Count.of(review.failures().tried(), "component") + " of the design"));
         if (recoveries.hasLinks()) {
-            kinds.add("each node's " + Count.form(review.facts().links().count(), "cluster link", "cluster links"));
+            kinds.add("each node's " + Count.form(review.facts().links().count(), "Corosync link", "Corosync links"));
         }
         if (!pinged.isEmpty()) {
-            kinds.add(Count.of(pinged.size(), "pinged address", "pinged addresses"));
+            kinds.add(Count.of(pinged.size(), "ping target"));
         }
-        return "Made to fail, one at a time: %s.".formatted(Names.listed(kinds));
+        return "Single failures simulated: %s.".formatted(Names.listed(kinds));
     }
 
     /// A loss of power that no sweep finds, since the design does not say where power comes from: it takes the management controller
@@ -168,12 +164,12 @@ final class Risks {
                 .collect(Collectors.groupingBy(row -> !row.possible().stream().allMatch(this::isByController), TreeMap::new,
                         Collectors.mapping(row -> row.node().name(), Collectors.toList())));
         return nodes.entrySet().stream().map(each -> new Risk(
-                "The power of %s%s, if its management controller dies with it".formatted(each.getValue().size() == 1 ? "" : "one of ",
+                "Power of %s%s, if its BMC also loses power".formatted(each.getValue().size() == 1 ? "" : "one of ",
                         Ranges.of(each.getValue())),
-                "what ran there, until a person confirms that the node is down" + (each.getKey()
-                        ? ", unless a further way fences it; see Fencing for its conditions" : ": it has no other way to be fenced"),
-                false, Optional.empty(),
-                Optional.of("A second fencing level, by a PDU or by sbd, would prevent this.").filter(_ -> !each.getKey()))).toList();
+                "the node's services are blocked until the administrator confirms that the node is down" + (each.getKey()
+                        ? ", unless another fencing level succeeds (see Fencing)" : ", because the node has no other fence device"),
+                Optional.empty(),
+                Optional.of("Add a second fencing level that uses a PDU or SBD.").filter(_ -> !each.getKey()))).toList();
     }
 
     private boolean isByController(FencingMatrix.Way way) {
@@ -195,16 +191,21 @@ final class Risks {
         return services.isEmpty() ? lost : services;
     }
 
-    private String stops(Loss loss) {
-        List<String> all = new ArrayList<>();
-        if (!loss.quorate()) {
-            all.add("everything; quorum is lost");
-        } else if (!loss.lost().isEmpty()) {
-            all.add(Ranges.of(services(loss.lost())));
-        }
-        if (!loss.unfenceable().isEmpty()) {
-            all.add(Ranges.of(loss.unfenceable()) + " cannot be fenced: what ran there stays blocked");
-        }
-        return String.join("; ", all);
+    /// Names the services where the summary only counts them.
+    private String stops(Loss loss, Part example) {
+        SingleFailure failure = recoveries.of(example);
+        List<String> names = failure.stopped();
+        return failure.impact().endState() + (loss.quorate() && names.size() > MANY ? " (%s)".formatted(Ranges.of(names)) : "")
+                + (loss.unfenceable().isEmpty() ? "" : "; %s cannot be fenced".formatted(Ranges.of(loss.unfenceable())));
+    }
+
+    /// Describes failures of one kind that each affect other services.
+    private String stopsOneOf(List<Loss> losses, List<Part> parts) {
+        List<String> names = parts.stream().flatMap(part -> recoveries.of(part).stopped().stream()).distinct().toList();
+        List<String> unfenced = losses.stream().flatMap(loss -> loss.unfenceable().stream()).distinct().toList();
+        return Stream.of(losses.getFirst().quorate() ? "" : "the cluster has no quorum",
+                names.isEmpty() ? "" : "the resources that depend on the failed component stay stopped (%s)".formatted(Ranges.of(names)),
+                unfenced.isEmpty() ? "" : "a failed node cannot be fenced (%s)".formatted(Ranges.of(unfenced)))
+                .filter(clause -> !clause.isEmpty()).collect(Collectors.joining("; "));
     }
 }

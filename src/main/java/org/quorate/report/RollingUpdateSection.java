@@ -38,39 +38,42 @@ final class RollingUpdateSection {
             return List.of();
         }
         ClusterCommands commands = ClusterCommands.of(review.facts());
-        return new ArrayList<>(List.of(Html.of("h2", "Update the nodes one by one"),
+        return new ArrayList<>(List.of(Html.of("h2", "Rolling upgrade"),
                 Html.of("p",
                         update.cautions().stream().map(text -> text + " ").collect(Collectors.joining()),
-                        "Take a node out with ", Html.of("code", commands.standby("NODE", true)),
-                        ", stop the cluster's programs on it, and update it. Start them, take it back with ",
-                        Html.of("code", commands.standby("NODE", false)), ", and wait until the cluster is at rest before the next one. "
-                                + review.setAside().map("The design keeps %s: leave that as it is, also after the update. "::formatted)
+                        "Put one node in standby with ", Html.of("code", commands.standby("NODE", true)),
+                        ", stop its cluster services and upgrade it. Start the cluster services, end standby with ",
+                        Html.of("code", commands.standby("NODE", false)),
+                        ", and wait until the cluster is stable before the next node. "
+                                + review.setAside().map("The design keeps %s. Keep that state after the upgrade. "::formatted)
                                         .orElse("")
                                 + (steps.stream().allMatch(step -> step.unfenceable().isEmpty()) && review.unfenceable().isEmpty()
-                                        ? "No node loses its fencing meanwhile. " : "")
+                                        ? "All nodes can be fenced throughout. " : "")
                                 + (review.facts().nodes().of(Node.Kind.GUEST).findAny().isEmpty() ? ""
-                                        : "What runs on a guest node stops while that is updated.")).styled("flow"),
+                                        : "Resources on a guest node stop while that guest node is upgraded.")).styled("flow"),
                 order(steps)));
     }
 
     /// The order depends on where the services stand, which no configuration says.
     private String start() {
-        return "The table begins with everything where the drawing shows it. " + RollingUpdate.ORDER
-                + review.leftElsewhere().map(" Going by its files, the cluster has %s."::formatted).orElse("")
-                + review.stayed().filter(left -> left.running().down().isEmpty()).map(left -> " From there the order is %s.".formatted(
-                        Names.listed(RollingUpdate.of(review.facts(), left).steps().stream().map(step -> step.node().name()).toList(),
-                                Integer.MAX_VALUE)))
+        return "The table assumes that resources run on the nodes shown in the diagram. " + RollingUpdate.ORDER
+                + review.leftElsewhere().map(" According to its files, the cluster runs %s."::formatted).orElse("")
+                + review.stayed().filter(left -> left.running().down().isEmpty())
+                        .map(left -> " For that placement, the order is %s.".formatted(
+                                Names.listed(
+                                        RollingUpdate.of(review.facts(), left).steps().stream().map(step -> step.node().name()).toList(),
+                                        Integer.MAX_VALUE)))
                         .orElse("");
     }
 
     private Html order(List<Step> steps) {
-        Table table = new Table().numbers("No.", 5).column("Node", 12).column("What moves", 34).column("Stays down", 13)
-                .column("Meanwhile", 36);
+        Table table = new Table().numbers("No.", 5).column("Node", 10).column("Moved resources", 38).column("Stopped", 11)
+                .column("During the upgrade", 36);
         int number = 1;
         for (Step step : steps) {
             table.row(Table.number(Integer.toString(number++)), Table.rowHead(step.node().name()),
                     List.of(away(step), step.movedBack().isEmpty() ? List.of()
-                            : List.of(Html.of("small", "when it is back: %s".formatted(moves(step.movedBack()))))),
+                            : List.of(Html.of("small", "after the node returns: %s".formatted(moves(step.movedBack()))))),
                     names(step.stopped()),
                     List.of((step.isHarmless() && step.unfenceable().isEmpty() ? Sign.OK : Sign.ONLY).html(),
                             Html.of("span", step.meanwhile())));
@@ -81,8 +84,8 @@ final class RollingUpdateSection {
     /// What the table does not show.
     private String caveats() {
         return (review.design().topology().all(Clone.class).findAny().isEmpty() ? ""
-                : "The node's instances of clones stop with it; let replicas catch up before the next node. ")
-                + (review.facts().votes().device() == 0 ? "" : "What is said of quorum holds while the quorum device answers. ")
+                : "Clone instances stop with their node. Wait for replicas to catch up before you upgrade the next node. ")
+                + (review.facts().votes().device() == 0 ? "" : "The quorum results assume that the quorum device is reachable. ")
                 + review.doubts().map(text -> text + " ").orElse("");
     }
 
@@ -92,13 +95,14 @@ final class RollingUpdateSection {
         return Stream.concat(Stream.of(moved).filter(text -> !text.isEmpty()), step.promoted().stream()
                 .map(fate -> "%s is promoted on %s".formatted(fate.resource(), fate.to().orElseThrow()))).collect(Collectors.joining("; "))
                 + (!isLive ? "; interrupted for about %d\u00a0s".formatted(Math.ceilDiv(step.out().settled(), 1000L))
-                        : step.moved().isEmpty() ? "" : ", live");
+                        : step.moved().isEmpty() ? "" : " (live migration)");
     }
 
     /// `web and ip to node2; db anew on node3`
     private String moves(List<Fate> fates) {
         Map<String, List<String>> byGoal = fates.stream().collect(Collectors.groupingBy(
-                fate -> fate.to().map(node -> (fate.turn() == Turn.RESTARTED ? " anew on " : " to ") + node).orElse(""), LinkedHashMap::new,
+                fate -> fate.to().map(node -> (fate.turn() == Turn.RESTARTED ? " restarted on " : " to ") + node).orElse(""),
+                LinkedHashMap::new,
                 Collectors.mapping(this::name, Collectors.toList())));
         return fates.isEmpty() || byGoal.size() > MOST_GOALS || review.facts().nodes().clusterNodes().size() > FEW ? names(fates) : byGoal
                 .entrySet().stream()
@@ -107,11 +111,12 @@ final class RollingUpdateSection {
 
     /// A remote node stays where it is, though its resource has its name.
     private String name(Fate fate) {
-        return fate.resource() + review.design().topology().named(Primitive.class, fate.resource()).filter(Primitive::isRemoteConnection)
-                .map(_ -> "'s connection").orElse("");
+        return fate.resourceLabel()
+                + review.design().topology().named(Primitive.class, fate.resource()).filter(Primitive::isRemoteConnection)
+                        .map(_ -> "'s connection").orElse("");
     }
 
     private static String names(List<Fate> fates) {
-        return fates.isEmpty() ? "–" : Ranges.of(fates.stream().map(Fate::resource).distinct().toList());
+        return fates.isEmpty() ? "–" : Ranges.of(fates.stream().map(Fate::resourceLabel).distinct().toList());
     }
 }

@@ -53,6 +53,12 @@ final class ServiceFailure {
         };
     }
 
+    /// The manual step for a service that has no command.
+    static String manual(Primitive service) {
+        String type = service.agent().type();
+        return type.equals("Dummy") ? "remove its state file" : "kill the processes that the " + type + " agent started";
+    }
+
     private static Optional<String> pidFile(Primitive service) {
         Optional<String> postgres = value(service, "pgdata", "/var/lib/pgsql/data");
         return switch (service.agent().type()) {

@@ -28,10 +28,10 @@ final class Software {
     static List<Html> of(Review review) {
         List<Html> section = new ArrayList<>();
         List<String> sentences = new ArrayList<>(platforms(review));
-        review.design().topology().quorumDevice().ifPresent(device -> sentences.add("The quorum device is %s%s."
-                .formatted(device.host().orElse(device.name()), device.algorithm().map(", with the algorithm "::concat).orElse(""))));
+        review.design().topology().quorumDevice().ifPresent(device -> sentences.add("The quorum device runs on %s%s."
+                .formatted(device.host().orElse(device.name()), device.algorithm().map(" and uses the algorithm "::concat).orElse(""))));
         if (review.facts().sbd().isRunning()) {
-            sentences.add("sbd is set up%s.".formatted(review.facts().sbd().disks().value().map(disks -> " with " + Names.listed(disks))
+            sentences.add("SBD is configured%s.".formatted(review.facts().sbd().disks().value().map(disks -> " with " + Names.listed(disks))
                     .orElse(review.facts().sbd().disks().isUnknown() ? "" : " without disks")));
         }
         if (!sentences.isEmpty()) {
@@ -65,7 +65,8 @@ final class Software {
         List<String> ties = Stream.concat(facts.startOrder().orders().stream().map(Software::told),
                 facts.colocations().all().stream().filter(each -> each.weight() != 0).map(Software::told)).distinct().toList();
         return ties.isEmpty() ? Optional.empty()
-                : Optional.of("By constraints: %s%s.".formatted(String.join("; ", ties.subList(0, Math.min(ties.size(), MOST_TIES))),
+                : Optional.of("Ordering and colocation constraints: %s%s.".formatted(
+                        String.join("; ", ties.subList(0, Math.min(ties.size(), MOST_TIES))),
                         ties.size() > MOST_TIES ? "; and %d more".formatted(ties.size() - MOST_TIES) : ""));
     }
 
@@ -76,7 +77,7 @@ final class Software {
     }
 
     private static String told(ColocationConstraint pair) {
-        return "%s%s %s %s%s%s".formatted(pair.resource(), role(pair.role()), pair.weight() > 0 ? "with" : "apart from", pair.with(),
+        return "%s%s %s %s%s%s".formatted(pair.resource(), role(pair.role()), pair.weight() > 0 ? "with" : "not with", pair.with(),
                 role(pair.withRole()), Math.abs(pair.weight()) < Score.LIMIT ? " if possible" : "");
     }
 

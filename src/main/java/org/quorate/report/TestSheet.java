@@ -20,22 +20,22 @@ final class TestSheet {
 
     static List<Html> of(List<AcceptanceTest> tests, Review review) {
         ClusterCommands commands = ClusterCommands.of(review.facts());
-        Html head = Html.of("thead", Html.of("tr", Stream.of("", "What must happen")
+        Html head = Html.of("thead", Html.of("tr", Stream.of("", "Expected result")
                 .map(text -> Html.of("th", text).with("scope", "col")).toList(),
-                Stream.of("Expected", "At the latest", "Measured").map(text -> Html.of("th", text).with("scope", "col").styled("n"))
+                Stream.of("Typical", "Time limit", "Measured").map(text -> Html.of("th", text).with("scope", "col").styled("n"))
                         .toList()));
         List<Html> columns =
                 Stream.of(5, 59, 11, 13, 12).map(width -> (Html) Html.of("col").with("style", "width:" + width + "%")).toList();
         List<Html> section = new ArrayList<>(List.of(
                 Html.of("h2", "Acceptance tests"),
                 Html.of("p",
-                        "They crash machines and cut networks: run them before the cluster serves anybody, or while its services may stop. "
-                                + "After each test, put everything back (iptables deletes a rule with -D in place of -I), run ",
-                        Html.of("code", commands.cleanUp()), ", and wait until the cluster is at rest. "
-                                + "A test is passed when every line has happened by its latest time. "
-                                + "Each test begins with everything where the drawing shows it: move it there first, and clear the move. "
-                                + "Where nodes are equal, Pacemaker may choose another one than the one named here. "
-                                + "What stays stopped for want of a node runs again when that node is back.")
+                        "These tests crash hosts and cut networks. Run them before production use or in a maintenance window. "
+                                + "After each test, undo the failure (to delete an iptables rule, use -D instead of -I), run ",
+                        Html.of("code", commands.cleanUp()), ", and wait until the cluster is stable. "
+                                + "A test passes if every expected result occurs within its time limit. "
+                                + "Before each test, move resources to the nodes in the diagram, then clear the move constraints. "
+                                + "If nodes have equal scores, Pacemaker may choose a different node from the one named here. "
+                                + "A resource with no eligible node starts again when its node returns.")
                         .styled("flow"),
                 Html.of("table", Html.of("colgroup", columns), head,
                         IntStream.range(0, tests.size()).mapToObj(i -> body(i + 1, tests.get(i))).toList()).styled("tests")));
@@ -50,8 +50,9 @@ final class TestSheet {
                 .filter(name -> review.facts().fencing().device(name).filter(device -> device.agent() != FenceAgent.WATCHDOG).isPresent())
                 .distinct().toList();
         return devices.isEmpty() ? Optional.empty()
-                : Optional.of(("Where no test above has used a node's later way to fence (%s), try it once: "
-                        + "disable the devices before it, fence the node, and enable them again.").formatted(Ranges.of(devices)));
+                : Optional.of(("Test each fallback fence device (%s) that no test above has used: "
+                        + "disable the devices of the earlier fencing levels, fence the node, then enable the devices again.")
+                        .formatted(Ranges.of(devices)));
     }
 
     private static Html body(int number, AcceptanceTest test) {
@@ -62,14 +63,14 @@ final class TestSheet {
             if (i == 0) {
                 head.addAll(List.of(Html.of("span", Integer.toString(number)).styled("no"), test.title()));
             } else {
-                head.add(Html.of("span", "Once the cluster has settled:").styled("how"));
+                head.add(Html.of("span", "When the cluster is stable:").styled("how"));
             }
             if (stage.events().size() > 1) {
-                head.add(Html.of("span", "At the same moment:").styled("how"));
+                head.add(Html.of("span", "At the same time:").styled("how"));
             }
             stage.deeds().forEach(deed -> head.add(deed(deed)));
             if (i == 0 && !test.notes().isEmpty()) {
-                head.add(Html.of("span", "Write down: " + test.notes() + ": ____________________").styled("how"));
+                head.add(Html.of("span", "Record the " + test.notes() + ": ____________________").styled("how"));
             }
             Html.Element first = Html.of("th", head).with("scope", "rowgroup");
             rows.add(i > 0 ? Html.of("tr", first.with("colspan", "5")).styled("do then")

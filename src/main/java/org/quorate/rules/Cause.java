@@ -33,6 +33,7 @@ public record Cause(Finding finding, List<Finding> consequences) {
         List<Finding> findings = result.findings();
         Set<String> rules = findings.stream().map(Finding::rule).collect(Collectors.toSet());
         List<Cause> trials = findings.stream().filter(finding -> correction(finding).isPresent())
+                .sorted(Comparator.comparing(Cause::isChoice))
                 .limit(EFFORT / Math.max(1, design.topology().elements().size()))
                 .map(finding -> tried(finding, checker, design, findings, rules))
                 .sorted(Comparator.comparingInt((Cause cause) -> cause.consequences().size()).reversed()).toList();
@@ -54,13 +55,19 @@ public record Cause(Finding finding, List<Finding> consequences) {
         return Stream.concat(Stream.of(finding), consequences.stream());
     }
 
+    private static boolean isChoice(Finding finding) {
+        return finding.meant().isEmpty() && finding.fixes().getFirst().choice();
+    }
+
+    /// A choice counts if it has no alternative.
     private static Optional<Edit> correction(Finding finding) {
-        return finding.meant().or(() -> finding.fixes().stream().limit(1).filter(fix -> !fix.choice()).map(Fix::edit).findFirst());
+        return finding.meant().or(() -> finding.fixes().stream().limit(1).filter(fix -> !fix.choice() || finding.fixes().size() == 1)
+                .map(Fix::edit).findFirst());
     }
 
     private static Cause tried(Finding finding, Checker checker, Design design, List<Finding> findings, Set<String> rules) {
         List<Finding> left = checker.findings(correction(finding).orElseThrow().apply(design), rules);
-        if (left.stream().map(Finding::key).anyMatch(finding.key()::equals)) {
+        if (left.stream().map(Finding::id).anyMatch(finding.id()::equals)) {
             return new Cause(finding, List.of());
         }
         Set<String> open = left.stream().map(Cause::about).collect(Collectors.toSet());

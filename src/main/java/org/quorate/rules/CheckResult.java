@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.finding.Finding;
+import org.quorate.finding.FindingId;
 import org.quorate.finding.Severity;
 import org.quorate.model.Settings;
 
@@ -41,10 +42,10 @@ public record CheckResult(List<Finding> findings, List<Muted> muted, List<Unjudg
 
     /// Without what another result has found or accepted too.
     public CheckResult beyond(CheckResult other) {
-        Set<String> told = Stream.concat(other.findings.stream(), other.muted.stream().map(Muted::finding)).map(Finding::key)
+        Set<FindingId> told = Stream.concat(other.findings.stream(), other.muted.stream().map(Muted::finding)).map(Finding::id)
                 .collect(Collectors.toSet());
-        return new CheckResult(findings.stream().filter(finding -> !told.contains(finding.key())).toList(),
-                muted.stream().filter(each -> !told.contains(each.finding().key())).toList(), unjudged);
+        return new CheckResult(findings.stream().filter(finding -> !told.contains(finding.id())).toList(),
+                muted.stream().filter(each -> !told.contains(each.finding().id())).toList(), unjudged);
     }
 
     /// The errors as an exported text tells them, a sentence each.

@@ -102,21 +102,30 @@ public final class Checker {
             return new CheckResult(List.of(), List.of(), List.of(missing.get()));
         }
         List<Problem> open = new ArrayList<>();
-        List<CheckResult.Muted> muted = new ArrayList<>();
+        Map<Object, List<Problem>> byAcceptance = new LinkedHashMap<>();
         List<Problem> found = found(rule, design, facts).toList();
         List<Problem> certain = certain(found, rule, design, facts);
         certain.forEach(problem -> accepted(judged(rule, problem, design.settings()), design.settings())
-                .ifPresentOrElse(muted::add, () -> open.add(problem)));
+                .ifPresentOrElse(each -> byAcceptance.computeIfAbsent(List.of(cause(problem), each.waiver().map(Waiving::terms)),
+                        _ -> new ArrayList<>()).add(problem), () -> open.add(problem)));
+        List<CheckResult.Muted> muted = byAcceptance.values().stream().map(same -> {
+            CheckResult.Muted first = accepted(judged(rule, same.getFirst(), design.settings()), design.settings()).orElseThrow();
+            return new CheckResult.Muted(merged(rule, same, design.settings()).findFirst().orElseThrow(), first.reason(), first.waiver());
+        }).toList();
         return new CheckResult(merged(rule, open, design.settings()).map(finding -> reminded(finding, design.settings())).toList(), muted,
                 certain.size() == found.size() ? List.of() : List.of(
-                        new CheckResult.Unjudged(rule.id(), "The cluster's node attributes are not known.", MissingData.CLUSTER_PARTS)));
+                        new CheckResult.Unjudged(rule.id(), "The node attributes of the cluster are unknown.", MissingData.CLUSTER_PARTS)));
+    }
+
+    private static Object cause(Problem problem) {
+        return problem.shared().<Object>map(SharedCause::words).orElseGet(Object::new);
     }
 
     /// Merges problems with the same cause. Waivers apply before this, so that merging never changes what they cover.
     private Stream<Finding> merged(Rule rule, List<Problem> open, Settings settings) {
         Map<Object, List<Problem>> byCause = new LinkedHashMap<>();
         open.forEach(problem -> byCause
-                .computeIfAbsent(problem.shared().<Object>map(SharedCause::words).orElseGet(Object::new), _ -> new ArrayList<>()).add(problem));
+                .computeIfAbsent(cause(problem), _ -> new ArrayList<>()).add(problem));
         return byCause.values().stream().map(same -> {
             List<Finding> parts = same.stream().map(problem -> judged(rule, problem, settings)).toList();
             List<SharedCause> causes = same.stream().flatMap(problem -> problem.shared().stream()).toList();
@@ -182,7 +191,8 @@ public final class Checker {
         Severity severity = severity(rule.id(), settings).flatMap(Severity::parse)
                 .or(problem::severity)
                 .orElseGet(() -> rules.page(rule.id()).orElseThrow().severity());
-        return problem.finding(rule, severity);
+        Finding finding = problem.finding(rule, severity);
+        return rules.isCustom(rule) && problem.caseId().isEmpty() && problem.target().isWhole() ? finding.with(Trait.UNCLASSIFIED) : finding;
     }
 
     private Optional<String> severity(String rule, Settings settings) {
@@ -192,7 +202,7 @@ public final class Checker {
     private Optional<CheckResult.Muted> accepted(Finding finding, Settings settings) {
         if (severity(finding.rule(), settings).filter(OFF::equals).isPresent()) {
             String where = settings.severities().containsKey(finding.rule()) ? "for this design" : "by the profile";
-            return Optional.of(new CheckResult.Muted(finding, "The rule is switched off " + where + ".", Optional.empty()));
+            return Optional.of(new CheckResult.Muted(finding, "The rule is disabled " + where + ".", Optional.empty()));
         }
         return waivers(finding, settings).filter(waiver -> !waiver.hasEnded(today.get())).findFirst()
                 .map(waiver -> new CheckResult.Muted(finding, waiver.reason(), Optional.of(waiver)));
@@ -202,7 +212,7 @@ public final class Checker {
     private Finding reminded(Finding finding, Settings settings) {
         List<String> because = new ArrayList<>(finding.because());
         waivers(finding, settings).filter(waiver -> waiver.hasEnded(today.get())).findFirst()
-                .ifPresent(ended -> because.add("Its waiver ended on %s%s%s".formatted(ended.until().orElseThrow(),
+                .ifPresent(ended -> because.add("The acceptance of this finding expired on %s%s%s".formatted(ended.until().orElseThrow(),
                 ended.by().isEmpty() ? "" : " (accepted by " + ended.by() + ")", ended.reason().isEmpty() ? "." : ": " + ended.reason())));
         return finding.withBecause(because);
     }
@@ -222,7 +232,7 @@ public final class Checker {
         return Stream.concat(rest.stream(), parts.stream());
     }
 
-    private static Stream<Settings.Waiver> waivers(Finding finding, Settings settings) {
+    static Stream<Settings.Waiver> waivers(Finding finding, Settings settings) {
         return settings.waivers().stream().filter(waiver -> waiver.rule().equals(finding.rule()))
                 .filter(waiver -> waiver.object().map(object -> finding.subjects().stream().anyMatch(id -> isMeant(object, id))).orElse(true));
     }

@@ -2,9 +2,14 @@ package org.quorate.rules;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.quorate.finding.Finding;
+import org.quorate.finding.FindingChanges;
+import org.quorate.finding.FindingId;
 import org.quorate.finding.Fix;
+import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 
@@ -30,12 +35,12 @@ public record Correction(Finding finding, Fix fix, List<Finding> settled, List<F
     }
 
     static Correction of(Rules rules, Finding finding, Fix fix, List<Finding> before, List<Finding> after) {
-        List<Finding> shown = without(after, before);
-        // a finding that comes back with other numbers is not fixed
-        List<String> staying = shown.stream().map(Finding::topic).toList();
-        return new Correction(finding, fix, without(before, after).stream()
-                .filter(other -> !other.equals(finding) && !staying.contains(other.topic()))
-                .filter(other -> !rules.isSuppressed(other, shown)).toList(), shown);
+        FindingChanges changes = FindingChanges.between(before, after);
+        Map<FindingId, Severity> earlier = before.stream().collect(Collectors.toMap(Finding::id, Finding::severity, (first, _) -> first));
+        List<Finding> shown = after.stream().filter(other -> changes.added().contains(other)
+                || other.severity().compareTo(earlier.getOrDefault(other.id(), other.severity())) < 0).toList();
+        return new Correction(finding, fix, changes.removed().stream()
+                .filter(other -> !other.id().equals(finding.id()) && !rules.isSuppressed(other, shown)).toList(), shown);
     }
 
     /// Whether a change to the fencing leaves a node without a device, or has one switch off another machine. Switching fencing on only
@@ -47,15 +52,5 @@ public record Correction(Finding finding, Fix fix, List<Finding> settled, List<F
                 && shown.stream().filter(fresh -> !Collections.disjoint(fresh.traits(), UNFENCED))
                         .anyMatch(fresh -> before.stream().noneMatch(known -> known.rule().equals(fresh.rule())
                                 && !Collections.disjoint(known.subjects(), fresh.subjects())));
-    }
-
-    private static List<Finding> without(List<Finding> findings, List<Finding> others) {
-        List<String> known = others.stream().map(Correction::words).toList();
-        return findings.stream().filter(finding -> !known.contains(words(finding))).toList();
-    }
-
-    /// A finding that reads as before is neither settled nor new, although it may have another subject by now.
-    private static String words(Finding finding) {
-        return finding.rule() + " " + finding.message();
     }
 }

@@ -38,6 +38,6 @@ public final class Doubts {
 
     /// What stands before them, without a stop.
     public static String heading(int count) {
-        return "In doubt: the check has %s that this prediction may not take into account".formatted(Count.of(count, "finding"));
+        return "This prediction may be wrong: it may not account for %s from the check".formatted(Count.of(count, "finding"));
     }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.finding.Finding;
+import org.quorate.finding.FindingId;
 import org.quorate.finding.Fix;
 import org.quorate.model.Design;
 
@@ -45,14 +46,14 @@ public final class Fixer {
 
     private Fixed fix(Design design, List<String> only, Decision decision, boolean asked) {
         Design current = design;
-        Set<String> withheld = new HashSet<>();
+        Set<FindingId> withheld = new HashSet<>();
         List<Correction> applied = new ArrayList<>();
-        Set<String> decided = new HashSet<>();
+        Set<FindingId> decided = new HashSet<>();
         List<Finding> findings = checker.check(design).findings();
         for (List<Finding> round = round(current, findings, only, decided); !round.isEmpty(); round = round(current, findings, only, decided)) {
             for (Finding planned : round) {
-                Optional<Finding> open = findings.stream().filter(each -> each.key().equals(planned.key())).findFirst();
-                if (open.isEmpty() || open.get().fixes().isEmpty() || !decided.add(planned.key())) {
+                Optional<Finding> open = findings.stream().filter(each -> each.id().equals(planned.id())).findFirst();
+                if (open.isEmpty() || open.get().fixes().isEmpty() || !decided.add(planned.id())) {
                     continue;
                 }
                 Optional<Fix> fix = decision.on(open.get());
@@ -61,7 +62,7 @@ public final class Fixer {
                     List<Finding> after = checker.check(changed).findings();
                     Correction correction = Correction.of(checker.rules(), open.get(), fix.orElseThrow(), findings, after);
                     if (!asked && correction.harmsFencing(findings)) {
-                        withheld.add(planned.key());
+                        withheld.add(planned.id());
                         continue;
                     }
                     applied.add(correction);
@@ -71,20 +72,20 @@ public final class Fixer {
             }
         }
         return new Fixed(current, applied, findings.stream().filter(finding -> isMeant(finding, only))
-                .filter(finding -> isChoice(finding) || withheld.contains(finding.key())).toList());
+                .filter(finding -> isChoice(finding) || withheld.contains(finding.id())).toList());
     }
 
     /// those that offer remedies, the one whose remedy settles most first; see [ActivatingFixes] for those that wait unless their rule is named
-    private List<Finding> round(Design design, List<Finding> findings, List<String> only, Set<String> decided) {
+    private List<Finding> round(Design design, List<Finding> findings, List<String> only, Set<FindingId> decided) {
         List<Finding> open = findings.stream().filter(finding -> !finding.fixes().isEmpty() && isMeant(finding, only))
-                .filter(finding -> !decided.contains(finding.key()))
+                .filter(finding -> !decided.contains(finding.id()))
                 .filter(finding -> !only.isEmpty() || ActivatingFixes.awaited(finding, findings).isEmpty()).toList();
         if (open.size() < 2) {
             return open;
         }
-        Map<String, Integer> left = new HashMap<>();
-        open.forEach(finding -> left.put(finding.key(), left(design, finding)));
-        return open.stream().sorted(ActivatingFixes.LAST.thenComparingInt(finding -> left.get(finding.key()))).toList();
+        Map<FindingId, Integer> left = new HashMap<>();
+        open.forEach(finding -> left.put(finding.id(), left(design, finding)));
+        return open.stream().sorted(ActivatingFixes.LAST.thenComparingInt(finding -> left.get(finding.id()))).toList();
     }
 
     private int left(Design design, Finding finding) {

@@ -6,10 +6,10 @@ import java.util.Optional;
 
 /// What follows for the cluster when a rule is not kept, the worst first.
 public enum Harm {
-    DATA_DAMAGED("Data is damaged."),
-    RECOVERY_HANGS("Recovery hangs."),
-    NEEDLESS_FENCING("A machine is fenced without need."),
-    WRONG_PLACE("A service stands in the wrong place, or nowhere.");
+    DATA_DAMAGED("Data can be corrupted."),
+    RECOVERY_HANGS("Recovery is blocked or delayed."),
+    NEEDLESS_FENCING("A node is fenced unnecessarily."),
+    WRONG_PLACE("A resource runs on the wrong node or stays stopped.");
 
     private final String sentence;
 

@@ -60,7 +60,7 @@ public final class Remedy {
     /// The votes of a quorum device; empty: what corosync derives.
     public static Edit deviceVotes(ElementId device, Optional<Integer> votes) {
         return change(votes.map(number -> "Give the quorum device " + Count.of(number, "vote"))
-                .orElse("Remove the votes of the quorum device"), device, QuorumDevice.class, each ->
+                .orElse("Remove the votes setting from the quorum device"), device, QuorumDevice.class, each ->
                 each.withOptions(Changes.option(each.options(), "votes", votes.map(number -> Integer.toString(number)))));
     }
 

@@ -77,7 +77,7 @@ public final class RequiredInputs {
     Optional<CheckResult.Unjudged> lacking(String rule, Facts facts) {
         Origins origins = facts.origins();
         if (needs.contains(Need.COROSYNC) && !origins.corosync()) {
-            return file(rule, "What corosync.conf says is not known.");
+            return file(rule, "corosync.conf is missing.");
         }
         List<ClusterPart> unknown = facts.topology().cluster().unknown();
         if (!unknown.isEmpty()) {
@@ -88,12 +88,13 @@ public final class RequiredInputs {
                     .filter(part -> part != ClusterPart.NODE_ATTRIBUTES || unknown.contains(ClusterPart.NODES))
                     .filter(part -> part != ClusterPart.NODES || needs.contains(Need.NODES) || !facts.nodes().clusterNodes().isEmpty())
                     .findAny().map(_ -> new CheckResult.Unjudged(rule,
-                            "The cluster's %s are not known.".formatted(Names.listed(lacked, lacked.size())), MissingData.CLUSTER_PARTS));
+                            "The input does not show all of the cluster's %s.".formatted(Names.listed(lacked, lacked.size())),
+                            MissingData.CLUSTER_PARTS));
         }
         if (needs.contains(Need.NODE_LIST) && origins.lacksNodeList(facts.topology())) {
-            return file(rule, "corosync.conf has no list of nodes, and what the CIB says is not known.");
+            return file(rule, "corosync.conf has no node list, and the CIB is missing.");
         }
-        return needs.contains(Need.CIB) && !origins.cib() ? file(rule, "What the CIB says is not known.") : Optional.empty();
+        return needs.contains(Need.CIB) && !origins.cib() ? file(rule, "The CIB is missing.") : Optional.empty();
     }
 
     private static Optional<CheckResult.Unjudged> file(String rule, String reason) {

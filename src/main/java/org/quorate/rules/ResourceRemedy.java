@@ -20,6 +20,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Score;
 import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
+import org.quorate.text.Names;
 
 /// The fixes that change resources, what they stand in and where they may run.
 public final class ResourceRemedy {
@@ -37,7 +38,7 @@ public final class ResourceRemedy {
 
     /// Names a secret as the value of a parameter.
     public static Edit nameSecret(Primitive primitive, String name, String secret) {
-        return parameter("Name a secret for the " + name + " of " + primitive.name(), primitive, name,
+        return parameter("Let the exported script ask for the " + name + " of " + primitive.name(), primitive, name,
                 Optional.of(new Value.Secret(secret)));
     }
 
@@ -48,7 +49,7 @@ public final class ResourceRemedy {
 
     /// Takes a resource out of its group; a group that would be empty goes.
     public static Edit leaveGroup(Group group, String member) {
-        String label = "Take " + member + " out of the group " + group.name();
+        String label = "Remove " + member + " from group " + group.name();
         return Edit.of(label, design -> {
             List<String> left = group.members().stream().filter(name -> !name.equals(member)).toList();
             Edit edit = left.stream().allMatch(name -> standsElsewhere(design, group, name)) ? Edit.remove(label, List.of(group.id()))
@@ -65,25 +66,25 @@ public final class ResourceRemedy {
 
     /// Removes a clone, not what it clones.
     public static Edit unclone(Clone clone) {
-        return Edit.remove("Run " + clone.child() + " once, without the clone " + clone.name(), List.of(clone.id()));
+        return Edit.remove("Remove clone " + clone.name() + " and keep " + clone.child(), List.of(clone.id()));
     }
 
     /// Removes constraints.
     ///
     /// @param constraints at least one
     public static Edit drop(List<? extends Constraint> constraints) {
-        String label = constraints.size() == 1 ? "Remove the constraint " + constraints.getFirst().name()
+        String label = constraints.size() == 1 ? "Remove constraint " + constraints.getFirst().name()
                 : "Remove " + constraints.size() + " constraints";
         return Edit.remove(label, constraints.stream().map(Constraint::id).toList());
     }
 
     public static Edit ban(String resource, String node) {
-        return locate("Keep " + resource + " off " + node, resource, node, Score.MINUS_INFINITY);
+        return locate("Ban " + resource + " from " + node, resource, node, Score.MINUS_INFINITY);
     }
 
     /// Lets a resource run on nodes, without preferring them.
     public static Edit admit(String resource, List<String> nodes) {
-        String label = "Let " + resource + " run on " + String.join(", ", nodes);
+        String label = "Allow " + resource + " on " + String.join(", ", nodes);
         return nodes.stream().map(node -> locate(label, resource, node, new Score("0"))).reduce(Edit::then).orElseThrow();
     }
 
@@ -93,10 +94,25 @@ public final class ResourceRemedy {
 
     /// Keeps a resource off remote and guest nodes by a rule on `#kind`.
     public static Edit onlyOnClusterNodes(String resource) {
-        CibRule notCluster = new CibRule(Optional.empty(), Optional.of("-INFINITY"), Optional.empty(), Optional.empty(), Optional.empty(),
-                List.of(CibRule.NodeExpression.of("#kind", "ne", "cluster")));
-        return add("Keep " + resource + " on cluster nodes", resource, ConstraintNames.onClusterNodes(resource),
-                new LocationConstraint.ByRules(List.of(notCluster)));
+        return add("Restrict " + resource + " to cluster nodes", resource, ConstraintNames.onClusterNodes(resource),
+                banned(List.of(CibRule.NodeExpression.of("#kind", "ne", "cluster"))));
+    }
+
+    /// Keeps a resource off guest nodes by a rule on `#kind`.
+    public static Edit notOnGuestNodes(String resource) {
+        return add("Ban " + resource + " from guest nodes", resource, ConstraintNames.location(resource, "not-on-guests"),
+                banned(List.of(CibRule.NodeExpression.of("#kind", "eq", "container"))));
+    }
+
+    /// Keeps a resource off all other nodes, also those that are added later.
+    public static Edit onlyOn(String resource, List<String> nodes) {
+        return add("Restrict " + resource + " to " + Names.listed(nodes, 3), resource, ConstraintNames.location(resource),
+                banned(nodes.stream().<CibRule.Expression>map(node -> CibRule.NodeExpression.of("#uname", "ne", node)).toList()));
+    }
+
+    private static LocationConstraint.Place banned(List<CibRule.Expression> where) {
+        return new LocationConstraint.ByRules(List.of(new CibRule(Optional.empty(), Optional.of("-INFINITY"), Optional.empty(),
+                Optional.of("and").filter(_ -> where.size() > 1), Optional.empty(), where)));
     }
 
     private static Edit add(String label, String resource, String name, LocationConstraint.Place place) {
@@ -117,11 +133,16 @@ public final class ResourceRemedy {
 
     /// Colocates two resources with a score, INFINITY to tie them and less than 0 to keep them apart.
     public static Edit colocate(String label, String resource, String with, Score score) {
+        return colocate(label, resource, with, score, Optional.empty());
+    }
+
+    /// The same by a node attribute, such as the rack.
+    public static Edit colocate(String label, String resource, String with, Score score, Optional<String> nodeAttribute) {
         return Edit.of(label, design -> {
             Elements elements = design.topology().elements();
-            String name = freeName(elements, ConstraintNames.colocation(resource, with));
+            String name = freeName(elements, ConstraintNames.colocation(resource, with) + nodeAttribute.map(each -> "-" + each).orElse(""));
             return Edit.put(label, new ColocationConstraint(NaturalId.free(elements, ColocationConstraint.class, name), name, resource,
-                    Optional.empty(), with, Optional.empty(), Optional.of(score), Optional.empty(), Optional.empty(),
+                    Optional.empty(), with, Optional.empty(), Optional.of(score), nodeAttribute, Optional.empty(),
                             Foreign.NONE)).apply(design);
         });
     }
@@ -143,7 +164,7 @@ public final class ResourceRemedy {
 
     /// Runs a resource where a clone is promoted. A colocation of the two that is content with any instance is changed.
     public static Edit runBesidePromoted(String resource, String clone) {
-        String label = "Run %s where %s is promoted".formatted(resource, clone);
+        String label = "Colocate %s with the promoted role of %s".formatted(resource, clone);
         return Edit.of(label, design -> {
             Elements elements = design.topology().elements();
             String name = freeName(elements, ConstraintNames.colocation(resource, clone));
@@ -161,6 +182,6 @@ public final class ResourceRemedy {
     public static Edit confine(String resource, List<LocationConstraint> constraints) {
         List<LocationConstraint> exclusive = new ArrayList<>();
         constraints.forEach(each -> exclusive.add(each.withDiscovery(Optional.of("exclusive"))));
-        return Edit.put("Confine " + resource + " to the nodes that it prefers", exclusive);
+        return Edit.put("Restrict " + resource + " to its preferred nodes", exclusive);
     }
 }

@@ -60,7 +60,8 @@ public record RulePage(String id, String title, Severity severity, Kind kind, Op
     public static RulePage parse(String markdown) {
         Matcher head = HEAD.matcher(markdown);
         if (!head.lookingAt()) {
-            throw new IllegalArgumentException("a rule page begins with heading, severity, kind and summary: " + markdown.lines().findFirst().orElse(""));
+            throw new IllegalArgumentException("a rule page must begin with a heading, severity, kind and summary; found: "
+                    + markdown.lines().findFirst().orElse(""));
         }
         String id = head.group("id");
         Map<String, String> sections = new LinkedHashMap<>();
@@ -69,7 +70,7 @@ public record RulePage(String id, String title, Severity severity, Kind kind, Op
             sections.put(section.group(1).equals("Fix") ? "Remedy" : section.group(1), section.group(2).strip());
         }
         if (!List.copyOf(sections.keySet()).equals(SECTIONS)) {
-            throw new IllegalArgumentException(id + " has the sections " + sections.keySet() + " and not " + SECTIONS);
+            throw new IllegalArgumentException(id + " has the sections " + sections.keySet() + "; expected " + SECTIONS);
         }
         return new RulePage(id, head.group("title"), severity(id, head.group("severity")), kind(id, head.group("kind")),
                 Optional.ofNullable(head.group("harm")).map(word -> harm(id, word)), head.group("summary"), sections,
@@ -80,7 +81,7 @@ public record RulePage(String id, String title, Severity severity, Kind kind, Op
     static RulePage load(Class<?> from, String id) {
         try (InputStream text = from.getResourceAsStream("/rules/" + id + ".md")) {
             if (text == null) {
-                throw new IllegalStateException("there is no page /rules/" + id + ".md");
+                throw new IllegalStateException("missing rule page /rules/" + id + ".md");
             }
             return parse(new String(text.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException unreadable) {
@@ -89,11 +90,11 @@ public record RulePage(String id, String title, Severity severity, Kind kind, Op
     }
 
     private static Harm harm(String id, String word) {
-        return Harm.parse(word).orElseThrow(() -> new IllegalArgumentException(id + " has no harm " + word));
+        return Harm.parse(word).orElseThrow(() -> new IllegalArgumentException(id + " has the unknown harm " + word));
     }
 
     private static Severity severity(String id, String word) {
-        return Severity.parse(word).orElseThrow(() -> new IllegalArgumentException(id + " has no severity " + word));
+        return Severity.parse(word).orElseThrow(() -> new IllegalArgumentException(id + " has the unknown severity " + word));
     }
 
     private static Kind kind(String id, String term) {
@@ -102,7 +103,7 @@ public record RulePage(String id, String title, Severity severity, Kind kind, Op
                 return kind;
             }
         }
-        throw new IllegalArgumentException(id + " has no kind " + term);
+        throw new IllegalArgumentException(id + " has the unknown kind " + term);
     }
 
     public String why() {
@@ -146,7 +147,7 @@ public record RulePage(String id, String title, Severity severity, Kind kind, Op
     private String example(String which) {
         Matcher examples = EXAMPLES.matcher(section("Examples"));
         if (!examples.matches()) {
-            throw new IllegalStateException(id + " has no pair of examples");
+            throw new IllegalStateException(id + " needs one Bad and one Good example");
         }
         return examples.group(which);
     }

@@ -28,10 +28,13 @@ public final class Rules {
             "EXP-07", "EXP-08", "EXP-09", "EXP-10", "EXP-11", "EXP-12");
 
     private final List<Rule> checks;
+    /// the number of built-in checks, which come first
+    private final int builtIn;
     private final List<String> ids;
     private final Map<String, RulePage> pages = new ConcurrentHashMap<>();
 
-    private Rules(List<Rule> checks, List<String> others) {
+    private Rules(List<Rule> checks, List<String> others, int builtIn) {
+        this.builtIn = builtIn;
         this.checks = List.copyOf(checks);
         ids = Stream.concat(checks.stream().map(Rule::id), others.stream()).toList();
     }
@@ -50,8 +53,8 @@ public final class Rules {
     }
 
     private static Rules own() {
-        return new Rules(Stream.of(QuorumRules.all(), FencingRules.all(), RemoteRules.all(), NodeRules.all(), NetworkRules.all(), ResourceRules.all(), CapacityRules.all(), DomainRules.all(), OperationRules.all()).flatMap(List::stream).toList(),
-                KEPT_BY_EXPORTERS);
+        List<Rule> checks = Stream.of(QuorumRules.all(), FencingRules.all(), RemoteRules.all(), NodeRules.all(), NetworkRules.all(), ResourceRules.all(), CapacityRules.all(), DomainRules.all(), OperationRules.all()).flatMap(List::stream).toList();
+        return new Rules(checks, KEPT_BY_EXPORTERS, checks.size());
     }
 
     /// With more rules after them.
@@ -61,12 +64,16 @@ public final class Rules {
         List<String> taken = new ArrayList<>(ids);
         more.stream().map(Rule::id).forEach(id -> {
             if (taken.contains(id)) {
-                throw new IllegalArgumentException("There are two rules with the id " + id + ".");
+                throw new IllegalArgumentException("Two rules have the same ID, " + id + ".");
             }
             taken.add(id);
         });
         return more.isEmpty() ? this : new Rules(Stream.concat(checks.stream(), more.stream()).toList(),
-                ids.stream().filter(id -> checks.stream().noneMatch(rule -> rule.id().equals(id))).toList());
+                ids.stream().filter(id -> checks.stream().noneMatch(rule -> rule.id().equals(id))).toList(), builtIn);
+    }
+
+    boolean isCustom(Rule rule) {
+        return checks.subList(builtIn, checks.size()).contains(rule);
     }
 
     /// Those that judge designs, in the order of their ids within each concern.

@@ -6,6 +6,7 @@ public final class UnusableRulesException extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
     UnusableRulesException(Throwable cause) {
-        super("a jar with rules cannot be used (%s): mend it, or take it out of Quorate's folder lib".formatted(cause.getMessage()), cause);
+        super("cannot load a jar with custom rules (%s). Fix the jar, or remove it from Quorate's lib folder"
+                .formatted(cause.getMessage()), cause);
     }
 }

@@ -44,14 +44,21 @@ public final class Waiving {
         });
     }
 
+    /// The same for waivers that differ only in their object.
+    static Object terms(Settings.Waiver waiver) {
+        return List.of(waiver.reason(), waiver.by(), waiver.until());
+    }
+
     /// Empty for a rule that the team's profile has switched off.
     public static Optional<Edit> back(CheckResult.Muted muted, Settings settings) {
         String rule = muted.finding().rule();
         if (muted.waiver().isPresent()) {
-            return Optional.of(Edit.of("Take back that " + rule + " is accepted", design -> design.withSettings(design.settings().withWaivers(
-                    design.settings().waivers().stream().filter(waiver -> !waiver.equals(muted.waiver().get())).toList()))));
+            List<Settings.Waiver> ended = Stream.concat(muted.waiver().stream(), muted.finding().parts().stream()
+                    .flatMap(part -> Checker.waivers(part, settings)).filter(waiver -> terms(waiver).equals(terms(muted.waiver().get())))).toList();
+            return Optional.of(Edit.of("Reopen " + rule, design -> design.withSettings(design.settings().withWaivers(
+                    design.settings().waivers().stream().filter(waiver -> !ended.contains(waiver)).toList()))));
         }
-        return settings.severities().containsKey(rule) ? Optional.of(Edit.of("Switch " + rule + " on", design -> {
+        return settings.severities().containsKey(rule) ? Optional.of(Edit.of("Enable " + rule, design -> {
             List<Settings.Waiver> waivers = design.settings().waivers();
             Map<String, String> severities = new LinkedHashMap<>(design.settings().severities());
             severities.remove(rule);

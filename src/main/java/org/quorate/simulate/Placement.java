@@ -66,10 +66,15 @@ public record Placement(Map<String, Optional<String>> nodes, List<Idle> idle, Se
     /// Where everything will run once something can fence. Until then Pacemaker starts nothing, and fencing is drawn last as a rule.
     public static Placement onceFenced(Facts facts, Info info) {
         Placement now = estimate(facts, info);
-        return !now.waitsForFencing() ? now : facts.keep(Placement.class, List.of("once fenced", info.pacemaker()), () -> {
+        return now.waitsForFencing() ? estimate(withFencing(facts), info) : now;
+    }
+
+    /// Returns the facts of the same cluster with a watchdog, which lets Pacemaker start resources without a fence device.
+    public static Facts withFencing(Facts facts) {
+        return facts.keep(Facts.class, "with fencing", () -> {
             Cluster cluster = facts.topology().cluster();
             List<NvSet> properties = NvSet.with(cluster.properties(), "have-watchdog", Optional.of(Value.of("true")));
-            return estimate(Facts.of(facts.topology().withCluster(cluster.withProperties(properties))), info);
+            return Facts.of(facts.topology().withCluster(cluster.withProperties(properties)));
         });
     }
 
@@ -87,7 +92,7 @@ public record Placement(Map<String, Optional<String>> nodes, List<Idle> idle, Se
             }
         });
         List<String> stopped = nodes.entrySet().stream().filter(entry -> entry.getValue().isEmpty()).map(Map.Entry::getKey).toList();
-        return new Placement(nodes, Idle.among(stopped, problem, assignment), assignment.places().entrySet().stream()
+        return new Placement(nodes, StopChains.among(stopped, problem, assignment.places()), assignment.places().entrySet().stream()
                 .filter(each -> each.getValue().runs() && each.getValue().role() == Role.PROMOTED).map(Map.Entry::getKey).collect(Collectors.toSet()));
     }
 

@@ -49,8 +49,8 @@ public record Status(XmlElement cib) implements Observed {
             List<String> estimated = facts.topology().all(Primitive.class)
                     .filter(each -> !each.isFenceDevice() && !each.isRemoteConnection()).map(Primitive::name)
                     .filter(seen.placedAnew()::contains).toList();
-            return "the services where the CIB's status has them"
-                    + (estimated.isEmpty() ? "" : ", but %s by estimate".formatted(Names.listed(estimated, 3)));
+            return "services placed as in the CIB status"
+                    + (estimated.isEmpty() ? "" : " (estimated for %s)".formatted(Names.listed(estimated, 3)));
         });
     }
 

@@ -23,10 +23,10 @@ public final class Counts {
 
     private static int checked(List<Parameter> parameters, String name, int value) {
         Parameter parameter = parameters.stream().filter(p -> p.name().equals(name)).findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("the template has no parameter '%s'; it has %s".formatted(name,
+                .orElseThrow(() -> new IllegalArgumentException("The template has no parameter '%s'. Use one of: %s.".formatted(name,
                         parameters.stream().map(Parameter::name).collect(Collectors.joining(", ")))));
         if (value < parameter.least() || value > parameter.most()) {
-            throw new IllegalArgumentException("%s is %d; a number from %d to %d is possible"
+            throw new IllegalArgumentException("%s is %d; expected a number from %d to %d."
                     .formatted(name, value, parameter.least(), parameter.most()));
         }
         return value;

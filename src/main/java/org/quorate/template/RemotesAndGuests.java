@@ -28,7 +28,7 @@ final class RemotesAndGuests implements Template {
 
     @Override
     public List<Parameter> parameters() {
-        return List.of(new Parameter("nodes", "cluster nodes, an odd number", 3, 3, 15), new Parameter("remotes", "remote nodes", 2, 0, 30),
+        return List.of(new Parameter("nodes", "cluster nodes (odd number)", 3, 3, 15), new Parameter("remotes", "remote nodes", 2, 0, 30),
                 new Parameter("guests", "guest nodes, each with a service", 4, 1, 60));
     }
 
@@ -36,7 +36,7 @@ final class RemotesAndGuests implements Template {
     public Design build(Counts counts) {
         int nodes = counts.get("nodes");
         if (nodes % 2 == 0) {
-            throw new IllegalArgumentException("nodes is %d; this shape has an odd number, so that no tie is possible".formatted(nodes));
+            throw new IllegalArgumentException("nodes is %d; expected an odd number. This template has no quorum device to break a tie.".formatted(nodes));
         }
         Draft draft = new Draft();
         Hall.Networks networks = Hall.Networks.in(draft);
@@ -74,29 +74,29 @@ final class RemotesAndGuests implements Template {
         }
         scenarios(draft, remotes);
         return draft.design("three-node", new Info("Three nodes with remote and guest nodes", "", "1",
-                "Services run in guest nodes, backups on remote nodes; the cluster nodes carry the guests.", Optional.empty(), Optional.empty()),
+                "Services run on guest nodes, and backups on remote nodes. The cluster nodes run the VMs of the guest nodes.", Optional.empty(), Optional.empty()),
                 new Intentions(Optional.of(nodes / 2), Optional.of(180), true, false), sbd, networks.rings());
     }
 
     private static void scenarios(Draft draft, List<String> remotes) {
         List<String> guest = List.of("vm-guest1", service(1));
         List<String> none = List.of();
-        draft.scenario("A cluster node dies", "It is fenced; its guests start on other nodes, and their services with them.", Draft.expect(true, guest, none, List.of("node1")),
+        draft.scenario("A cluster node fails", "The node is fenced. Its guest nodes and their services restart on other nodes.", Draft.expect(true, guest, none, List.of("node1")),
                 List.of(List.of("host:node1")));
-        draft.scenario("A node dies and comes back", "It votes again and may run guests; what moved stays, since moving back has a cost.", Draft.expect(true, guest, none, none),
+        draft.scenario("A node fails and rejoins", "The node votes again and can run guest nodes. Stickiness keeps the moved resources on their new nodes.", Draft.expect(true, guest, none, none),
                 List.of(List.of("host:node1"), List.of("return:host:node1")));
-        draft.scenario("A node is on standby when another dies", "Standby keeps the vote: quorum holds, but one node less is there for guests.",
+        draft.scenario("A node fails while another is in standby", "A node in standby keeps its vote, so the cluster keeps quorum. It cannot take over guest nodes.",
                 Draft.expect(true, guest, none, List.of("node1")), List.of(List.of("standby:node2"), List.of("host:node1")));
-        draft.scenario("A guest's machine crashes", "Nobody is fenced: starting the virtual machine again is what recovers a guest node.", Draft.expect(true, guest, none, none),
+        draft.scenario("A guest node's VM crashes", "No host is fenced. The cluster recovers a guest node by restarting its VM.", Draft.expect(true, guest, none, none),
                 List.of(List.of("crash:vm-guest1")));
-        draft.scenario("A power feed fails", "Each host has a second one: nothing happens, but the next failure finds no reserve.", Draft.expect(true, guest, none, none),
+        draft.scenario("A power feed fails", "Every host keeps running on its second power feed, but has no power redundancy left.", Draft.expect(true, guest, none, none),
                 List.of(List.of("feed-a")));
-        draft.scenario("A cluster switch fails, then the other", "One ring carries on alone. Without the second, every node is by itself and has no quorum.",
+        draft.scenario("A cluster switch fails, then the other", "Corosync continues on the second link. When that link also fails, every node is isolated and loses quorum.",
                 Draft.expect(false, none, guest, none), List.of(List.of("sw-1"), List.of("sw-2")));
         if (remotes.size() > 1) {
-            draft.scenario("A rack loses its power", "The management controllers are dark with their hosts: fencing goes down to the watchdog, and the backup has nowhere else to run.",
+            draft.scenario("A rack loses its power", "The BMCs lose power with their hosts, so fencing falls back to the watchdog. The backup service in that rack has no other eligible node.",
                     Draft.expect(true, guest, List.of("backup-2"), List.of("node2", "remote2")), List.of(List.of("pdu-b1", "pdu-b2")));
-            draft.scenario("A remote node dies", "It has no vote: quorum is as before. Like a cluster node it has to be fenced.",
+            draft.scenario("A remote node fails", "A remote node has no vote, so quorum is unchanged. It must be fenced like a cluster node.",
                     Draft.expect(true, guest, List.of("backup-1"), List.of("remote1")), List.of(List.of("host:remote1")));
         }
     }

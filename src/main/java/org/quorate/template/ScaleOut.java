@@ -23,13 +23,13 @@ final class ScaleOut implements Template {
 
     @Override
     public String summary() {
-        return "Sixteen cluster nodes in four racks, 64 guest nodes and 64 web servers and databases in them";
+        return "Sixteen cluster nodes in four racks, with 64 guest nodes that run 64 web servers and databases";
     }
 
     @Override
     public List<Parameter> parameters() {
-        return List.of(new Parameter("nodes", "cluster nodes, an even number", 16, 4, 32), new Parameter("racks", "racks", 4, 2, 8),
-                new Parameter("guests", "guest nodes, each with room for a service", 64, 2, 100));
+        return List.of(new Parameter("nodes", "cluster nodes (even number)", 16, 4, 32), new Parameter("racks", "racks", 4, 2, 8),
+                new Parameter("guests", "guest nodes, each with capacity for one service", 64, 2, 100));
     }
 
     @Override
@@ -37,7 +37,7 @@ final class ScaleOut implements Template {
         int nodes = counts.get("nodes");
         int racks = counts.get("racks");
         if (nodes % 2 != 0) {
-            throw new IllegalArgumentException("nodes is %d; this shape has an even number, and a quorum device for the tie".formatted(nodes));
+            throw new IllegalArgumentException("nodes is %d; expected an even number. This template uses a quorum device to break a tie.".formatted(nodes));
         }
         Draft draft = new Draft();
         Hall.Networks networks = Hall.Networks.in(draft);
@@ -64,8 +64,8 @@ final class ScaleOut implements Template {
         addConstraints(draft, guests, count);
         scenarios(draft, nodes, racks, count);
         return draft.design("scale-out", new Info("16 cluster nodes, 64 guest nodes, 64 services", "", "1", """
-                The deployment that Pacemaker's documentation names as tested: web servers run in any guest that is free, \
-                each database in the guest that has its data.""", Optional.empty(), Optional.empty()),
+                The deployment size that Pacemaker's documentation describes as tested. Web servers run on any free guest node. \
+                Each database runs on the guest node that has its data.""", Optional.empty(), Optional.empty()),
                 new Intentions(Optional.of(nodes / racks), Optional.of(300), true, false), sbd, networks.rings());
     }
 
@@ -73,20 +73,20 @@ final class ScaleOut implements Template {
         List<String> running = List.of("vm-" + guest(1), service(guests, guests));
         List<String> none = List.of();
         List<String> first = IntStream.range(0, nodes).filter(i -> i * racks / nodes == 0).mapToObj(i -> "node%02d".formatted(i + 1)).toList();
-        draft.scenario("A host dies", "Its guests start on other hosts, and their services in them.", Draft.expect(true, running, none, List.of("node01")), List.of(List.of("host:node01")));
-        draft.scenario("A rack loses its power", "Hosts, management controllers and PDUs are dark together: only the watchdogs are left to fence with, one node after the other.",
+        draft.scenario("A host fails", "The host's guest nodes and their services restart on other hosts.", Draft.expect(true, running, none, List.of("node01")), List.of(List.of("host:node01")));
+        draft.scenario("A rack loses its power", "Hosts, BMCs and PDUs lose power together. Only watchdog fencing still works, one node at a time.",
                 Draft.expect(true, running, none, first), List.of(List.of("pdu-a1", "pdu-a2")));
-        draft.scenario("A power feed fails", "Every host has a second one: nothing happens, but the next failure finds no reserve.", Draft.expect(true, running, none, none),
+        draft.scenario("A power feed fails", "Every host keeps running on its second power feed, but has no power redundancy left.", Draft.expect(true, running, none, none),
                 List.of(List.of("feed-a")));
-        draft.scenario("A host is on standby when another dies", "Guests move away before the service, and those of the dead host find what is left.",
+        draft.scenario("A host fails while another is in standby", "Guest nodes move off the standby host before maintenance. The guest nodes of the failed host must fit in the remaining capacity.",
                 Draft.expect(true, running, none, List.of("node02")), List.of(List.of("standby:node01"), List.of("host:node02")));
-        draft.scenario("A guest's machine crashes", "Nobody is fenced: starting the virtual machine again is what recovers a guest node.", Draft.expect(true, running, none, none),
+        draft.scenario("A guest node's VM crashes", "No host is fenced. The cluster recovers a guest node by restarting its VM.", Draft.expect(true, running, none, none),
                 List.of(List.of("crash:vm-" + guest(1))));
-        draft.scenario("The shared storage fails", "Every guest has its disk there: one part whose failure takes all services.", Draft.expect(true, none, running, none),
+        draft.scenario("The shared storage fails", "Every VM has its disk on the shared storage. This single failure stops all services.", Draft.expect(true, none, running, none),
                 List.of(List.of("san-1")));
-        draft.scenario("A management controller dies, then its host", "Only its fence device's monitor tells of the first failure, nothing moves. At the second, fencing goes on to level 2 and cuts the power.",
+        draft.scenario("A BMC fails, then its host", "Only the fence device's monitor detects the BMC failure, and no service moves. When the host fails, fencing level 2 powers it off through the PDUs.",
                 Draft.expect(true, running, none, List.of("node01")), List.of(List.of("host:node01/bmc"), List.of("host:node01")));
-        draft.scenario("A cluster switch fails, then the other", "The second ring carries on alone. Without it every node is by itself and has no quorum.",
+        draft.scenario("A cluster switch fails, then the other", "Corosync continues on the second link. When that link also fails, every node is isolated and loses quorum.",
                 Draft.expect(false, none, running, none), List.of(List.of("sw-1"), List.of("sw-2")));
     }
 

@@ -19,12 +19,12 @@ final class TwoNodes implements Template {
 
     @Override
     public String summary() {
-        return "Two cluster nodes with a quorum device in another place, one database with its address and file system";
+        return "Two cluster nodes, a quorum device at another site, and a database with a floating IP address and file system";
     }
 
     @Override
     public List<Parameter> parameters() {
-        return List.of(new Parameter("services", "groups of file system, address and database", 1, 1, 20));
+        return List.of(new Parameter("services", "groups of file system, IP address and database", 1, 1, 20));
     }
 
     @Override
@@ -50,29 +50,29 @@ final class TwoNodes implements Template {
         }
         hall.levels();
         scenarios(draft);
-        return draft.design("two-node", new Info("Two nodes and an arbiter", "", "1",
-                "Either node can fail, or the link between them: the quorum device says who goes on.", Optional.empty(), Optional.empty()),
+        return draft.design("two-node", new Info("Two nodes and a quorum device", "", "1",
+                "The cluster survives the failure of either node or of the link between them. The quorum device decides which node keeps quorum.", Optional.empty(), Optional.empty()),
                 new Intentions(Optional.of(1), Optional.of(120), false, false), sbd, networks.rings());
     }
 
     private static void scenarios(Draft draft) {
         List<String> shop = List.of("fs-db1", "ip-db1", "db1");
         List<String> none = List.of();
-        draft.scenario("A node dies", "The vote of the quorum device makes two of three; the dead node is fenced before the database starts elsewhere.",
+        draft.scenario("A node fails", "The remaining node and the quorum device have two of three votes. The failed node is fenced before the database starts on the other node.",
                 Draft.expect(true, shop, none, List.of("node2")), List.of(List.of("host:node2")));
-        draft.scenario("Both links between the nodes are cut", "Each node believes that the other is dead. The quorum device gives its vote to the lower node id, and the other is fenced.",
+        draft.scenario("Both links between the nodes are cut", "Each node assumes that the other has failed. The quorum device votes for the node with the lower node ID, which fences the other node.",
                 Draft.expect(true, shop, none, List.of("node2")), List.of(List.of("split:node1/node2")));
-        draft.scenario("A rack loses its power", "The management controller is dark, too: level 1 and 2 of fencing fail, and the watchdog has to be waited for.",
+        draft.scenario("A rack loses its power", "The BMC also loses power. Fencing levels 1 and 2 fail, so the cluster waits for the watchdog timeout.",
                 Draft.expect(true, shop, none, List.of("node2")), List.of(List.of("pdu-b1", "pdu-b2")));
-        draft.scenario("The quorum device dies, then a node", "Without the arbiter two votes of three are left, and all of them are needed: the next failure stops everything.",
+        draft.scenario("The quorum device fails, then a node", "Without the quorum device, two of three votes remain, and both are required. The next failure stops all services.",
                 Draft.expect(false, none, shop, none), List.of(List.of("qnetd-1"), List.of("host:node2")));
-        draft.scenario("A node is shut down for service, the other dies", "A planned shutdown leaves the cluster without a reserve, although nothing has failed yet.",
+        draft.scenario("A node is shut down for maintenance, then the other fails", "After a planned shutdown, the cluster has no redundancy, although nothing has failed yet.",
                 Draft.expect(false, none, shop, none), List.of(List.of("shutdown:node2"), List.of("host:node1")));
-        draft.scenario("A node dies and comes back", "It joins again as soon as it has started; what moved stays where it is.",
+        draft.scenario("A node fails and rejoins", "The node rejoins the cluster as soon as it has started. Resources that moved do not move back.",
                 Draft.expect(true, shop, none, none), List.of(List.of("host:node2"), List.of("return:host:node2")));
-        draft.scenario("A management controller dies, then its host", "Only its fence device's monitor tells of the first failure, nothing moves. At the second, fencing goes on to level 2 and cuts the power.",
+        draft.scenario("A BMC fails, then its host", "Only the fence device's monitor detects the BMC failure, and no service moves. When the host fails, fencing level 2 powers it off through the PDUs.",
                 Draft.expect(true, shop, none, List.of("node2")), List.of(List.of("host:node2/bmc"), List.of("host:node2")));
-        draft.scenario("A cluster switch fails, then the other", "The second ring carries on alone. Without it no node hears the other or the quorum device.",
+        draft.scenario("A cluster switch fails, then the other", "Corosync continues on the second link. When that link also fails, neither node can reach the other node or the quorum device.",
                 Draft.expect(false, none, shop, none), List.of(List.of("sw-1"), List.of("sw-2")));
     }
 }

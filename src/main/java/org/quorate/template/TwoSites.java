@@ -24,12 +24,12 @@ final class TwoSites implements Template {
 
     @Override
     public String summary() {
-        return "Two cluster nodes at each of two sites, the quorum device at a third";
+        return "Two cluster nodes at each of two sites, and a quorum device at a third site";
     }
 
     @Override
     public List<Parameter> parameters() {
-        return List.of(new Parameter("nodes", "cluster nodes at each site", 2, 1, 8), new Parameter("services", "web services, each with its address", 2, 1, 20));
+        return List.of(new Parameter("nodes", "cluster nodes at each site", 2, 1, 8), new Parameter("services", "web services, each with a floating IP address", 2, 1, 20));
     }
 
     @Override
@@ -69,19 +69,19 @@ final class TwoSites implements Template {
         List<String> south = IntStream.rangeClosed(each + 1, 2 * each).mapToObj(i -> "node" + i).toList();
         List<String> web = List.of("ip-web1", "web1");
         List<String> none = List.of();
-        draft.scenario("A site burns", "The other half has the quorum device's vote and goes on. Only watchdogs can fence what is beyond reach.",
+        draft.scenario("A site fails", "The other site keeps quorum with the quorum device's vote. Only watchdog fencing works for the unreachable nodes.",
                 Draft.expect(true, web, none, north), List.of(List.of("north")));
-        draft.scenario("The sites lose sight of each other", "Both halves live. The quorum device takes the side of the lowest node id; the other side stops by itself, and its watchdogs make sure of it.",
+        draft.scenario("The link between the sites fails", "Both sites are up. The quorum device votes for the partition with the lowest node ID. The other partition loses quorum, and its watchdogs reset its nodes.",
                 Draft.expect(true, web, none, south), List.of(List.of("north-south")));
-        draft.scenario("The third site is gone, then a site burns", "Without the quorum device half of the votes is not enough.", Draft.expect(false, none, web, none),
+        draft.scenario("The third site fails, then another site", "Without the quorum device, half of the nodes do not have enough votes for quorum.", Draft.expect(false, none, web, none),
                 List.of(List.of("east"), List.of("north")));
-        draft.scenario("The third site and another burn at once", "The order does not matter here: who holds the vote is decided anew at each change.", Draft.expect(false, none, web, none),
+        draft.scenario("The third site and another site fail together", "The order of the failures does not matter here. The quorum device assigns its vote again after each membership change.", Draft.expect(false, none, web, none),
                 List.of(List.of("east", "north")));
-        draft.scenario("A node is shut down for service, then a site burns", "Maintenance at the surviving site leaves it one vote short.",
+        draft.scenario("A node is shut down for maintenance, then the other site fails", "With one node shut down, the surviving site is one vote short of quorum.",
                 Draft.expect(false, none, web, none), List.of(List.of("shutdown:" + south.getFirst()), List.of("north")));
-        draft.scenario("The third site is gone, then the sites lose sight of each other", "Both halves live, and neither has more than half of the votes: everything stops.",
+        draft.scenario("The third site fails, then the link between the sites", "Both sites are up, but neither has more than half of the votes. All services stop.",
                 Draft.expect(false, none, web, none), List.of(List.of("east"), List.of("north-south")));
-        draft.scenario("A node dies and comes back", "One vote less for a while; its site and the quorum device make up for it.", Draft.expect(true, web, none, none),
+        draft.scenario("A node fails and rejoins", "The cluster has one vote less until the node rejoins. The other nodes and the quorum device keep quorum.", Draft.expect(true, web, none, none),
                 List.of(List.of("host:" + south.getFirst()), List.of("return:host:" + south.getFirst())));
     }
 
@@ -101,8 +101,8 @@ final class TwoSites implements Template {
                 Draft.set(Draft.values("interleave", "true")), false, Foreign.NONE));
         halls.forEach(Hall::levels);
         scenarios(draft, counts.get("nodes"));
-        return draft.design("stretched", new Info("A cluster over two sites", "", "1",
-                "Either site can fail: the quorum device at the third site tells the other to go on.", Optional.empty(), Optional.empty()),
+        return draft.design("stretched", new Info("A cluster across two sites", "", "1",
+                "The cluster survives the failure of either site. The quorum device at the third site gives its vote to the surviving site.", Optional.empty(), Optional.empty()),
                 new Intentions(Optional.of(1), Optional.of(180), false, true), sbd, networks.rings());
     }
 }

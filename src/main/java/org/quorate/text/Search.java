@@ -46,7 +46,7 @@ public final class Search {
         if (whole.contains(wanted)) {
             return Fit.PHRASE;
         }
-        return words.stream().allMatch(whole::contains) ? Fit.WORDS : Fit.NONE;
+        return words.stream().allMatch(word -> whole.contains(word) || called.contains(word)) ? Fit.WORDS : Fit.NONE;
     }
 
     private static String lower(String text) {

@@ -44,4 +44,4 @@ def show_short_timeouts(new_file):
             given = values.get(action + " timeout", "not set" if action in ("start", "stop") else "")
             given = given.replace("not set", default)
             if is_shorter(given, advised):
-                print(f"  ! {id_of(name)}: {action} {given}, the agent installed here asks for {advised}")
+                print(f"  ! {id_of(name)}: {action} {given}, the installed agent recommends {advised}")

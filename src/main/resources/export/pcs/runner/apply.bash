@@ -3,7 +3,7 @@
 # Matches the objects that only an interrupted run leaves in a configuration.
 readonly UNFINISHED='id="(joining|[^"]*-stopped-for-removal)"'
 
-# Saves the configuration before its first change, and logs the way back in case the script is killed.
+# Saves the configuration before its first change, and logs the rollback command in case the script is killed.
 keep_former() {
     if [[ -e $RUN_DIR/former.xml || -n $OFFLINE && ! -e $OFFLINE ]]; then return; fi
     cp before.xml "$RUN_DIR/former.xml"
@@ -18,24 +18,24 @@ show_way_back() {
     if [[ ! -e $file ]]; then return; fi
     if grep -qE "$UNFINISHED" "$file"; then file=$(grep -LE "$UNFINISHED" "${saved[@]}" | tail -n 1) || true; fi
     file=${file:-$RUN_DIR/former.xml}
-    say "The way back, which shows its plan first: bash ${SELF@Q}${OFFLINE:+ --offline ${OFFLINE@Q}} --back ${file@Q}"
+    say "To roll back (shows a plan first): bash ${SELF@Q}${OFFLINE:+ --offline ${OFFLINE@Q}} --back ${file@Q}"
     if ((${#JOINING[@]})); then
-        say 'Nodes that have joined keep their key: after the way back, they come again with --keys-in-place.'
+        say 'Nodes that have joined keep their key. After a rollback, add them again with --keys-in-place.'
     fi
-    say "Folders $prefix-DATE-XXXX with the cluster's passwords in them: ${#saved[@]}. \
-Delete those to which you will not go back."
+    say "Backup folders $prefix-DATE-XXXX, which contain the cluster's passwords: ${#saved[@]}. \
+Delete those that you no longer need for a rollback."
 }
 
 # Stops the resources that the plan removes, in the present configuration and therefore with their present timeouts.
 stop_leaving() {
     must helper leaving before.xml new.xml leaving.xml
-    CHANGED="Stopped during the removal of: $LEAVING. That may be disabled now, and what depends on it down; \
-run this again to finish, with a new plan and code."
+    CHANGED="Stopped during the removal of: $LEAVING. These may be disabled, and their dependents stopped. \
+Run the script again to finish, with a new plan and code."
     capture crm_diff --no-version -o before.xml -n leaving.xml ||
         live_pcs cluster cib-push leaving.xml diff-against=before.xml
-    wait_until_stable "what is removed has stopped: $LEAVING"
+    wait_until_stable "the resources to be removed have stopped: $LEAVING"
     capture helper inactive state.xml "$LEAVING" ||
-        stop "Not removed, since it has not stopped: $(<output). 'crm_mon -1rf' shows why."
+        stop "Not removed, because still running: $(<output). 'crm_mon -1rf' shows why."
     reread leaving.xml
     cp leaving.xml before.xml
 }
@@ -46,8 +46,8 @@ push() {
     if [[ -n $LEAVING ]]; then stop_leaving; fi
     # Earlier steps take time, during which a new node may have gone down.
     if [[ -n $CHANGED && -z $OFFLINE ]]; then require_connections new.xml; fi
-    CHANGED="Stopped while the configuration was put in place: \
-all of it is there, or nothing${LEAVING:+ but the stop of $LEAVING and what depends on it}. --plan tells."
+    CHANGED="Stopped while the configuration was being applied: \
+it is applied completely or not at all${LEAVING:+ (apart from stopping $LEAVING and dependents)}. Check with --plan."
     if [[ -z $OFFLINE ]]; then
         live_pcs cluster cib-push new.xml diff-against=before.xml
     else
@@ -55,23 +55,23 @@ all of it is there, or nothing${LEAVING:+ but the stop of $LEAVING and what depe
         mv "$OFFLINE.new" "$OFFLINE"
         say "The configuration is in $OFFLINE."
     fi
-    CHANGED="Stopped after the new configuration was put in place. \
-'${0##*/} --phase verify' waits, and says what runs."
+    CHANGED="Stopped after the new configuration was applied. \
+To wait for the cluster and check its status, run '${0##*/} --phase verify'."
 }
 
 wait_until_stable() {
     local timeout=${SETTLE_TIMEOUT:-600}
     say "Waiting until $1"
     crm_resource --wait --timeout="${timeout}s" ||
-        stop "The cluster has not settled (it is given $timeout s); 'crm_mon -1rf' shows why."
+        stop "The cluster is not stable after $timeout s; 'crm_mon -1rf' shows why."
     crm_mon -1r --output-as=xml >state.xml
 }
 
 verify_cluster() {
-    wait_until_stable 'the cluster has settled.'
+    wait_until_stable 'the cluster is stable.'
     must cibadmin --query
     if grep -qE "$UNFINISHED" output; then
-        stop 'An earlier run has not come to its end: --plan shows what is left.'
+        stop 'An earlier run did not finish. Use --plan to see the remaining changes.'
     fi
     show helper running state.xml state-before.xml
 }

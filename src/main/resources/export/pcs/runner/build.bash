@@ -46,19 +46,19 @@ read_present() {
         cibadmin --empty >before.xml
     elif ! capture pcs cluster cib before.xml; then
         if can_form && [[ ! -e /var/lib/pacemaker/cib/cib.xml ]]; then
-            stop "The cluster has never run here. \
-If its forming was interrupted, begin again with: pcs cluster destroy --all"
+            stop "The cluster has never run on this node. \
+If the setup was interrupted, start again with: pcs cluster destroy --all"
         fi
-        stop "The cluster does not run here. \
-Run this on a node that is online; if there is none, 'pcs cluster start --all' starts all."
+        stop "The cluster is not running on this node. \
+Run the script on an online node, or start the cluster with 'pcs cluster start --all'."
     elif ! grep -q ' join="member"' before.xml; then
-        stop "The cluster is still starting. Run this again when 'pcs status' shows its nodes as online."
+        stop "The cluster is still starting. Run the script again when 'pcs status' shows its nodes as online."
     fi
 }
 
 # read_cib_file SOURCE COPY
 read_cib_file() {
-    CIB_file=$1 cibadmin --query >"$2" 2>/dev/null || stop "$1 is no configuration that this Pacemaker can read."
+    CIB_file=$1 cibadmin --query >"$2" 2>/dev/null || stop "$1 is not a CIB that this Pacemaker can read."
 }
 
 build_from_design() {
@@ -83,7 +83,7 @@ complete_copy() {
     must helper finish before.xml new.xml "$SALT"
     mv output notes
     if is_live && grep -Eq 'name="(stonith|fencing)-watchdog-timeout" value="[^0]' new.xml && ! sbd_runs; then
-        stop "The cluster would wait for watchdogs (stonith-watchdog-timeout), and has found no SBD that runs: \
+        stop "The configuration sets stonith-watchdog-timeout, but SBD is not running: \
 Pacemaker would stop on every node. Enable SBD first: pcs stonith sbd enable"
     fi
     if [[ -z $BACK ]]; then must helper verify new.xml; fi

@@ -109,7 +109,7 @@ def keep_values(new_owner, old_owner, owner_name, written):
                 new_set = ET.SubElement(new_owner, old_set.tag, old_set.attrib)
             new_set.append(pair)
             if is_switch:
-                print(f"  = {owner_name}: {name}={value} was switched by hand and stays")
+                print(f"  = {owner_name}: {name}={value} was set manually and is kept")
             if old_owner.get("class") == "stonith" and (name, value.lower()) == ("target-role", "stopped"):
                 print(f"  ! {owner_name} fences nothing until it is enabled: pcs stonith enable {owner_name}")
 
@@ -131,4 +131,4 @@ def keep_moves_and_bans(new, old):
         name = constraint.get("id")
         if name.startswith("cli-") and name not in ids and constraint.get("rsc") in ids:
             new.find("constraints").append(constraint)
-            print(f"  = constraint {name}, made by 'pcs resource move' or 'ban', stays")
+            print(f"  = constraint {name}, created by 'pcs resource move' or 'ban', is kept")

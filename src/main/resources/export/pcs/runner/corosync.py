@@ -5,7 +5,7 @@ import re
 from masking import printable
 
 LIVE, STOP = "live", "stop"
-MANUAL = "by hand: "
+MANUAL = "manual: "
 IGNORED = re.compile(r"logging|totem (cluster_uuid|version)$|quorum provider$|node .* (name|nodeid)$")
 # Options that pcs derives itself: the value that their absence means, and the commands that rewrite them
 DERIVED = {
@@ -119,7 +119,7 @@ def derived_changes(changes, present, written, wanted):
             continue
         note = present.get(key, "not set")
         if is_rewritten and written.get(key) != present.get(key):
-            note += "; pcs makes it %s on the way" % (written.get(key, absent) or "not set")
+            note += "; the commands above change it to %s" % (written.get(key, absent) or "not set")
         yield Change(STOP, f"{MANUAL}{key}={wanted.get(key, absent)}", note)
 
 
@@ -145,7 +145,7 @@ def show_differences(present_file, written_file, add_device_command, *manual_ass
             add_option_change(changes, when, command, f"{name}={wanted.get(key, '')}", present.get(key, "not set"))
     changes += list(derived_changes(changes, present, written, wanted))
     if changes:
-        print("corosync.conf differs. This script does not change it; after this run:")
+        print("corosync.conf differs. This script does not change it. Afterwards, run:")
         for change in sorted(changes, key=lambda change: change.when):
             print("  %s   %-70s (now %s)" % tuple(map(printable, change)))
         print(

@@ -14,20 +14,20 @@ check_hosts() {
                 MISSING+=("pcsd of ${HOSTS[index]} does not answer at ${ADDRESSES[index]}, port 2224.")
         done
         if [[ -n $QNETD_HOST ]] && ! port_answers "$QNETD_HOST" 5403; then
-            MISSING+=("The quorum device at $QNETD_HOST does not answer, port 5403: \
+            MISSING+=("The quorum device at $QNETD_HOST does not answer on port 5403: \
 run 'pcs qdevice setup model net --enable --start' there.")
         fi
     elif phase setup; then
         present=$(sed -n 's/^[[:space:]]*cluster_name:[[:space:]]*//p' "$COROSYNC_CONF")
         [[ $present == "$CLUSTER" ]] ||
-            MISSING+=("This host belongs to the cluster ${present@Q} already ($COROSYNC_CONF).")
+            MISSING+=("This host already belongs to the cluster ${present@Q} ($COROSYNC_CONF).")
     fi
 }
 
 show_forming() {
-    say 'These hosts are no cluster yet. It would be formed so:'
+    say 'These hosts are not a cluster yet. These commands would create it:'
     say "$(declare -f ${NEEDS_AUTH:+auth} form | sed -n 's/;$//; /^ /p')"
-    say "pcs first clears what is left of a cluster on them, and calls that 'Destroying cluster'."
+    say "pcs first removes any old cluster files from the hosts, and prints 'Destroying cluster'."
     if [[ -e $COROSYNC_CONF ]]; then
         say "  ! Replacing Debian's default corosync.conf needs --force. pcs checks the options without it first."
     fi
@@ -54,7 +54,7 @@ check_forced_setup() {
     must write_designed_conf
     for host in "${HOSTS[@]}"; do
         if capture pcs cluster corosync "$host" && ! is_fresh output; then
-            stop "$host belongs to a cluster already."
+            stop "$host already belongs to a cluster."
         fi
     done
 }
@@ -62,7 +62,7 @@ check_forced_setup() {
 # shellcheck disable=SC2034,SC2317  # on_exit reads CHANGED, and form calls the inner function
 form_cluster() {
     local force=()
-    CHANGED='Stopped while pcs was given access to the hosts. Nothing else has been changed.'
+    CHANGED='Stopped while pcs was authenticating to the hosts. Nothing else has been changed.'
     # The output is only the password prompt of pcs.
     if [[ -n $NEEDS_AUTH ]]; then auth < <(printf '%s\n' "$HACLUSTER_PASSWORD") >/dev/null; fi
     if [[ -z $FRESH ]] || ! phase setup; then return; fi
@@ -76,13 +76,13 @@ form_cluster() {
             *) live_pcs "$@" ;;
         esac
     }
-    FORMING=yes CHANGED='Stopped while the cluster was being formed.'
+    FORMING=yes CHANGED='Stopped while the cluster was being created.'
     form
     unset -f pcs
-    FORMING='' FRESH='' CHANGED='Stopped. The cluster is formed; run this again to go on.'
+    FORMING='' FRESH='' CHANGED='Stopped. The cluster is created; run the script again to continue.'
     if phase keys && [[ -n $KEYS_IN_PLACE ]]; then
-        stop "Put /etc/pacemaker/authkey of this node on its remote nodes and into the images of its guests \
-(0400 hacluster:haclient), enable pacemaker_remote there, and run this again."
+        stop "Copy this node's /etc/pacemaker/authkey to the remote nodes and into the guest images \
+(0400 hacluster:haclient), enable pacemaker_remote there, and run the script again."
     fi
     if phase configure keys; then
         read_present
@@ -92,11 +92,11 @@ form_cluster() {
 
 explain_interrupted_forming() {
     if is_fresh "$COROSYNC_CONF"; then
-        say 'These hosts are no cluster yet. Run this again.'
+        say 'These hosts are not a cluster yet. Run the script again.'
     elif [[ -z $KEYS_IN_PLACE ]] && pgrep -x corosync >/dev/null; then
-        say "Only its start was cut short: 'pcs cluster start --all --wait=180', then run this again."
+        say "The cluster did not finish starting. Run 'pcs cluster start --all --wait=180', then this script again."
     else
-        say 'Begin again with: pcs cluster destroy --all'
+        say 'Start again with: pcs cluster destroy --all'
     fi
 }
 

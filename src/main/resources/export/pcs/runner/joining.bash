@@ -73,7 +73,7 @@ join_nodes() {
     must helper joining before.xml new.xml joining.xml "${JOINING[@]}"
     require_connections joining.xml
     keep_former
-    CHANGED='Stopped while nodes joined. Those that have joined are kept empty; run this again to go on.'
+    CHANGED='Stopped while nodes were joining. Joined nodes run no resources yet; run the script again to continue.'
     live_pcs cluster cib-push joining.xml diff-against=before.xml
     for name in "${JOINING[@]}"; do
         read_joining_node "$name"
@@ -82,7 +82,7 @@ join_nodes() {
             pcs host auth -u hacluster "$name" addr="$NODE_ADDRESS" < <(printf '%s\n' "$HACLUSTER_PASSWORD") >/dev/null
         fi
         live_pcs "${JOIN_COMMAND[@]}"
-        say "$name has joined and is kept empty."
+        say "$name has joined. It runs no resources until the final push."
     done
     reread joining.xml "${JOINING[@]}"
     complete_copy

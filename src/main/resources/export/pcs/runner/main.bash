@@ -1,6 +1,6 @@
 ## The course of a run
 
-# Says what has changed if the run stops early. Keeps the folder of the run only if that is needed for the way back.
+# Says what has changed if the run stops early. Keeps the folder of the run only if that is needed for a rollback.
 on_exit() {
     local status=$?
     trap '' INT TERM HUP PIPE
@@ -58,7 +58,7 @@ show_whole_plan() {
     fi
     show_plan
     if [[ -s corosync-differences ]]; then say "$(<corosync-differences)"; fi
-    if ((${#JOINING[@]})); then say "Joining: ${JOINING[*]} (pcsd brings the key)"; fi
+    if ((${#JOINING[@]})); then say "Joining: ${JOINING[*]} (pcsd distributes the key)"; fi
 }
 
 # shellcheck disable=SC2034  # other parts of the runner read the state of the run
@@ -78,12 +78,12 @@ main() {
         if [[ $MODE == --check ]]; then check_new_nodes; else show_whole_plan; fi
     fi
     case $MODE in
-        --check) say 'Nothing stands in the way. --plan shows what would change.' ;;
+        --check) say 'All checks passed. --plan shows what would change.' ;;
         --plan) if [[ $IMPACT != "$NO_CHANGE" || -n $FRESH || -s corosync-differences ]]; then return 3; fi ;;
         *)
             if ((IMPACT != NO_CHANGE)) || ! phase configure keys; then apply; fi
             if [[ -s corosync-differences ]]; then
-                say 'Not all of the design is in place: corosync.conf differs, as shown with the plan.'
+                say 'The design is not fully applied: corosync.conf differs, as shown with the plan.'
             fi
             ;;
     esac

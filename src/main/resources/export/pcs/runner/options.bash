@@ -9,7 +9,7 @@ Builds the configuration on a copy, shows what would change, asks for approval, 
   --yes            apply a first build, or a plan that only adds and interrupts no service, without asking.
                    This is the default without a terminal
   --replace        apply any plan without asking, even one that removes objects
-  --back FILE      restore this former configuration instead of applying the design
+  --back FILE      restore this saved configuration instead of applying the design
   --offline FILE   work on a file instead of a cluster; a missing file is created
   --keys-in-place  remote and guest nodes already have Pacemaker's key and run pacemaker_remote
   --phase NAME     run only this phase: ${PHASES[*]}; may be repeated
@@ -60,7 +60,7 @@ read_arguments() {
                 ;;
             --keys-in-place) KEYS_IN_PLACE=yes ;;
             --phase)
-                phase "$2" || wrong_usage "There is no phase $2 in this script, only: ${PHASES[*]}"
+                phase "$2" || wrong_usage "This script has no phase $2. Use one of: ${PHASES[*]}"
                 CHOSEN_PHASES+=" $2"
                 shift
                 ;;
@@ -73,7 +73,7 @@ read_arguments() {
         shift
     done
     if [[ -n $OFFLINE$BACK ]]; then
-        [[ -z ${CHOSEN_PHASES// configure/} ]] || wrong_usage '--offline and --back have only the phase configure.'
+        [[ -z ${CHOSEN_PHASES// configure/} ]] || wrong_usage '--offline and --back support only the configure phase.'
         PHASES=(configure)
     elif [[ -n $CHOSEN_PHASES ]]; then
         read -ra PHASES <<<"$CHOSEN_PHASES"

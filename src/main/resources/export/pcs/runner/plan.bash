@@ -20,7 +20,7 @@ note_cluster_status() {
     helper stopped state-before.xml >>notes
     if [[ $(systemctl is-enabled pacemaker 2>/dev/null) == disabled ]]; then
         echo "  ! the cluster does not start at boot on this node;" \
-            "'pcs cluster enable --all' would change that" >>notes
+            "to change that, run 'pcs cluster enable --all'" >>notes
     fi
 }
 
@@ -29,8 +29,8 @@ find_leaving() {
     must helper removed before.xml new.xml
     LEAVING=$(<output)
     capture helper inactive state-before.xml "$LEAVING" unmanaged ||
-        stop "Running and not managed, so the cluster cannot stop what this plan removes: $(<output). \
-Manage it again or end the maintenance."
+        stop "The cluster cannot stop these resources for removal, because they are unmanaged: $(<output). \
+Manage them again, or end maintenance mode."
 }
 
 # Shows the plan, and sets IMPACT and PLAN_CODE.
@@ -60,7 +60,7 @@ show_plan() {
 
 plan_footer() {
     if [[ -z $BACK ]] && grep -q '^      [~-]' changes; then
-        echo "Old values are the cluster's, also those set by hand. To keep one, write it into the design."
+        echo "Old values come from the cluster and may have been set manually. To keep one, add it to the design."
     fi
     if [[ -z $BACK ]] && ((${#FORCED[@]})); then printf '  ! %s\n' "${FORCED[@]}"; fi
     helper advice new.xml
@@ -69,19 +69,19 @@ plan_footer() {
 
 # Stops unless an option or the administrator at the terminal approves the plan.
 require_approval() {
-    local word=yes verb=changes hint="--yes=$PLAN_CODE goes on with this plan."
+    local word=yes verb=changes hint="use --yes=$PLAN_CODE to apply this plan."
     if ((IMPACT == REMOVES)); then word=remove verb=removes; fi
     case $APPROVAL in
         "$PLAN_CODE" | all) ;;
-        additions) ((IMPACT == ONLY_ADDS)) || stop "This $verb what exists: $hint" ;;
-        ?*) stop "This is not the plan $APPROVAL any more." ;;
+        additions) ((IMPACT == ONLY_ADDS)) || stop "This plan $verb existing objects: $hint" ;;
+        ?*) stop "The plan has changed and no longer has the code $APPROVAL." ;;
         *)
             if [[ -t 0 ]]; then
                 ask_for "$word"
             elif ((IMPACT == ONLY_ADDS)); then
                 say 'Continuing without a terminal: this plan is a first build or only adds.'
             else
-                stop "There is no terminal to ask: $hint"
+                stop "There is no terminal to ask for approval: $hint"
             fi
             ;;
     esac
@@ -89,7 +89,7 @@ require_approval() {
 
 ask_for() {
     local answer='' typed=''
-    printf 'Apply this plan? Only "%s" goes on: ' "$1" >&2
+    printf 'Apply this plan? Type "%s" to continue: ' "$1" >&2
     # bash notices a Ctrl-C that comes just before read only when read returns, so read has a timeout.
     until read -rt 2 typed || (($? <= 128)); do answer+=$typed; done
     [[ $answer$typed == "$1" ]] || stop 'Not changed.'
@@ -109,7 +109,7 @@ require_same_plan() {
     complete_copy
     predict_effects
     if interruptions | grep -vxFf approved >output; then
-        stop "Since the plan was made, Pacemaker would also do this: $(paste -sd, output). \
-Run this again to see the whole plan."
+        stop "The cluster has changed since the plan. Pacemaker would now also do this: $(paste -sd, output). \
+Run the script again to see the whole plan."
     fi
 }

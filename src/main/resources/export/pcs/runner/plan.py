@@ -89,12 +89,12 @@ class Plan:
     def show_unfinished_run(self):
         if self.old.pop("constraint " + cib.JOINING_CONSTRAINT, None):
             self.kinds["+"]["pending join"] += 1
-            print("  + services on nodes that have joined and were kept empty")
+            print("  + allow resources on the nodes that have joined")
         for name in self.new:
             if id_of(name) + cib.REMOVAL_SUFFIX in self.old_ids:
                 self.kinds["~"][self.kind_of(name)] += 1
                 self.changes_existing = True
-                print(f"  ~ {name} is rid of the stop that an interrupted run has left")
+                print(f"  ~ {name} is enabled again (an interrupted run disabled it)")
 
     def kind_of(self, name):
         values = self.new.get(name, self.old.get(name))
@@ -129,10 +129,10 @@ class Plan:
         for change in changes:
             print(f"      {change.sign if sign == '~' else ' '} {change.label}: {change.text}")
         if sign == "~" and is_monitored(self.old, name) and not is_monitored(self.new, name):
-            print("      ! it is no longer monitored: nobody will notice when it fails")
+            print("      ! it is no longer monitored: Pacemaker will not detect its failure")
         if any(change.text.endswith("(new secret)") for change in changes):
             risk = ": with a wrong one, fencing fails" if self.kind_of(name) == "fence device" else ""
-            print("      ! this script does not try the secret" + risk)
+            print("      ! this script does not test the secret" + risk)
 
     def show_constraint(self, name, sign):
         sides = (("-", self.old, self.old_constraints), ("+", self.new, self.new_constraints))
@@ -158,7 +158,7 @@ class Plan:
         if sum(totals.values()) > 1:
             for sign in filter(totals.get, VERBS):
                 print(f"To {VERBS[sign]}: " + ", ".join(counted(*entry) for entry in self.kinds[sign].items()))
-        losses = " Values are lost at: %s." % ", ".join(self.losing_values) if self.losing_values else ""
+        losses = " Values are removed from: %s." % ", ".join(self.losing_values) if self.losing_values else ""
         print(", ".join(f"{total} to {VERBS[sign]}" for sign, total in totals.items()) + "." + losses)
 
 
@@ -187,6 +187,6 @@ def require_unchanged(expected_file, present_file, *joined_nodes):
     if not changed:
         return None
     return (
-        f"Changed by somebody else in the meantime: {', '.join(changed)}. "
-        "Run this again to see what would change now."
+        f"Changed outside this script since the plan: {', '.join(changed)}. "
+        "Run the script again to see the new plan."
     )

@@ -37,7 +37,7 @@ read_secret() {
     if [[ -n $value ]]; then
         export "$1=$value"
     elif [[ $MODE == --plan ]]; then
-        say "  ! $1 is not given, so it was not compared."
+        say "  ! $1 is not set, so it was not compared."
     elif [[ $MODE != --check || ! -t 0 ]]; then
         MISSING+=("$1 is not set, and there is no terminal to ask.")
     fi
@@ -45,7 +45,7 @@ read_secret() {
 
 stop_if_missing() {
     if ((${#MISSING[@]})); then
-        stop "$(printf '%s\n' 'Nothing has been done, because:' "${MISSING[@]/#/  - }")"
+        stop "$(printf '%s\n' 'Nothing has been changed, because:' "${MISSING[@]/#/  - }")"
     fi
 }
 
@@ -64,10 +64,10 @@ check_tools() {
 check_preconditions() {
     local name
     check_tools
-    [[ -n $OFFLINE || $EUID == 0 ]] || MISSING+=('Only root may do this.')
+    [[ -n $OFFLINE || $EUID == 0 ]] || MISSING+=('This script must run as root.')
     if [[ -z $OFFLINE ]] && is_fresh "$COROSYNC_CONF"; then FRESH=yes; fi
     if [[ -n $FRESH && ${PHASES[*]} != auth ]] && ! phase setup; then
-        MISSING+=("These hosts are no cluster yet, and only the phase setup makes them one. \
+        MISSING+=("These hosts are not a cluster yet. The setup phase must create it first. \
 If this script lacks that phase, its header says why.")
     fi
     check_hosts

@@ -21,7 +21,7 @@ def transition(root, *options):
     command = ["crm_simulate", "-R", "--xml-pipe", *options]
     result = subprocess.run(command, input=ET.tostring(root), stdout=subprocess.PIPE, stderr=subprocess.PIPE)
     if result.returncode:
-        sys.exit(result.stderr.decode("utf-8", "replace")[-400:] + "crm_simulate cannot say what Pacemaker would do.")
+        sys.exit(result.stderr.decode("utf-8", "replace")[-400:] + "crm_simulate cannot predict Pacemaker's actions.")
     summary = result.stdout.decode("utf-8", "replace").partition("Transition Summary:")[2].partition("\n\n")[0]
     return re.findall(r"(?m)^ +\* (.*?)(?: *due to node availability)?$", summary)
 

@@ -29,7 +29,7 @@ def outages(state_file):
         if resource.get("target_role") == "Stopped" or resource.get("managed") != "true"
     }
     stopped = {resource.get("id") for resource in resources} - running
-    found = {f"resource {name} does not run": name in disabled for name in stopped}
+    found = {f"resource {name} is not running": name in disabled for name in stopped}
     for node in state.findall("nodes/node"):
         is_clean = node.get("unclean") != "true"
         if node.get("online") == "true" and is_clean:
@@ -47,7 +47,7 @@ def outages(state_file):
 def show_stopped(state_file):
     for outage, is_intended in sorted(outages(state_file).items()):
         if outage.startswith("node"):
-            print(f"  = {outage}, and is left as it is")
+            print(f"  = {outage}, and is left unchanged")
         elif not is_intended:
             print(f"  ! {outage} now")
 
@@ -74,15 +74,15 @@ def require_running(state_file, earlier_file):
     state = ET.parse(state_file)
     earlier = set(outages(earlier_file)) if os.path.exists(earlier_file) else set()
     for failure in state.iter("failure"):
-        earlier.discard("resource %s does not run" % failure.get("op_key", "").rsplit("_", 2)[0])
+        earlier.discard("resource %s is not running" % failure.get("op_key", "").rsplit("_", 2)[0])
     lines = {describe_outage(outage, is_intended, earlier) for outage, is_intended in outages(state_file).items()}
     for resource in state.findall("resources//resource[@failed='true']"):
         lines.add(f"  ! resource {resource.get('id')} has failed")
     for event in new_events(state_file, earlier_file, "fence_event", "target", "action", "status", "completed"):
-        lines.add("  ! node %s has been fenced meanwhile (%s, %s)" % event[:3])
+        lines.add("  ! node %s was fenced during this run (%s, %s)" % event[:3])
     # A failure from which Pacemaker has recovered is shown, and does not fail the run.
     failures = new_events(state_file, earlier_file, "failure", "op_key", "node", "exitstatus", "last-rc-change")
-    report = sorted(lines | {"  ! %s has failed on %s meanwhile: %s" % event[:3] for event in failures})
+    report = sorted(lines | {"  ! %s failed on %s during this run: %s" % event[:3] for event in failures})
     if any(line.startswith("  !") for line in lines):
         return "\n".join(report + ["'crm_mon -1rf' shows failures, and 'crm_simulate -Ls' where resources may run."])
     print(*report, "Everything else runs." if lines else "Everything runs.", sep="\n")

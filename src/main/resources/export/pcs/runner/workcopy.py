@@ -17,9 +17,9 @@ def require_cluster_nodes(old_file, names):
     if present and missing:
         sys.exit(
             f"Not among the nodes of the cluster: {', '.join(missing)}. "
-            "The script of 'quorate diff OLD NEW --format pcs' lets nodes join with their fencing in place;\n"
-            "after 'pcs cluster node add' alone they take services, "
-            "and cannot be fenced until this script has run again."
+            "The script of 'quorate diff OLD NEW --format pcs' adds nodes together with their fencing;\n"
+            "with only 'pcs cluster node add', they can run resources "
+            "but cannot be fenced until this script has run again."
         )
 
 

@@ -19,13 +19,14 @@ class AgentNamesTest {
     private static final Path SOURCES = Path.of("src/main/java/org/quorate");
 
     /// Code that creates a resource must choose its agent, as templates do.
-    private static final Set<String> CREATORS = Set.of("compose/NewConfiguration", "compose/NewFenceDevice", "compose/NewService",
-            "compose/NewVirtualMachine", "compose/Plan", "compose/PlannedCluster", "designfile/HostFencing", "model/FenceDevices",
-            "simulate/prevention/FenceByWatchdog", "simulate/schedule/BundleReading", "app/inspector/form/RuleForms");
+    private static final Set<String> CREATORS =
+            Set.of("compose/NewConfiguration", "compose/fencing/FencingMethod", "compose/NewFenceDevice", "compose/NewService",
+                    "compose/NewVirtualMachine", "compose/Plan", "compose/PlannedCluster", "designfile/HostFencing", "model/FenceDevices",
+                    "simulate/prevention/FenceByWatchdog", "simulate/schedule/BundleReading", "app/inspector/form/RuleForms");
 
     /// Checks and commands that each apply to a single agent.
     private static final Set<String> SINGLE_AGENT = Set.of("analysis/AgentDemand", "analysis/RequiredResources", "report/ServiceFailure",
-            "report/FailureInjection", "rules/fencing/devices/Fen59DevicesAnswer", "rules/resources/Res39LocksOutliveFailover",
+            "rules/fencing/devices/Fen59DevicesAnswer", "rules/resources/Res39LocksOutliveFailover",
             "rules/resources/Res62SapRecovers", "importing/crmsh/ResourceWords");
 
     /// Agent names that are also ordinary words, daemons, node types or container engines.

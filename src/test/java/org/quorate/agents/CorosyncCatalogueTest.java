@@ -28,9 +28,9 @@ class CorosyncCatalogueTest {
     void saysWhatAnOptionMeans() {
         assertThat(CorosyncCatalogue.find("totem", "transport").orElseThrow()).satisfies(option -> {
             assertThat(option.values()).containsExactly("knet", "udp", "udpu");
-            assertThat(option.help()).contains("Takes: knet, udp, udpu. Default: knet.");
+            assertThat(option.help()).contains("Values: knet, udp, udpu. Default: knet.");
         });
-        assertThat(CorosyncCatalogue.find("totem", "link_mode").orElseThrow().help()).endsWith("Only in corosync 3.");
+        assertThat(CorosyncCatalogue.find("totem", "link_mode").orElseThrow().help()).endsWith("Only in Corosync 3.");
     }
 
     @Test

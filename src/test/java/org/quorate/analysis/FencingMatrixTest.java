@@ -16,14 +16,14 @@ class FencingMatrixTest {
 
     @Test
     void withoutPhysicalFactsTheMatrixSaysWhatIsMissing() {
-        assertThat(verdict(Designs.cluster().nodes(2).fenceEach(), "node1").text()).isEqualTo("not known: what node1 runs on");
+        assertThat(verdict(Designs.cluster().nodes(2).fenceEach(), "node1").text()).isEqualTo("unknown: the host of node1");
     }
 
     @Test
     void aControllerThatSharesItsHostsOnlyFeedWorksOnlyWithThatFeed() {
         Designs design = room().supplies("host1", "pdu-a");
         assertThat(verdict(design,
-                "node1").text()).isEqualTo("only if: feed-a has power: it alone feeds host1 and its management controller");
+                "node1").text()).isEqualTo("only if: feed-a has power (the only source for host1 and its BMC)");
     }
 
     @Test
@@ -44,7 +44,7 @@ class FencingMatrixTest {
                 .fence("pb", "fence_apc_snmp", "node1").param("pb", "ip", "10.8.1.2").level("node1", 1, "pa").level("node1", 2, "pa", "pb");
         FencingMatrix.ByDevice row = (FencingMatrix.ByDevice) design.facts().fencingMatrix().row("node1").orElseThrow();
         assertThat(row.ways().getFirst().verdict().text())
-                .isEqualTo("cannot: host1 keeps running on pdu-b after pa reported success");
+                .isEqualTo("cannot fence: host1 keeps running on pdu-b after pa reported success");
         assertThat(row.ways().getLast().verdict().isPossible()).isTrue();
         assertThat(row.verdict().isPossible()).isTrue();
     }
@@ -53,13 +53,13 @@ class FencingMatrixTest {
     void aPduThatFeedsAnotherHostIsNoHelp() {
         Designs design = room().supplies("host1", "pdu-b").fence("pa", "fence_apc_snmp", "node1").param("pa", "ip", "10.8.1.1")
                 .level("node1", 1, "pa");
-        assertThat(verdict(design, "node1").text()).isEqualTo("cannot: pdu-a feeds no power supply of host1");
+        assertThat(verdict(design, "node1").text()).isEqualTo("cannot fence: pdu-a feeds no power supply of host1");
     }
 
     @Test
     void aPathOverTheOnlyClusterLinkFailsWithIt() {
         Designs design = room().controller("host1", "10.8.0.1", "cluster", "switch-1");
-        assertThat(verdict(design, "node1").text()).isEqualTo("only if: switch-1 works, which carries all cluster links of node1 too");
+        assertThat(verdict(design, "node1").text()).isEqualTo("only if: switch-1 is up (also used by all corosync links of node1)");
     }
 
     @Test
@@ -69,21 +69,21 @@ class FencingMatrixTest {
         assertThat(verdict(design, "node1").has(Cause.NOT_COVERED)).isTrue();
         assertThat(verdict(design, "node2").has(Cause.ONLY_TARGET_EXECUTES)).isTrue();
         assertThat(verdict(design.property("stonith-enabled", "false"),
-                "node2").text()).isEqualTo("cannot: fencing is disabled for the whole cluster");
+                "node2").text()).isEqualTo("cannot fence: fencing is disabled for the whole cluster");
     }
 
     @Test
     void aGuestIsFencedWithTheNodesThatMayRunItsVm() {
         Designs design = Designs.cluster().nodes(2).fence("f1", "fence_ipmilan", "node1").guest("vm1", "g1");
-        assertThat(verdict(design, "g1").text()).isEqualTo("cannot: node2 may run vm1 and cannot be fenced");
+        assertThat(verdict(design, "g1").text()).isEqualTo("cannot fence: node2 can run vm1 but cannot be fenced");
         assertThat(verdict(design.location("vm1", "node2", "-INFINITY"), "g1").isPossible()).isTrue();
-        assertThat(verdict(design.location("vm1", "node1", "-INFINITY"), "g1").text()).isEqualTo("cannot: no cluster node may run vm1");
+        assertThat(verdict(design.location("vm1", "node1", "-INFINITY"), "g1").text()).isEqualTo("cannot fence: vm1 has no eligible node");
     }
 
     @Test
     void theWatchdogIsTheLastWay() {
         Designs design = Designs.cluster().nodes(3).sbd().property("stonith-watchdog-timeout", "10s").remote("r1");
-        assertThat(verdict(design, "node1").text()).isEqualTo("not known: which watchdog node1 has");
+        assertThat(verdict(design, "node1").text()).isEqualTo("unknown: the watchdog of node1");
         assertThat(verdict(design, "r1").text()).isEqualTo("only if: sbd and a watchdog run on r1");
     }
 
@@ -108,7 +108,7 @@ class FencingMatrixTest {
     void aDeviceOfTheWatchdogWithAnotherNameIsIgnored() {
         FencingMatrix.ByDevice row = watched("own").facts().fencingMatrix().byDevice().findFirst().orElseThrow();
 
-        assertThat(row.ways().getFirst().verdict().text()).isEqualTo("cannot: Pacemaker ignores own: a device of fence_watchdog has to be named watchdog");
+        assertThat(row.ways().getFirst().verdict().text()).isEqualTo("cannot fence: Pacemaker ignores own: a fence_watchdog device must be named watchdog");
         assertThat(row.ways()).as("the watchdog itself is asked only where a level names it").hasSize(1);
     }
 

@@ -29,7 +29,7 @@ class OrderWithoutLevelsTest {
         Facts one = watched().fenceAt("a", "fence_virsh", "node1").fenceAt("b", "fence_ipmilan", "node1").facts();
         Facts other = watched().fenceAt("b", "fence_ipmilan", "node1").fenceAt("a", "fence_virsh", "node1").facts();
         assertThat(order(one)).isEqualTo(order(other)).containsExactly("b", "a", "watchdog");
-        assertThat(one.fencingMatrix().openOrder().orElseThrow()).startsWith("No levels order the devices of node1:");
+        assertThat(one.fencingMatrix().openOrder().orElseThrow()).startsWith("The fence devices of node1 have no levels.");
     }
 
     @Test

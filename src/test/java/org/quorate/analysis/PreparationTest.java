@@ -41,7 +41,7 @@ class PreparationTest {
     void softwareSaysWhereItIsNeeded() {
         List<Preparation> all = of("three-node-remotes-guests");
         assertThat(all.getLast().items()).contains(new Preparation.Item("Software",
-                "what these agents run: apache (guest1 and guest2), pgsql (guest3), postfix (guest4)"));
+                "the applications for these agents: apache (guest1 and guest2), pgsql (guest3), postfix (guest4)"));
         assertThat(all.get(1).leftAlone()).isNotEmpty();
     }
 

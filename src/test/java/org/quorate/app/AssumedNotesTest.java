@@ -53,7 +53,8 @@ class AssumedNotesTest {
     void operationsThatFollowTheAgentAreTold(TestWindow window) throws Exception {
         changeAgent(window, true);
         assertThat(notes(window)).singleElement().asString().startsWith(
-                "Operations assumed: start within 120s, stop within 120s and monitor every 30s within 30s for db, as pgsql advises.");
+                "Assumed operations: start with timeout 120s, stop with timeout 120s"
+                        + " and monitor every 30s with timeout 30s for db, as recommended by pgsql.");
     }
 
     @Test
@@ -68,7 +69,7 @@ class AssumedNotesTest {
         rename(window, "guest1", "mail");
         rename(window, "mail", "post");
         assertThat(notes(window)).singleElement().asString()
-                .startsWith("Libvirt definition assumed: vm-mail still has /etc/libvirt/qemu/guest1.xml.");
+                .startsWith("Assumed libvirt definition: vm-mail still uses /etc/libvirt/qemu/guest1.xml.");
     }
 
     private static void rename(TestWindow window, String old, String name) {

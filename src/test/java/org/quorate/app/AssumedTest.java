@@ -34,7 +34,7 @@ class AssumedTest {
         assertThat(said(window, " at 10.0.7.")).isEmpty();
         window.run(Command.INSERT_CLUSTER_NODE);
         assertThat(said(window, " at 10.0.7."))
-                .containsExactly("Management controller assumed: node2 at 10.0.7.2. You can change that in the inspector.");
+                .containsExactly("Assumed BMC address: node2 at 10.0.7.2. You can change this in the inspector.");
         window.run(Command.UNDO);
         window.run(Command.REDO);
         assertThat(said(window, " at 10.0.7.")).doesNotHaveDuplicates();
@@ -48,16 +48,16 @@ class AssumedTest {
 
         window.commit(Remedy.both(remedy, Remedy.setProperty("no-quorum-policy", "stop")));
 
-        assertThat(said(window, "assumed: qnetd.")).hasSize(1);
+        assertThat(said(window, "qnetd host: qnetd.")).hasSize(1);
     }
 
     @Test
     void aQuorumDevicesNewNameIsOnlyAssumedToBeItsHosts(TestWindow window) throws Exception {
         window.run(Command.INSERT_QUORUM_DEVICE);
-        assertThat(said(window, "Host of the quorum device assumed: qnetd1.")).isNotEmpty();
+        assertThat(said(window, "Assumed qnetd host: qnetd1.")).isNotEmpty();
         ElementId device = window.design().topology().quorumDevice().orElseThrow().id();
         window.commit(UnitAddresses.keptTogether(Naming.alone(window.design(), device, "judge").choices().getFirst().edit()));
-        assertThat(said(window, "assumed: judge"))
-                .containsExactly("Host of the quorum device assumed: judge. You can change that in the inspector.");
+        assertThat(said(window, "qnetd host: judge"))
+                .containsExactly("Assumed qnetd host: judge. You can change this in the inspector.");
     }
 }

@@ -45,8 +45,10 @@ class ByKeyboardTest {
         push(KeyCode.ENTER);
         add("note");
         assertThat(window.design().topology().all(Note.class)).as("Insert works from a field, too").hasSize(1);
-        wizard("number addresses", "Number");
-        wizard("fence all", "Fence 4 hosts");
+        wizard("assign ip", "Assign");
+        window.push(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.P).write("set up fencing");
+        push(KeyCode.ENTER);
+        new FencingUser(window).fillSeries("10.0.9.11").apply();
         while (errors() > 0) {
             long before = errors();
             push(KeyCode.F8, KeyCode.RIGHT, KeyCode.A);

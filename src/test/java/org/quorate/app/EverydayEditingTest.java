@@ -125,11 +125,8 @@ class EverydayEditingTest {
         assertThat(bounds(VirtualMachine.class, "guest1").contains(bounds(Primitive.class, "service1"))).isTrue();
         assertThat(window.lookup("#canvas-unfenced").query().isVisible()).isTrue();
 
-        window.dialogs().willAnswer("Fence 1 host");
-        window.dialogs()
-                .willFill(form -> assertThat(((Label) form.lookup("#outcome")).getText()).startsWith("No address is known for node1."));
         Frames.after(window.lookup((Hyperlink link) -> link.getText().equals(Command.FENCE_ALL.text())).queryAs(Hyperlink.class)::fire);
-        window.settle();
+        new FencingUser(window).fillSeries("10.0.9.1").apply();
         assertThat(window.finds("FEN-02")).isFalse();
         assertThat(window.lookup("#canvas-unfenced").query().isVisible()).isFalse();
     }
@@ -150,15 +147,16 @@ class EverydayEditingTest {
         window.commit(Edit.of("Draw", _ -> Designs.cluster().hosts(1).network("mgmt", Network.Purpose.MANAGEMENT).switches("sw", "mgmt")
                 .controller("host1", "10.0.9.1", "mgmt", "sw").design()));
         run(Command.INSERT_CLUSTER_NODE);
-        assertThat(window.lookup((Label label) -> String.valueOf(label.getText()).contains("assumed: node2 at 10.0.9.2")).queryAll())
+        assertThat(window.lookup((Label label) -> String.valueOf(label.getText()).contains("BMC address: node2 at 10.0.9.2")).queryAll())
                 .hasSize(1);
     }
 
     @Test
     void oneReasonAcceptsAllFindingsOfARule() throws Exception {
         run(Command.INSERT_RACK, Command.INSERT_CLUSTER_NODE, Command.SELECT_NONE, Command.INSERT_RACK, Command.INSERT_CLUSTER_NODE);
-        window.dialogs().willAnswer("Fence 2 hosts");
-        run(Command.FENCE_ALL, Command.NEXT_PROBLEM);
+        run(Command.FENCE_ALL);
+        new FencingUser(window).fillSeries("10.0.9.1").apply();
+        run(Command.NEXT_PROBLEM);
         window.push(KeyCode.A);
         window.settle();
         type("#accept-reason", "One room");
@@ -172,7 +170,7 @@ class EverydayEditingTest {
         run(Command.INSERT_CLUSTER_NODE, Command.INSERT_SERVICE, Command.INSERT_SERVICE);
         assertThat(window.design().topology().all(ColocationConstraint.class)).isEmpty();
 
-        Frames.after(() -> canvas.insert(AgentName.ocf("heartbeat", "IPaddr2")));
+        Frames.after(() -> canvas.insert(AgentName.ocf("heartbeat", "IPaddr2"), () -> {}));
         assertThat(window.design().topology().all(ColocationConstraint.class).map(Element::name))
                 .containsExactly("colocation-ip1-service2-INFINITY");
 

@@ -39,7 +39,7 @@ import org.testfx.api.FxToolkit;
 @ExtendWith(WindowExtension.class)
 class FirstClusterTest {
 
-    private static final int MOST = 25;
+    private static final int MOST = 26;
     /// a new design; the export, and saving it
     private static final int BEFORE_AND_AFTER = 3;
 
@@ -47,7 +47,7 @@ class FirstClusterTest {
     private int actions;
 
     @Test
-    void takesTwentyFiveActionsByHand(TestWindow shown) throws Exception {
+    void takesTwentySixActionsByHand(TestWindow shown) throws Exception {
         window = shown;
         press(Command.INSERT_RACK, Command.INSERT_RACK);
         select(Rack.class, "rack-1", "rack-2");
@@ -60,10 +60,10 @@ class FirstClusterTest {
         press(Command.INSERT_SERVICE);
         type("#field-agent .text-field", "ocf:heartbeat:IPaddr2");
         type("#parameter-ip .text-field", "10.0.0.200");
-        answer(Command.NUMBER_ADDRESSES, "Number");
-        window.dialogs().willFill(content -> ((TextField) content.lookup("#answer-0")).setText("10.0.9.11"));
-        actions++;
-        answer(Command.FENCE_ALL, "Fence 4 hosts");
+        answer(Command.NUMBER_ADDRESSES, "Assign");
+        press(Command.FENCE_ALL);
+        new FencingUser(window).fillSeries("10.0.9.11").press("#fencing-add-sbd").apply();
+        actions += 3;
         window.settle();
         assertThat(window.design().topology().elements().stream().map(Element::name)).contains("node3", "remote1", "guest2",
                 "fence-remote1");
@@ -85,7 +85,7 @@ class FirstClusterTest {
             Frames.until(() -> !second.isOpening());
             Platform.runLater(() -> second.work().actions().run(Command.PLAN));
             Frames.until(() -> shown.lookup("#plan-name").tryQuery().filter(Node::isFocused).isPresent());
-            shown.type(TAB, DIGIT2, TAB, TAB, TAB, TAB, DIGIT1, TAB, TAB, DIGIT2, TAB, TAB, DOWN, TAB, SPACE);
+            shown.type(TAB, TAB, DIGIT2, TAB, TAB, TAB, TAB, DIGIT1, TAB, TAB, DIGIT2, TAB, TAB, DOWN, TAB, SPACE);
             Frames.until(() -> shown.lookup("#plan-floats").queryAs(CheckBox.class).isSelected());
             assertThat(shown.lookup("#plan-quorum-device").queryAs(CheckBox.class).isSelected()).as("two racks need one").isTrue();
             shown.type(ENTER);

@@ -28,6 +28,6 @@ class ManualOpenerTest {
     @ValueSource(strings = {"false", "no-such-program"})
     void withoutABrowserItSaysWhereTheManualIs(String opener) {
         new ManualOpener(Optional.of(Path.of("/doc/index.html")), List.of(opener), dialogs, Runnable::run).open().join();
-        assertThat(dialogs.asked()).singleElement().asString().contains("No browser", "/doc/index.html");
+        assertThat(dialogs.asked()).singleElement().asString().contains("Could not start a browser", "/doc/index.html");
     }
 }

@@ -29,6 +29,7 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
+import javafx.scene.layout.Region;
 import javafx.scene.robot.Robot;
 import javafx.stage.PopupWindow;
 import javafx.stage.Stage;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.canvas.CanvasView;
+import org.quorate.app.services.ServicesView;
 import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
@@ -59,7 +61,7 @@ final class RandomInput {
                     List.of(KeyCode.CONTROL, KeyCode.D), List.of(KeyCode.CONTROL, KeyCode.L), List.of(KeyCode.CONTROL, KeyCode.F),
                     List.of(KeyCode.CONTROL, KeyCode.S), List.of(KeyCode.CONTROL, KeyCode.DIGIT1), List.of(KeyCode.ALT, KeyCode.DIGIT2),
                     List.of(KeyCode.ALT, KeyCode.DIGIT4), List.of(KeyCode.ALT, KeyCode.ENTER), List.of(KeyCode.ALT, KeyCode.DOWN),
-                    List.of(KeyCode.UP),
+                    List.of(KeyCode.CONTROL, KeyCode.G), List.of(KeyCode.ALT, KeyCode.UP), List.of(KeyCode.UP),
                     List.of(KeyCode.DOWN), List.of(KeyCode.LEFT), List.of(KeyCode.SHIFT, KeyCode.RIGHT), List.of(KeyCode.TAB),
                     List.of(KeyCode.SHIFT, KeyCode.TAB), List.of(KeyCode.SPACE), List.of(KeyCode.ENTER), List.of(KeyCode.ESCAPE),
                     List.of(KeyCode.HOME),
@@ -70,6 +72,7 @@ final class RandomInput {
     private final Stage stage;
     private final Actions actions;
     private final CanvasView canvas;
+    private final Region views;
     private final Robot robot;
     private final Deque<String> latest = new ArrayDeque<>();
     private int acts;
@@ -81,6 +84,7 @@ final class RandomInput {
         this.stage = stage;
         this.actions = actions;
         this.canvas = (CanvasView) stage.getScene().lookup("#canvas");
+        this.views = (Region) canvas.getParent();
         this.robot = new Robot();
     }
 
@@ -116,9 +120,11 @@ final class RandomInput {
 
     private void actInWindow() throws InterruptedException {
         int choice = random.nextInt(100);
-        if (on(() -> canvas.getScene() == null)) {
+        if (on(() -> views.getScene() == null)) {
             // a comparison or another page stands in its place
             click(stage, false);
+        } else if (choice < 3) {
+            run(random.nextBoolean() ? Command.VIEW_SERVICES : Command.VIEW_HARDWARE);
         } else if (choice < 14) {
             clickOnCanvas();
         } else if (choice < 34) {
@@ -283,13 +289,12 @@ final class RandomInput {
     /// Somewhere on the canvas, on an element as a rule.
     private Point2D place() {
         return on(() -> {
-            Bounds screen = canvas.localToScreen(canvas.getLayoutBounds());
+            Bounds screen = views.localToScreen(views.getLayoutBounds());
             List<Point2D> places = new ArrayList<>();
-            for (Placed placed : canvas.model().picture().arrangement().boxes()) {
-                Rect rect = canvas.model().viewport().screen(placed.bounds());
+            for (Rect rect : boxes()) {
                 Point2D at = new Point2D(screen.getMinX() + rect.x() + rect.width() * random.nextDouble(),
                         screen.getMinY() + rect.y() + rect.height() * random.nextDouble());
-                if (placed.kind() != Box.Kind.ROOT && screen.contains(at)) {
+                if (screen.contains(at)) {
                     places.add(at);
                 }
             }
@@ -299,8 +304,22 @@ final class RandomInput {
         });
     }
 
+    /// The boxes of the present view on the screen. In Services, the right edges from which constraints are drawn count too.
+    private List<Rect> boxes() {
+        if (views.lookup("#services") instanceof ServicesView services) {
+            return services.model().diagram().stream().flatMap(diagram -> diagram.layout().boxes().values().stream())
+                    .map(services.lens().viewport()::screen).flatMap(box -> Stream.of(box, new Rect(box.right(), box.centerY(), 0, 0)))
+                    .toList();
+        }
+        return canvas.model().picture().arrangement().boxes().stream().filter(placed -> placed.kind() != Box.Kind.ROOT).map(Placed::bounds)
+                .map(canvas.model().viewport()::screen).toList();
+    }
+
     private String under(Point2D screen) {
         return on(() -> {
+            if (canvas.getScene() == null) {
+                return "Services at " + screen;
+            }
             Point2D at = canvas.screenToLocal(screen);
             return canvas.model().hit(at.getX(), at.getY()).stream().findFirst().map(placed -> placed.id().toString()).orElse("nothing");
         });

@@ -18,6 +18,7 @@ public final class ScriptedDialogs implements Dialogs {
     private Optional<Path> file = Optional.empty();
     private Optional<Path> opened = Optional.empty();
     private String proposed = "";
+    private boolean agrees;
     private Consumer<Region> filling = _ -> { };
 
     /// What was asked, the oldest first.
@@ -29,6 +30,7 @@ public final class ScriptedDialogs implements Dialogs {
     public void forget() {
         asked.clear();
         answers.clear();
+        agrees = false;
         file = Optional.empty();
         opened = Optional.empty();
         filling = _ -> { };
@@ -36,6 +38,11 @@ public final class ScriptedDialogs implements Dialogs {
 
     public void willAnswer(String... verbs) {
         answers.addAll(List.of(verbs));
+    }
+
+    /// Takes the default answer to every question, instead of cancelling.
+    public void willAgree() {
+        agrees = true;
     }
 
     public void willChoose(Path path) {
@@ -55,7 +62,7 @@ public final class ScriptedDialogs implements Dialogs {
     @Override
     public String choose(String heading, String text, List<String> verbs) {
         asked.add(heading + "\n" + text);
-        return answers.isEmpty() ? verbs.getLast() : answers.removeFirst();
+        return !answers.isEmpty() ? answers.removeFirst() : agrees ? verbs.getFirst() : verbs.getLast();
     }
 
     @Override

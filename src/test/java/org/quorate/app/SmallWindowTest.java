@@ -67,7 +67,7 @@ class SmallWindowTest {
         window.select(window.design().topology().named(Primitive.class, "fence-node1").orElseThrow().id());
         window.settle();
         Frames.pass();
-        assertThat(window.labels(".field-label")).contains("Password: the name of its secret");
+        assertThat(window.labels(".field-label")).contains("Password (secret name)");
         assertThat(window.lookup(".known-parameters .text-field").queryAllAs(TextField.class)).anyMatch(field -> field.getLength() == 0)
                 .allMatch(field -> field.getFont().getName().contains("Italic") == (field.getLength() == 0));
         assertThat(window.lookup(".outline-line .muted").queryAllAs(Label.class)).as("no stub of a summary")

@@ -5,12 +5,16 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
@@ -31,6 +35,7 @@ import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.app.files.OpenFiles;
+import org.quorate.app.inspector.editor.FoldingSection;
 import org.quorate.app.recovery.RecoveryFolder;
 import org.quorate.app.settings.Settings;
 import org.quorate.app.settings.SettingsFile;
@@ -99,6 +104,7 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
             if (actions().get(Command.WHAT_IF_MODE).onProperty().get()) {
                 actions().run(Command.WHAT_IF_MODE);
             }
+            actions().run(Command.VIEW_HARDWARE);
             window.work().store().begin(Design.EMPTY);
             ((ComboBox<?>) window.parts().area().panels().preview().content().lookup("#export-format")).getSelectionModel().selectFirst();
             dialogs.forget();
@@ -106,6 +112,7 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
         });
         settle();
         writer.submit(() -> {}).get(30, TimeUnit.SECONDS);
+        awaitBackground();
         empty(home);
         Frames.after(() -> {
             program.settings().set(Settings.DEFAULT);
@@ -115,6 +122,12 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
             window.openPanel("problems");
             window.openPanel("inspector");
         });
+    }
+
+    /// Waits for the jobs that were submitted so far. Those that the window does not report as busy, such as thumbnails, write files.
+    private void awaitBackground() throws InterruptedException {
+        CyclicBarrier allThreads = new CyclicBarrier(((ThreadPoolExecutor) background).getMaximumPoolSize());
+        background.invokeAll(Collections.<Callable<Integer>>nCopies(allThreads.getParties(), allThreads::await), 30, TimeUnit.SECONDS);
     }
 
     /// Ends what goes on in the window, and hides it.
@@ -141,6 +154,8 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
     public void close() throws IOException, InterruptedException {
         background.shutdownNow();
         writer.shutdown();
+        // both write into the folder
+        background.awaitTermination(30, TimeUnit.SECONDS);
         writer.awaitTermination(30, TimeUnit.SECONDS);
         empty(home);
         Files.delete(home);
@@ -216,12 +231,17 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
 
     /// The same with dialogs of its own.
     DesignerWindow startWith(Stage other, Path file, BiFunction<Stage, Themes, Dialogs> own) {
-        DesignerWindow second = new DesignerWindow(other, new Program(program.themes(), background, program.foreground(), writer,
+        DesignerWindow second = another(other, own);
+        second.show(List.of(file));
+        return second;
+    }
+
+    /// Creates another window of the program without showing it. On the JavaFX thread.
+    DesignerWindow another(Stage other, BiFunction<Stage, Themes, Dialogs> own) {
+        return new DesignerWindow(other, new Program(program.themes(), background, program.foreground(), writer,
                 program.settings(),
                 program.recovery(), program.openFiles(), program.portraits(), program.keys(), program.rules(), program.clock(),
                 program.attempts(), program.running(), own));
-        second.show(List.of(file));
-        return second;
     }
 
     /// Begins to open a file.
@@ -278,6 +298,11 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
     /// Presses a button or link, wherever it stands.
     public void fire(String query) {
         Frames.after(lookup(query).queryAs(ButtonBase.class)::fire);
+    }
+
+    /// Opens the section of the inspector that contains a field.
+    public void unfold(String query) {
+        Frames.after(() -> FoldingSection.reveal(stage.getScene().lookup("#inspector").lookup(query)));
     }
 
     /// Presses a key and lets it go at once. `press` waits before `release`, and on a busy machine a display repeats the key meanwhile.

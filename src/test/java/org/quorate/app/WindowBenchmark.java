@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javafx.application.Application;
 import javafx.stage.Stage;
+import org.quorate.app.action.Actions;
 import org.quorate.app.task.Threads;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.yaml.Comments;
@@ -32,6 +33,10 @@ public abstract class WindowBenchmark extends Application {
         DesignerWindow window = new DesignerWindow(stage, TestWindow.program(home, background, background, new ScriptedDialogs()));
         window.show(List.of(file));
         return window;
+    }
+
+    protected static Actions actions(DesignerWindow window) {
+        return window.work().actions();
     }
 
     @Override

@@ -1,16 +1,19 @@
 package org.quorate.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.cli.Answer;
+import org.quorate.cli.JsonAnswers;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.source.Source;
@@ -25,17 +28,20 @@ class BeyondTheDesignTest {
     private static final String SITES = "samples/stretched-two-site.yaml";
 
     @Test
+    @Tag("wording")
     void aRecoveryThatTakesLongerThanAskedForIsSaid() {
-        assertThat(Answer.to("simulate", "samples/scale-out-16-64-64.yaml", "--fail", "rack-a").lines("too slow"))
-                .containsExactly("It takes 516 s, and the design asks for a fail-over within 300 s.");
-        assertThat(Answer.to("sweep", SITES).out()).contains("slower than the 180 s that are asked for: ");
+        assertThat(Answer.to("simulate", "samples/scale-out-16-64-64.yaml", "--fail", "rack-a").lines("Goal:"))
+                .containsExactly("Failover within 300 s is not met: failover takes about 515 s.");
+        assertThat(Answer.to("sweep", SITES).out()).contains("the goal is 180 s");
         assertThat(Answer.to("simulate", "samples/two-node-qdevice.yaml", "--fail", "node1").out()).contains("fenced")
-                .doesNotContain("too slow");
+                .doesNotContain("not met");
     }
 
     @Test
     void aFileSystemGoesWithTheStorageOfItsDevice() {
-        assertThat(Answer.to("sweep", "samples/two-node-qdevice.yaml").out()).contains("san-1: lost: shop1");
+        assertThat(JsonAnswers.to("sweep", "samples/two-node-qdevice.yaml").path("failures"))
+                .filteredOn(failure -> JsonAnswers.texts(failure.path("failed")).equals(List.of("san-1"))).singleElement()
+                .satisfies(failure -> assertThat(JsonAnswers.texts(failure.path("lost"))).contains("shop1"));
     }
 
     @Test
@@ -49,10 +55,10 @@ class BeyondTheDesignTest {
                 clone gw-clone gw
                 location connected web rule -inf: not_defined pingd or pingd lt 200
                 """;
-        assertThat(Answer.typing(cluster, "sweep", "-").out()).contains("if 192.0.2.2 does not answer gw: lost: web",
-                "not counted: fencing is disabled");
-        assertThat(Answer.typing(cluster, "sweep", "-", "--format", "json").out().replaceAll("\\s", ""))
-                .contains("{\"address\":\"192.0.2.1\",\"by\":[\"gw\"],\"lost\":[\"web\"]}");
+        assertThat(JsonAnswers.items(JsonAnswers.typing(cluster, "sweep", "-").path("pinged")))
+                .extracting(each -> each.path("address")
+                        .asText(), each -> JsonAnswers.texts(each.path("by")), each -> JsonAnswers.texts(each.path("lost")))
+                .containsExactly(tuple("192.0.2.1", List.of("gw"), List.of("web")), tuple("192.0.2.2", List.of("gw"), List.of("web")));
     }
 
     @ParameterizedTest
@@ -85,5 +91,14 @@ class BeyondTheDesignTest {
                 Optional.of(node.name().equals("node1") ? "RHEL 9.4" : second).filter(text -> !text.isEmpty()))).toList();
 
         assertThat(Facts.of(topology.withElements(topology.elements().with(nodes))).fencing().isOfRhel()).isEqualTo(isOfRhel);
+    }
+
+    @Test
+    @Tag("wording")
+    void theSweepSaysWhatItDoesNotCount() {
+        String cluster = "node 1: a\nnode 2: b\nprimitive d Dummy\ngroup g d meta is-managed=false\nproperty stonith-enabled=false\n";
+
+        assertThat(Answer.typing(cluster, "sweep", "-").out()).contains("not counted: d",
+                "Warning: Fencing is disabled");
     }
 }

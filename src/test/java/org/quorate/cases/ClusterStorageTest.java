@@ -7,7 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.cli.Answer;
+import org.quorate.cli.CheckAnswer;
+import org.quorate.cli.SimulateAnswer;
 
 /// What cluster file systems and their lock managers do without quorum. Held against Clusters from Scratch, which has GFS2 and the DLM, and
 /// the agents.
@@ -17,12 +18,12 @@ class ClusterStorageTest {
 
     @Test
     void theRuleAndThePredictionAgreeThatTheNodeIsFenced() {
-        assertThat(Answer.to("check", "gfs2.xml", "n3.conf").out()).contains("Without quorum it cannot be stopped, so the node is fenced.");
-        Answer answer = Answer.to("simulate", "gfs2.xml", "n3.conf", "--fail", LOSS);
-        assertThat(answer.lines("fenced"))
-                .containsExactly("node3 by node3 (f3): what locks storage across the nodes cannot be stopped there without quorum");
-        assertThat(answer.lines("lost"))
-                .contains("dlm:2, lvm:2, fs:2, which ran on node3: without quorum their stop fails, which gets node3 fenced");
+        assertThat(CheckAnswer.to("gfs2.xml", "n3.conf").rules()).contains("QUO-23");
+        SimulateAnswer answer = SimulateAnswer.to("gfs2.xml", "n3.conf", "--fail", LOSS);
+        assertThat(answer.fenced())
+                .containsExactly("node3 by node3 [f3] storage-hangs");
+        assertThat(answer.resources("lost"))
+                .contains("dlm:2 node3>- stop-fails", "lvm:2 node3>- stop-fails", "fs:2 node3>- stop-fails");
     }
 
     @Test
@@ -31,20 +32,20 @@ class ClusterStorageTest {
         Path silent = Files.writeString(folder.resolve("silent.xml"), cib.replace("</configuration>", """
                 <op_defaults><meta_attributes id="d"><nvpair id="t" name="timeout" value="300s"/></meta_attributes></op_defaults>
                 </configuration>"""));
-        assertThat(Answer.to("simulate", silent.toString(), "n3.conf", "--fail", LOSS).out()).contains("stop timeout 300s before");
+        assertThat(SimulateAnswer.to(silent.toString(), "n3.conf", "--fail", LOSS).seconds("fencing", "begin"))
+                .as("8.53 s to detect, 300 s to stop").containsExactly(308.53);
     }
 
     @Test
     void whatUsesItWaitsWhereNothingStops() {
-        Answer answer = Answer.to("simulate", "gfs2.xml", "n3.conf", "--assume", "no-quorum-policy=freeze", "--fail", LOSS);
-        assertThat(answer.lines("fenced")).isEmpty();
-        assertThat(answer.lines("warning"))
-                .containsExactly("Without quorum nobody gets a lock: whatever uses dlm, lvm and fs waits until there is quorum again.");
+        SimulateAnswer answer = SimulateAnswer.to("gfs2.xml", "n3.conf", "--assume", "no-quorum-policy=freeze", "--fail", LOSS);
+        assertThat(answer.fenced()).isEmpty();
+        assertThat(answer.states("warnings", "dlm", "lvm", "fs").warnings()).containsExactly("storage-waits");
     }
 
     @Test
     void whileThereIsQuorumItGoesOn() {
-        assertThat(Answer.to("simulate", "gfs2.xml", "n3.conf", "--fail", "host:node1").lines("warning")).isEmpty();
+        assertThat(SimulateAnswer.to("gfs2.xml", "n3.conf", "--fail", "host:node1").warnings()).isEmpty();
     }
 
     /// A start that fails on one node: the members of the same group there stop, and nothing starts anew elsewhere.
@@ -61,9 +62,8 @@ class ClusterStorageTest {
                 clone c g meta interleave=true
                 property cib-bootstrap-options: have-watchdog=true stonith-enabled=true no-quorum-policy=freeze
                 """);
-        Answer answer = Answer.to("simulate", crm.toString(), "--do", "start-fails:fs2@a");
-        assertThat(answer.lines("lost")).containsExactly("dlm:1, fs1:1, which ran on a: another member of their group does not run",
-                "fs2:1, which ran on a: it has failed on the nodes that may run it, and waits for a cleanup");
-        assertThat(answer.lines("restarted")).isEmpty();
+        SimulateAnswer answer = SimulateAnswer.to(crm.toString(), "--do", "start-fails:fs2@a");
+        assertThat(answer.resources("lost")).containsExactly("dlm:1 a>- group", "fs1:1 a>- group", "fs2:1 a>- failed-everywhere");
+        assertThat(answer.resources("restarted")).isEmpty();
     }
 }

@@ -1,9 +1,13 @@
 package org.quorate.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
-import org.quorate.cli.Answer;
+import org.quorate.Listings;
+import org.quorate.cli.CheckAnswer;
+import org.quorate.cli.SimulateAnswer;
+import org.quorate.rules.RuleVerdict;
 
 /// What holds for one release of corosync and not for another.
 class CorosyncReleasesTest {
@@ -11,22 +15,22 @@ class CorosyncReleasesTest {
     /// Source: corosync 2.4 exec/totemconfig.c: udpu is encrypted, and `rrp_mode` makes use of two rings
     @Test
     void corosync2EncryptsUdpuAndHasTwoRings() {
-        Answer answer = Answer.to("check", "corosync2-two-rings.conf");
-        assertThat(answer.lines("error")).isEmpty();
-        assertThat(answer.lines("warning")).isEmpty();
+        CheckAnswer answer = CheckAnswer.to("corosync2-two-rings.conf");
+        assertThat(answer.errors()).isEmpty();
+        assertThat(answer.warnings()).isEmpty();
     }
 
     @Test
     void corosync1ListsAddressesAndRunsPacemakerAsAPlugin() {
-        Answer answer = Answer.to("check", "corosync1-members.conf");
-        assertThat(answer.lines("error")).isEmpty();
-        assertThat(answer.out()).contains("corosync.conf has no list of nodes");
-        assertThat(Answer.to("simulate", "corosync1-members.conf", "ipmi2.xml", "--fail", "node1").lines("fenced")).hasSize(1);
+        CheckAnswer answer = CheckAnswer.to("corosync1-members.conf");
+        assertThat(answer.errors()).isEmpty();
+        assertThat(answer.rules("unjudged")).contains("QUO-04");
+        assertThat(SimulateAnswer.to("corosync1-members.conf", "ipmi2.xml", "--fail", "node1").fenced()).hasSize(1);
     }
 
     @Test
     void withMulticastTheNodesAreNotListed() {
-        assertThat(Answer.to("check", "corosync2-multicast.conf").lines("error")).isEmpty();
+        assertThat(CheckAnswer.to("corosync2-multicast.conf").errors()).isEmpty();
     }
 
     @Test
@@ -48,7 +52,7 @@ class CorosyncReleasesTest {
                 }
                 """;
 
-        assertThat(Answer.typing(conf, "check", "-").out()).contains("a comment needs a line of its own");
-        assertThat(Answer.typing(conf, "simulate", "-").out()).startsWith("No node comes up, since corosync does not start");
+        RuleVerdict.of("NOD-13", Listings.text(conf)).finds(on("node.a").ofCase("comment").stating("192.0.2.1"));
+        assertThat(SimulateAnswer.typing(conf).states("refusal", "Corosync", "192.0.2.1").code()).isOne();
     }
 }

@@ -6,106 +6,111 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.cli.Answer;
+import org.quorate.Listings;
+import org.quorate.cli.CheckAnswer;
+import org.quorate.cli.JsonAnswers;
+import org.quorate.cli.SimulateAnswer;
+import org.quorate.compose.Assumption;
+import org.quorate.rules.RuleVerdict;
 
 /// Who can fence whom in clusters as people have them. Held against the sources of Pacemaker and the fence agents.
 class FencingTest {
 
     @Test
     void aControllerThatAnswersForEveryNodeSwitchesOffTheWrongMachine() {
-        assertThat(Answer.to("check", "hostcheck-none-nolist.xml").lines("error"))
-                .containsExactly("FEN-13  f1 names no target and cannot list its own.");
-        assertThat(Answer.to("simulate", "hostcheck-none-nolist.xml", "--fail", "host:node3").lines("unfenced"))
-                .containsExactly("node3 cannot be fenced: f1 switches off the machine behind it, whichever node is asked for");
+        assertThat(CheckAnswer.to("hostcheck-none-nolist.xml").errors())
+                .containsExactly("FEN-13 f1");
+        assertThat(SimulateAnswer.to("hostcheck-none-nolist.xml", "--fail", "host:node3").unfenced())
+                .containsExactly("node3 [other-machine]");
     }
 
     @Test
     void kdumpHearsOnlyAKernelThatHasCrashed() {
-        assertThat(Answer.to("simulate", "kdump-only.xml", "--do", "split:n1/n2+n3").lines("unfenced"))
-                .containsExactly("n1 cannot be fenced: kdump hears n1 only while it dumps its kernel after a crash");
+        assertThat(SimulateAnswer.to("kdump-only.xml", "--do", "split:n1/n2+n3").unfenced())
+                .containsExactly("n1 [no-crash]");
     }
 
     @Test
     void aDeviceThatDoesNothingFencesNobodyWhateverItReports() {
-        assertThat(Answer.to("check", "fence-null.xml", "n2.conf").lines("error"))
-                .containsExactly("FEN-53  Nothing fences node1: f only reports that it did.",
-                        "FEN-53  Nothing fences node2: f only reports that it did.");
-        assertThat(Answer.to("simulate", "fence-null.xml", "n2.conf", "--do", "split:node1/node2").lines("warning"))
-                .contains("What fences node2 switches nothing off, and reports success: the same resources run twice.");
-        assertThat(Answer.to("sweep", "fence-null.xml", "n2.conf").out())
-                .contains("node1  f  only if: node1 is down already: f reports success and switches nothing off");
+        assertThat(CheckAnswer.to("fence-null.xml", "n2.conf").errors())
+                .containsExactly("FEN-53 node:node1",
+                        "FEN-53 node:node2");
+        assertThat(SimulateAnswer.to("fence-null.xml", "n2.conf", "--do", "split:node1/node2").warnings())
+                .contains("pretended");
+        assertThat(JsonAnswers.texts(JsonAnswers.to("sweep", "fence-null.xml", "n2.conf").at("/fencing/0/causes")))
+                .containsExactly("pretence");
     }
 
     @Test
     void kdumpWaitsForItsWholeTimeout() {
-        assertThat(Answer.to("simulate", "kdump-only.xml", "--fail", "host:n1").out()).contains("kdump waits 60s for a message (timeout)")
-                .containsPattern("68\\.5 s +n1 cannot be fenced");
+        SimulateAnswer answer = SimulateAnswer.to("kdump-only.xml", "--fail", "host:n1");
+
+        assertThat(answer.unfenced()).containsExactly("n1 [no-crash]");
+        assertThat(answer.seconds("fencing", "begin")).containsExactly(8.53, 68.53);
     }
 
     @Test
     void theSetOfThatNameComesBeforeOneWithAHigherScore() {
-        assertThat(Answer.to("check", "twosets.xml").lines("error")).isEmpty();
+        assertThat(CheckAnswer.to("twosets.xml").errors()).isEmpty();
     }
 
     @Test
     void theOldWordForAMemberIsAMember() {
-        assertThat(Answer.to("simulate", "type-normal.xml", "--fail", "node:alpha").lines("fenced"))
-                .containsExactly("alpha by beta (f-alpha): it is gone without a good-bye");
+        assertThat(SimulateAnswer.to("type-normal.xml", "--fail", "node:alpha").fenced())
+                .containsExactly("alpha by beta [f-alpha] gone");
     }
 
     @Test
     void theDefaultAlgorithmOfAQuorumDeviceIsFfsplit() {
-        assertThat(Answer.to("simulate", "ipmi2.xml", "qdev-noalg2.conf", "--fail", "host:node1").lines("partition"))
-                .containsExactly("node2: quorate (2 votes with the quorum device's 1, needed: 2)");
-        assertThat(Answer.to("check", "ipmi3.xml", "qdev-noalg3.conf").lines("error"))
-                .containsExactly("QUO-10  The quorum device 10.9.0.1 uses ffsplit with no votes written down.");
+        assertThat(SimulateAnswer.to("ipmi2.xml", "qdev-noalg2.conf", "--fail", "host:node1").partitions())
+                .containsExactly("[node2] 2/2 quorate");
+        assertThat(CheckAnswer.to("ipmi3.xml", "qdev-noalg3.conf").errors())
+                .containsExactly("QUO-10 10.9.0.1");
     }
 
     @Test
     void aRemoteNodeIsTakenForDeadWhetherOrNotItHasAWatchdog() {
-        assertThat(Answer.to("simulate", "watchdog-remote-monitored.quorate", "--fail", "host:r1").lines("fenced")).hasSize(1);
-        assertThat(Answer.to("check", "watchdog-remote.quorate").out()).contains("FEN-46", "runs twice");
+        assertThat(SimulateAnswer.to("watchdog-remote-monitored.quorate", "--fail", "host:r1").fenced()).hasSize(1);
+        assertThat(CheckAnswer.to("watchdog-remote.quorate").warnings()).contains("FEN-46 resource:r1");
     }
 
     @Test
     void aListOfWatchdogsCoversNobodyElse() {
-        assertThat(Answer.to("check", "fence-watchdog-list.quorate").lines("error"))
-                .containsExactly("FEN-03  No enabled fence device covers cluster node node3.");
+        assertThat(CheckAnswer.to("fence-watchdog-list.quorate").errors())
+                .containsExactly("FEN-03 node:node3");
     }
 
     @ParameterizedTest
-    @CsvSource({"agent-delay.xml, FEN-28", "watchdog-two-nodes-atb.quorate, FEN-42", "sbd-disk-header.quorate, FEN-44",
+    @CsvSource({"watchdog-two-nodes-atb.quorate, FEN-42", "sbd-disk-header.quorate, FEN-44",
             "sbd-disk-header.quorate, FEN-40",
             "cisco-ucs.xml, OPS-07", "hpblade-list.xml, FEN-13"})
     void whatIsRightIsNotFound(String input, String rule) {
-        assertThat(Answer.to("check", input).out()).doesNotContain(rule);
+        CheckAnswer answer = CheckAnswer.to(input);
+
+        assertThat(answer.rules()).doesNotContain(rule);
+        assertThat(answer.rules("unjudged")).doesNotContain(rule);
     }
 
     @Test
     void theAgentsOwnDelayCounts() {
-        Answer both = Answer.to("simulate", "agent-delay.xml", "--do", "split:" + String.join("/", List.of("alpha", "beta")));
+        RuleVerdict.of("FEN-28", Assumption.TWO_NODE.of("1").apply(Listings.cases("agent-delay.xml"))).findsNothing();
+        SimulateAnswer both = SimulateAnswer.to("agent-delay.xml", "--do", "split:" + String.join("/", List.of("alpha", "beta")));
 
-        assertThat(both.lines("warning")).singleElement().asString().contains("shoots first, because the others have to wait longer");
+        assertThat(both.warnings()).containsExactly("one-fences-first");
     }
 
     @Test
     void whetherSeveralNodesAreFencedAtOnceDependsOnWhoBuiltPacemaker() {
-        Answer two = Answer.to("simulate", "one-uncovered.xml", "n5.conf", "--fail", "host:node1,host:node2");
-        Answer one = Answer.to("simulate", "one-uncovered.xml", "n5.conf", "--fail", "host:node2");
-        Answer said = Answer.to("simulate", "one-uncovered.xml", "n5.conf", "--assume", "concurrent-fencing=true", "--fail",
+        SimulateAnswer two = SimulateAnswer.to("one-uncovered.xml", "n5.conf", "--fail", "host:node1,host:node2");
+        SimulateAnswer one = SimulateAnswer.to("one-uncovered.xml", "n5.conf", "--fail", "host:node2");
+        SimulateAnswer said = SimulateAnswer.to("one-uncovered.xml", "n5.conf", "--assume", "concurrent-fencing=true", "--fail",
                 "host:node1,host:node2");
 
-        assertThat(two.lines("unfenced")).hasSize(2);
-        assertThat(two.lines("assumed"))
-                .containsExactly("concurrent-fencing is not known: taken as false, as in Debian; Pacemaker 2 for RHEL is built with true");
-        assertThat(one.lines("assumed")).isEmpty();
-        assertThat(said.lines("assumed")).isEmpty();
-        assertThat(said.lines("fenced")).containsExactly("node2 by node3 (f2): it is gone without a good-bye");
-    }
-
-    @Test
-    void programsGetAWordForWhatIsTriedInVain() {
-        assertThat(Answer.to("simulate", "kdump-only.xml", "--do", "split:n1/n2+n3", "--format", "json").out())
-                .containsPattern("\"triedReasons\" : \\[\\s*\"no-crash\"\\s*]");
+        assertThat(two.unfenced()).hasSize(2);
+        assertThat(two.assumed()).containsOnlyKeys("concurrent-fencing");
+        assertThat(two.assumed().get("concurrent-fencing")).startsWith("false");
+        assertThat(one.assumed()).isEmpty();
+        assertThat(said.assumed()).isEmpty();
+        assertThat(said.fenced()).containsExactly("node2 by node3 [f2] gone");
     }
 }

@@ -2,10 +2,14 @@ package org.quorate.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.Stated;
 import org.quorate.cli.Answer;
+import org.quorate.cli.CheckAnswer;
+import org.quorate.cli.SimulateAnswer;
 
 /// Files as people have them.
 class FilesTest {
@@ -15,69 +19,69 @@ class FilesTest {
         Answer answer = Answer.to("export", "coro-compat.conf", "--format", "corosync");
 
         assertThat(answer.code()).isZero();
-        assertThat(answer.err()).contains("coro-compat.conf:1: corosync has no use for the option compatibility");
+        assertThat(answer.err()).containsSubsequence("coro-compat.conf:1:", "compatibility");
         assertThat(answer.out()).startsWith("compatibility: whitetank\ntotem {");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-            "token-10-000.yaml; token is \"10 000\" in totem, and corosync does not start with it.; :95:",
-            "token-comment.conf; token is \"5000 # ms\" in totem, and corosync does not start with it.; :7:",
-            "two_node-yes.conf; two_node is \"yes\" in quorum, and corosync does not start with it.; :22:"})
-    void whatCorosyncCannotReadIsAnErrorWithItsLine(String file, String message, String line) {
-        Answer answer = Answer.to("check", file);
+            "token-10-000.yaml; token; 10 000; 95", "token-comment.conf; token; 5000 # ms; 7", "two_node-yes.conf; two_node; yes; 22"})
+    void whatCorosyncCannotReadIsAnErrorWithItsLine(String file, String option, String value, int line) {
+        CheckAnswer answer = CheckAnswer.to(file);
 
         assertThat(answer.code()).isEqualTo(1);
-        assertThat(answer.lines("error")).contains("NET-15  " + message);
-        assertThat(answer.out()).contains(line).doesNotContain("NET-08");
+        assertThat(answer.errors()).contains("NET-15");
+        assertThat(answer.only("NET-15").states(option, value).line()).isEqualTo(line);
+        assertThat(answer.rules()).doesNotContain("NET-08");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-            "token-comment.conf; shop1; corosync does not start: token is \"5000 # ms\" in totem, "
-                    + "and takes a whole number up to 4294967295.",
-            "two_node-yes.conf; a; corosync does not start: two_node is \"yes\" in quorum, and takes 0 or 1."})
-    void nothingIsPredictedForAClusterThatDoesNotStart(String file, String node, String reason) {
-        Answer json = Answer.to("simulate", file, "--fail", node, "--format", "json");
+            "token-comment.conf; shop1; token; 4294967295", "two_node-yes.conf; a; two_node; yes"})
+    void nothingIsPredictedForAClusterThatDoesNotStart(String file, String node, String option, String value) {
+        SimulateAnswer json = SimulateAnswer.to(file, "--fail", node).states("refusal", "Corosync", option, value);
+        Answer text = Answer.to("simulate", file, "--fail", node);
 
-        assertThat(Answer.to("simulate", file, "--fail", node)).isEqualTo(new Answer(1, "No node comes up, since " + reason + "\n", ""));
         assertThat(json.code()).isEqualTo(1);
-        assertThat(json.out()).contains("\"refusal\" : \"corosync does not start: ");
+        assertThat(text.code()).isEqualTo(1);
+        Stated.assertIn(text.out(), option, value);
     }
 
     @Test
     void aTimeoutOf2minsIsTwoMinutes() {
-        Answer answer = Answer.to("simulate", "timeout-2mins.yaml", "--fail", "host:node2");
+        SimulateAnswer answer = SimulateAnswer.to("timeout-2mins.yaml", "--fail", "host:node2");
 
-        assertThat(answer.out()).contains("start timeout 120s");
+        assertThat(answer.seconds("services", "bound")).endsWith(158.15, 158.15 + 120);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-            "no-version.yaml; no-version.yaml:1: it looks like a design, and the line by which a design begins is missing: quorate: 2.",
-            "merge-marks.yaml; merge-marks.yaml:43: Here begins a merge conflict that is not settled (<<<<<<< HEAD)",
-            "cp1252-comment.conf; cp1252-comment.conf:1: The text is not in UTF-8; it is read as Windows-1252. "
-                    + "See whether its letters are right."})
+            "no-version.yaml; no-version.yaml:1: This file looks like a design, but has no version line. "
+                    + "Add 'quorate: 2' as the first line.",
+            "merge-marks.yaml; merge-marks.yaml:43: An unresolved merge conflict starts here (<<<<<<< HEAD)",
+            "cp1252-comment.conf; cp1252-comment.conf:1: The text is not UTF-8, so it is read as Windows-1252. "
+                    + "Check that accented letters are correct."})
+    @Tag("wording")
     void theCauseIsNamedWithItsLine(String file, String message) {
         assertThat(Answer.to("check", file).err()).contains(message);
     }
 
     @Test
     void whatATerminalWroteAroundACibIsLeftOut() {
-        Answer copied = Answer.to("check", "prompt.xml");
-        Answer blank = Answer.to("check", "blank-line-before-declaration.xml");
+        CheckAnswer copied = CheckAnswer.to("prompt.xml");
+        CheckAnswer blank = CheckAnswer.to("blank-line-before-declaration.xml");
 
-        assertThat(copied.err()).contains("prompt.xml: Skipped line 1: command beside a listing");
-        assertThat(copied.lines("error")).isNotEmpty().isEqualTo(blank.lines("error"));
+        assertThat(copied.err()).containsPattern("prompt.xml\\b.*\\b1\\b");
+        assertThat(copied.errors()).isNotEmpty().isEqualTo(blank.errors());
     }
 
     @Test
     void aCorosyncConfGoesToTheCibWhoseNodesItNames() {
-        Answer answer = Answer.to("check", "folder-two-cibs");
+        CheckAnswer answer = CheckAnswer.to("folder-two-cibs");
 
-        assertThat(answer.err()).doesNotContain("is in corosync.conf and not in the CIB");
-        assertThat(answer.out().split("folder-two-cibs/shop.xml")[0]).contains("What corosync.conf says is not known.");
-        assertThat(answer.out().split("folder-two-cibs/shop.xml")[1]).doesNotContain("What corosync.conf says is not known.");
+        assertThat(answer.rules()).doesNotContain("NOD-14");
+        assertThat(answer.json().path("unjudged")).filteredOn(rule -> rule.path("rule").asText().equals("NOD-10"))
+                .singleElement().satisfies(rule -> assertThat(rule.path("design").asText()).doesNotContain("shop.xml"));
     }
 
     @Test
@@ -90,17 +94,17 @@ class FilesTest {
 
     @Test
     void aTypedPasswordIsFoundAndNotRepeated() {
-        Answer answer = Answer.to("check", "typed-password.yaml");
+        CheckAnswer answer = CheckAnswer.to("typed-password.yaml");
 
-        assertThat(answer.lines("warning")).contains("OPS-10  The parameter password of fence-alpha has a password in the open.");
-        assertThat(answer.out()).doesNotContain("hunter2");
+        assertThat(answer.warnings()).contains("OPS-10 fence-alpha");
+        answer.only("OPS-10").states("password");
+        assertThat(answer.json() + Answer.to("check", "typed-password.yaml").out()).doesNotContain("hunter2");
     }
 
     @Test
     void anIdThatStandsTwiceIsAnErrorWithItsLines() {
-        Answer answer = Answer.to("check", "duplicate-id.xml");
+        CheckAnswer answer = CheckAnswer.to("duplicate-id.xml");
 
-        assertThat(answer.lines("error")).contains("NOD-12  The id is \"web\" for 2 objects, and Pacemaker refuses the CIB.");
-        assertThat(answer.out()).contains("Lines 26 and 28 of");
+        assertThat(answer.only("NOD-12").states("web", "2").cites("26", "28").severity()).isEqualTo("error");
     }
 }

@@ -1,16 +1,25 @@
 package org.quorate.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.quorate.rules.ExpectedFix.adding;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.Listings;
 import org.quorate.RealTool;
+import org.quorate.Stated;
 import org.quorate.cli.Answer;
+import org.quorate.cli.CheckAnswer;
+import org.quorate.cli.SimulateAnswer;
+import org.quorate.rules.RuleVerdict;
 
 /// Verdicts, remedies and predictions for small listings of crmsh.
 class ListingsTest {
@@ -23,23 +32,28 @@ class ListingsTest {
     @Test
     void whatIsStoppedAtRestIsSaidWithItsReason() throws IOException {
         String listing = file("crm.txt", NODES + "primitive d Dummy\ngroup g d meta is-managed=false\nproperty stonith-enabled=false\n");
-        assertThat(Answer.to("sweep", listing).out()).contains("stopped before any failure, and so not counted: d");
+
         RealTool.require("crm_simulate");
-        assertThat(Answer.to("simulate", listing, "--engine", "crm_simulate").out()).contains("it is not managed");
+        assertThat(SimulateAnswer.to(listing, "--engine", "crm_simulate").resources("idle")).containsExactly("d ->- unmanaged");
     }
 
     @Test
     void anErrorWithItsOwnRemedyStandsForItself() throws IOException {
         String text = Files.readString(Path.of(corosync("transport: udpu\nnodeid: 7\n", "a", "b")));
         String conf = file("corosync.conf", text.replaceAll("(nodeid: [12]|ring1_addr.*)\n", ""));
-        assertThat(Answer.to("check", conf).out()).containsSubsequence("NOD-02", "fix:", "NET-12");
+        CheckAnswer answer = CheckAnswer.to(conf);
+
+        assertThat(answer.of("NOD-02")).isNotEmpty().allMatch(CheckAnswer.Reported::isFixable)
+                .allMatch(finding -> finding.correction() < answer.only("NET-12").correction());
     }
 
     @Test
     void theLastOfTwoHasQuorumAndIsReset() throws IOException {
         String listing = file("crm.txt", NODES + "primitive d Dummy\nproperty stonith-watchdog-timeout=10 have-watchdog=true\n");
-        assertThat(Answer.to("simulate", listing, "--assume", "two_node=1", "--fail", "node:a").out())
-                .contains("sbd is going to reset its node").doesNotContain("Without quorum");
+        SimulateAnswer answer = SimulateAnswer.to(listing, "--assume", "two_node=1", "--fail", "node:a");
+
+        assertThat(answer.partitions()).containsExactly("[b] 1/1 quorate");
+        assertThat(answer.fenced()).containsExactly("b by - [watchdog] sbd-alone");
     }
 
     @Test
@@ -51,8 +65,14 @@ class ListingsTest {
                 group g first fs vm
                 property stonith-enabled=false
                 """);
-        assertThat(Answer.to("simulate", listing, "--do", "standby:a").out())
-                .containsSubsequence("vm stops on a", "fs stops on a", "first migrates live to b", "fs runs on b", "vm runs on b");
+        SimulateAnswer answer = SimulateAnswer.to(listing, "--do", "standby:a");
+        List<String> resources = List.of("first", "fs", "vm");
+
+        assertThat(answer.resources("migrated")).containsExactly("first a>b -");
+        assertThat(answer.resources("moved")).containsExactly("fs a>b -", "vm a>b -");
+        assertThat(Stream.of("stop", "machines", "services").flatMap(kind -> answer.steps(kind).stream()))
+                .extracting(step -> step.path("begin").asDouble(), step -> Stated.in(step.path("text").asText(), resources).getFirst())
+                .containsExactly(tuple(0.5, "vm"), tuple(2.5, "fs"), tuple(4.5, "first"), tuple(14.5, "fs"), tuple(16.5, "vm"));
     }
 
     @Test
@@ -65,13 +85,15 @@ class ListingsTest {
                 location l vm 100: b
                 property stonith-enabled=false
                 """);
-        assertThat(Answer.to("simulate", listing, "--do", "standby:b", "--then", "unstandby:b").out())
-                .containsPattern("12.5 s +vm migrates live to b");
+        assertThat(SimulateAnswer.to(listing, "--do", "standby:b", "--then", "unstandby:b").seconds("machines", "typical"))
+                .containsExactly(12.5);
     }
 
     @Test
     void anAddressEndsUpBesideItsServiceInAGuest() {
-        assertThat(Answer.to("simulate", "address-in-guest.yaml", "--fail", "rack1").out()).contains("web1 and ip run on guest1");
+        SimulateAnswer answer = SimulateAnswer.to("address-in-guest.yaml", "--fail", "rack1");
+
+        assertThat(List.of(answer.node("web1"), answer.node("ip"))).containsOnly("guest1");
     }
 
     @ParameterizedTest
@@ -84,13 +106,14 @@ class ListingsTest {
         String design = file("apart.yaml", sample.replace("\n  fencingLevels:",
                 "\n    - {colocation: apart, resource: db04, with: db03, score: -INFINITY}\n  fencingLevels:"));
 
-        assertThat(Answer.to("simulate", design, "--fail", "node03,node04", "--engine", engine).out())
-                .contains("restarted  db03 on guest03, db04 on guest04");
+        assertThat(SimulateAnswer.to(design, "--fail", "node03,node04", "--engine", engine).resources("restarted"))
+                .containsExactly("db03 guest03>guest03 machine-restarted", "db04 guest04>guest04 machine-restarted");
     }
 
     @Test
     void aRemedyNamesAllThatItChanges() {
-        assertThat(Answer.to("check", "address-in-guest.yaml").out()).contains("Set allow-migrate=true on vm1 and vm2");
+        Stated.assertIn(CheckAnswer.to("address-in-guest.yaml").only("REM-28").json().path("fix")
+                .asText(), "allow-migrate=true", "vm1", "vm2");
     }
 
     @Test
@@ -99,17 +122,18 @@ class ListingsTest {
         String conf = corosync("", "a", "b", "old");
         String design = folder.resolve("design.yaml").toString();
         Answer.to("import", listing, conf, "-o", design);
-        assertThat(Answer.to("check", design).out()).contains("old is in corosync.conf, and the CIB has no such node.");
-        assertThat(Answer.to("simulate", design, "--fail", "node:a").out()).contains("old, which the CIB lacks");
+        assertThat(CheckAnswer.to(design).only("NOD-14").objects()).containsExactly("node:old");
+        SimulateAnswer.to(design, "--fail", "node:a").states("assumed", "old");
         assertThat(Answer.to("export", design, "--format", "corosync").out()).isEqualTo(Files.readString(Path.of(conf)));
-        assertThat(Answer.to("check", conf).out()).doesNotContain("the CIB has no such node");
+        assertThat(CheckAnswer.to(conf).rules()).doesNotContain("NOD-14");
     }
 
     @Test
     void whichCorosyncReadsAnOldFileCanBeTold() throws IOException {
         String conf = corosync("rrp_mode: active\n", "a", "b");
-        assertThat(Answer.to("check", conf, "--format", "json").out()).contains("transport=knet says so");
-        assertThat(Answer.to("check", conf, "--assume", "transport=knet").out()).contains("corosync 3 uses one link at a time");
+        assertThat(CheckAnswer.to(conf).json().toString()).contains("transport=knet");
+        assertThat(CheckAnswer.to(conf).rules()).doesNotContain("NET-17");
+        assertThat(CheckAnswer.to(conf, "--assume", "transport=knet").rules()).contains("NET-17");
     }
 
     @Test
@@ -119,7 +143,8 @@ class ListingsTest {
                 primitive g stonith:fence_virsh params ip=10.0.0.2 pcmk_host_list=b
                 fencing_topology pattern:[b] f
                 """);
-        assertThat(Answer.to("fix", listing, "FEN-23", "--dry-run").err()).contains("Add g as level 2 of b").doesNotContain("Add f");
+        RuleVerdict.of("FEN-23", Listings.text(Files.readString(Path.of(listing))))
+                .offers(adding("regex=[b]", "index=2", "devices=[g]").asChoice());
         assertThat(Answer.to("fix", listing, "-o", "-").out()).as("a person chooses it").doesNotContain("index: 2");
         assertThat(Answer.to("fix", listing, "FEN-23", "-o", "-").out()).as("by naming the rule").contains("index: 2");
     }
@@ -133,10 +158,13 @@ class ListingsTest {
                 property stonith-enabled=false maintenance-mode=true
                 """;
         assertThat(Answer.to("fix", file("crm.txt", text), "--dry-run").err())
-                .containsSubsequence("RES-23 Give db 120s to start", "FEN-01 Set", "OPS-01 Remove");
+                .containsSubsequence("RES-23", "FEN-01", "OPS-01");
         String shared = file("shared.txt", text.replace("10.0.0.2", "10.0.0.1"));
-        assertThat(Answer.to("fix", shared, "--dry-run").err()).contains("FEN-01 waits until FEN-10").doesNotContain("FEN-01 Set");
-        assertThat(Answer.to("fix", shared, "FEN-01", "--dry-run").err()).contains("FEN-01 Set");
+        String off = "stonith-enabled: \"false\"";
+        assertThat(Answer.to("fix", shared, "--dry-run").err().lines())
+                .anyMatch(line -> line.contains("FEN-01") && line.contains("FEN-10"));
+        assertThat(Answer.to("fix", shared, "-o", "-").out()).contains(off);
+        assertThat(Answer.to("fix", shared, "FEN-01", "-o", "-").out()).contains("pgsql").doesNotContain(off);
     }
 
     private String corosync(String totem, String... nodes) throws IOException {

@@ -1,75 +1,86 @@
 package org.quorate.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.quorate.Listings;
+import org.quorate.Stated;
 import org.quorate.cli.Answer;
+import org.quorate.cli.CheckAnswer;
+import org.quorate.cli.JsonAnswers;
+import org.quorate.cli.SimulateAnswer;
+import org.quorate.rules.CheckResult;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
 
 /// A CIB alone, a corosync.conf alone: what the other file would say is neither true nor false.
 class MissingFilesTest {
 
     @Test
     void aCorosyncConfAloneSaysNothingOfFencing() {
-        Answer answer = Answer.to("check", "n2.conf");
+        CheckAnswer answer = CheckAnswer.to("n2.conf");
 
         assertThat(answer.code()).isZero();
-        assertThat(answer.out()).doesNotContain("FEN-02").containsOnlyOnce("What the CIB says is not known.");
+        assertThat(answer.rules()).doesNotContain("FEN-02");
+        assertThat(answer.rules("unjudged")).contains("FEN-02");
     }
 
     @Test
     void aCibAloneSaysNothingOfCorosync() {
-        assertThat(Answer.to("check", "ipmi2.xml").out()).doesNotContain("NOD-10", "QUO-06", "FEN-28")
-                .containsOnlyOnce("What corosync.conf says is not known.");
-        assertThat(Answer.to("check", "ipmi2.xml", "n2.conf").out()).contains("FEN-28").doesNotContain("is not known");
+        CheckAnswer alone = CheckAnswer.to("ipmi2.xml");
+
+        assertThat(alone.rules()).doesNotContain("NOD-10", "QUO-06", "FEN-28");
+        assertThat(alone.rules("unjudged")).contains("NOD-10", "QUO-06", "FEN-28");
+        assertThat(CheckAnswer.to("ipmi2.xml", "n2.conf").rules()).contains("FEN-28");
+        assertThat(new Checker(Rules.standard()).check(Listings.cases("ipmi2.xml", "n2.conf")).unjudged())
+                .noneMatch(CheckResult.Unjudged::ofFile);
     }
 
     @Test
     void aPredictionNamesWhatItAssumes() {
-        assertThat(Answer.to("simulate", "ipmi2.xml", "--fail", "host:node1").lines("assumed")).containsExactly(
-                "two_node is not known: taken as 1, which pcs writes for two nodes", "token is not known: taken as 3000 ms");
-        assertThat(Answer.to("simulate", "ipmi2.xml", "n2.conf", "--fail", "host:node1").lines("assumed")).isEmpty();
+        assertThat(SimulateAnswer.to("ipmi2.xml", "--fail", "host:node1").assumed()).containsOnlyKeys("two_node", "token")
+                .containsEntry("token", "3000 ms").hasEntrySatisfying("two_node", taken -> assertThat(taken).startsWith("1"));
+        assertThat(SimulateAnswer.to("ipmi2.xml", "n2.conf", "--fail", "host:node1").assumed()).isEmpty();
     }
 
     @Test
     void aCorosyncConfNamesNoFenceDeviceAndSoNobodyKnowsWhetherNodesCanBeFenced() {
-        Answer lost = Answer.to("simulate", "n3.conf", "--fail", "node1");
-        Answer sweep = Answer.to("sweep", "n3.conf");
+        SimulateAnswer lost = SimulateAnswer.to("n3.conf", "--fail", "node1");
+        JsonNode sweep = JsonAnswers.to("sweep", "n3.conf");
 
-        assertThat(lost.lines("fenced")).containsExactly("node1 by node2: it is gone without a good-bye");
-        assertThat(lost.lines("assumed")).containsExactly("what fences the nodes is not known: taken as working");
-        assertThat(lost.out()).contains("node1 is fenced by node2 with a fence device.");
-        assertThat(sweep.lines("node1")).containsExactly("not known: what fences the nodes");
-        assertThat(sweep.out()).contains("0 do harm at once").doesNotContain("cannot be fenced");
+        assertThat(lost.fenced()).containsExactly("node1 by node2 [] gone");
+        assertThat(lost.assumed()).hasSize(1);
+        assertThat(JsonAnswers.texts(sweep.at("/fencing/0/causes"))).containsExactly("devices-unknown");
+        assertThat(sweep.path("failures")).hasSize(3).allMatch(failure -> failure.path("quorate").asBoolean()
+                && failure.required("unfenceable").isEmpty() && failure.required("lost").isEmpty());
     }
 
     @Test
     void whatIsToldIsNoLongerAssumed() {
-        Answer answer = Answer.to("simulate", "ipmi2.xml", "--assume", "two_node=0", "--assume", "token=10000", "--fail", "host:node1");
+        SimulateAnswer answer = SimulateAnswer.to("ipmi2.xml", "--assume", "two_node=0", "--assume", "token=10000", "--fail", "host:node1");
 
-        assertThat(answer.lines("assumed")).isEmpty();
-        assertThat(answer.lines("partition")).containsExactly("node2: not quorate (1 vote, needed: 2)");
-        assertThat(answer.out()).contains("token 10000 ms");
+        assertThat(answer.assumed()).isEmpty();
+        assertThat(answer.partitions()).containsExactly("[node2] 1/2");
+        assertThat(answer.seconds("detection", "typical")).as("token and consensus").containsExactly(10.0 + 12.0);
     }
 
     @Test
     void whatCannotBeAssumedIsRefusedWithAReason() {
-        assertThat(Answer.to("check", "ipmi2.xml", "--assume", "two_nodes=1"))
-                .isEqualTo(new Answer(2, "", "quorate: --assume does not know \"two_nodes=1\"; --assume help lists what can be said\n"));
-        assertThat(Answer.to("check", "ipmi2.xml", "--assume", "two_node=perhaps").err())
-                .isEqualTo("quorate: --assume: two_node is 1 or 0, true or false, and not \"perhaps\"\n");
+        Answer option = Answer.to("check", "ipmi2.xml", "--assume", "two_nodes=1");
+        Answer value = Answer.to("check", "ipmi2.xml", "--assume", "two_node=perhaps");
+
+        assertThat(List.of(option, value)).extracting(Answer::code, Answer::out).containsOnly(tuple(2, ""));
+        Stated.assertIn(option.err(), "two_nodes=1", "--assume", "help");
+        Stated.assertIn(value.err(), "two_node", "1", "0", "perhaps");
         assertThat(Answer.to("check", "--assume", "help").out()).contains("SBD_DEVICE", "concurrent-fencing");
     }
 
     @Test
-    void whatTheRulesLackIsSaidInWords() {
-        assertThat(Answer.to("check", "samples/review-me").lines("not judged")).singleElement().asString()
-                .startsWith("What only a design says, such as racks, power and networks. (").contains("DOM-03");
-        assertThat(Answer.typing(Answer.to("import", "samples/review-me", "-o", "-").out(), "check", "-").lines("not judged"))
-                .anyMatch(line -> line.startsWith("No host says what feeds its power supplies."))
-                .anyMatch(line -> line.startsWith("The design does not say at which sites the hosts are."));
-    }
-
-    @Test
+    @Tag("wording")
     void aMulticastFileAloneNamesNoNodeToPredictFor() {
         assertThat(Answer.typing("""
                 totem {
@@ -79,12 +90,21 @@ class MissingFilesTest {
                     mcastaddr: 239.255.1.1
                   }
                 }
-                """, "simulate", "-").err()).contains("a prediction needs the nodes", "add the CIB");
+                """, "simulate", "-").err()).contains("A prediction needs nodes", "Add the CIB");
     }
 
     @Test
+    @Tag("wording")
     void fixSaysWhyItFindsNothingInAPart() {
         assertThat(Answer.typing("pcs resource create web ocf:heartbeat:Dummy", "fix", "-", "--dry-run").err())
                 .contains("parts of the cluster are not known");
+    }
+
+    @Test
+    @Tag("wording")
+    void aMissingFileIsNamedOnce() {
+        assertThat(Answer.to("check", "n2.conf").out().lines().filter(line -> line.contains("The CIB is missing.")).distinct()).hasSize(1);
+        assertThat(Answer.to("check", "ipmi2.xml").out().lines().filter(line -> line.contains("corosync.conf is missing.")).distinct())
+                .hasSize(1);
     }
 }

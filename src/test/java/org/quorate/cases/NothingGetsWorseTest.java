@@ -7,7 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.Listings;
 import org.quorate.cli.Answer;
+import org.quorate.cli.CheckAnswer;
+import org.quorate.finding.Fix;
+import org.quorate.rules.RuleVerdict;
 
 /// Remedies that take fence devices away.
 class NothingGetsWorseTest {
@@ -38,7 +42,8 @@ class NothingGetsWorseTest {
         Answer fixed = Answer.typing(BOTH, "fix", "-");
 
         assertThat(fixed.out()).contains("ipmi1", "ipmi2");
-        assertThat(fixed.err()).contains("FEN-09 is for you to decide").doesNotContain("settles FEN-03");
+        assertThat(fixed.err()).contains("FEN-09");
+        assertThat(CheckAnswer.typing(fixed.out()).rules()).contains("FEN-09", "FEN-03");
     }
 
     @Test
@@ -65,6 +70,6 @@ class NothingGetsWorseTest {
                 property stonith-enabled=true
                 """;
 
-        assertThat(Answer.typing(cluster, "fix", "-", "--dry-run").err()).contains("FEN-22 is for you to decide");
+        assertThat(RuleVerdict.of("FEN-22", Listings.text(cluster)).first().fixes()).isNotEmpty().allMatch(Fix::choice);
     }
 }

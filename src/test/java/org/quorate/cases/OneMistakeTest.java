@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cli.Answer;
+import org.quorate.cli.CheckAnswer;
 
 /// A mistake is told once, at its place, and with a remedy that changes something.
 class OneMistakeTest {
@@ -19,19 +20,21 @@ class OneMistakeTest {
 
     @Test
     void drbdOutsideOfAClone() {
-        assertThat(Answer.typing(NODES + "primitive d ocf:linbit:drbd params drbd_resource=r0", "check", "-").out()).contains("RES-30")
+        assertThat(CheckAnswer.typing(NODES + "primitive d ocf:linbit:drbd params drbd_resource=r0").rules()).contains("RES-30")
                 .doesNotContain("RES-29");
     }
 
     @Test
     void whatIsPromotableIsNotToBeMadeSo() {
-        assertThat(Answer.typing(NODES + """
+        CheckAnswer answer = CheckAnswer.typing(NODES + """
                 primitive db ocf:heartbeat:pgsql
                 ms dbs db meta notify=true
                 primitive web ocf:pacemaker:Dummy
                 order o Mandatory: dbs:promote web:start
                 property stonith-enabled=false
-                """, "check", "-").out()).contains("it needs dbs promoted, which never is").doesNotContain("Set promotable=true");
+                """);
+
+        assertThat(answer.only("RES-22").states("web", "dbs", "o").isFixable()).isFalse();
     }
 
     @Test
@@ -39,9 +42,11 @@ class OneMistakeTest {
         Files.writeString(folder.resolve("crm.txt"), NODES + "property have-watchdog=true stonith-watchdog-timeout=30\n");
         Files.writeString(folder.resolve("sbd"), "SBD_DELAY_START=no\nSBD_WATCHDOG_DEV=/dev/watchdog\nSBD_WATCHDOG_TIMEOUT=35\n");
         corosyncConf();
-        Answer answer = Answer.to("fix", folder.toString(), "--dry-run");
+        Answer fixed = Answer.to("fix", folder.toString(), "-o", "-");
 
-        assertThat(answer.out() + answer.err()).contains("shows FEN-60").doesNotContain("settles FEN-60");
+        assertThat(CheckAnswer.to(folder.toString()).rules()).contains("FEN-41", "FEN-60");
+        assertThat(CheckAnswer.typing(fixed.out()).rules()).contains("FEN-60").doesNotContain("FEN-41");
+        assertThat(fixed.err()).as("neither fixed nor new").contains("FEN-41").doesNotContain("FEN-60");
     }
 
     @Test
@@ -49,11 +54,10 @@ class OneMistakeTest {
         Path file = folder.resolve("crm.txt");
         Files.writeString(file,
                 NODES + "property cib-bootstrap-options: \\\n\thave-watchdog=false \\\n\tcluster-name=c stonith-enabled=false\n");
-        assertThat(Answer.to("check", corosyncConf().toString(), file.toString()).out()).startsWith(file + "\n")
-                .containsPattern("crm.txt:6: +error +FEN-01");
+        assertThat(CheckAnswer.to(corosyncConf().toString(), file.toString()).places("FEN-01")).containsExactly("crm.txt:6");
 
         Files.writeString(file, "Cluster Properties:\n cluster-name: c\n stonith-enabled: false\n");
-        assertThat(Answer.to("check", file.toString()).out()).containsPattern("crm.txt:3: +error +FEN-01");
+        assertThat(CheckAnswer.to(file.toString()).places("FEN-01")).containsExactly("crm.txt:3");
     }
 
     private Path corosyncConf() throws IOException {

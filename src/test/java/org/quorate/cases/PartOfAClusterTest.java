@@ -1,11 +1,16 @@
 package org.quorate.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.quorate.Listings;
 import org.quorate.cli.Answer;
+import org.quorate.cli.CheckAnswer;
+import org.quorate.cli.SimulateAnswer;
+import org.quorate.rules.RuleVerdict;
 
 /// What `check` says of pcs commands, which need not be all that built the cluster.
 class PartOfAClusterTest {
@@ -15,39 +20,41 @@ class PartOfAClusterTest {
 
     @Test
     void whatHoldsIfTheyAreAllIsToldApart() {
-        Answer answer = Answer.typing(NODES + DEVICE, "check", "-");
+        CheckAnswer part = CheckAnswer.typing(NODES + DEVICE);
+        CheckAnswer whole = CheckAnswer.typing(NODES + DEVICE, "--assume", "rest=none");
 
-        assertThat(answer.out()).containsSubsequence("If it has nothing else (--assume rest=none), this is found too:", "FEN-35")
-                .containsPattern("1 error, .* if the cluster has nothing else; 0 errors, .* whatever else it has\n$");
-        assertThat(Answer.typing(NODES + DEVICE, "check", "-", "--format", "json").out()).containsSubsequence("\"ifNothingElse\"",
-                "FEN-35");
-        assertThat(Answer.typing(NODES + DEVICE, "check", "-", "--assume", "rest=none").out()).contains("FEN-35")
-                .doesNotContain("nothing else");
+        assertThat(part.rules("ifNothingElse")).contains("FEN-35");
+        assertThat(part.errors()).isEmpty();
+        assertThat(whole.errors()).containsExactly("FEN-35 disks");
+        assertThat(whole.rules("ifNothingElse")).isEmpty();
     }
 
     @Test
     void whatIsCertainIsToldOnce() {
-        assertThat(Answer.typing(NODES + DEVICE + "pcs property set no-quorum-policy=ignore", "check", "-").out())
-                .containsOnlyOnce("QUO-22")
-                .containsSubsequence("QUO-22", "If it has nothing else");
+        CheckAnswer answer = CheckAnswer.typing(NODES + DEVICE + "pcs property set no-quorum-policy=ignore");
+
+        assertThat(answer.rules("findings")).containsOnlyOnce("QUO-22");
+        assertThat(answer.rules("ifNothingElse")).isNotEmpty().doesNotContain("QUO-22");
     }
 
     @Test
     void aClusterWhoseNodesAreNotNamedHasSome() {
-        assertThat(Answer.typing(DEVICE, "check", "-", "--assume", "rest=none").out()).contains("FEN-35").doesNotContain("is no node");
-        assertThat(Answer.typing(DEVICE, "simulate", "-").err()).contains("a prediction needs the nodes");
+        assertThat(CheckAnswer.typing(DEVICE, "--assume", "rest=none").rules()).contains("FEN-35").doesNotContain("FEN-09");
+        assertThat(Answer.typing(DEVICE, "simulate", "-")).extracting(Answer::code, Answer::out).containsExactly(2, "");
     }
 
     @Test
     void commandsOfCrmshAreAPartToo() {
-        Answer answer = Answer.typing("""
+        CheckAnswer answer = CheckAnswer.typing("""
                 sudo crm configure primitive disks stonith:fence_scsi \\
                     params devices=/dev/sdb pcmk_host_list=n1,n2
                 sudo crm configure property stonith-enabled=false
                 crm -F configure property stonith-enabled=true no-quorum-policy=ignore
-                """, "check", "-");
+                """);
 
-        assertThat(answer.out()).containsSubsequence("QUO-22", "If it has nothing else", "FEN-35").doesNotContain("FEN-01", "is no node");
+        assertThat(answer.rules("findings")).contains("QUO-22");
+        assertThat(answer.rules("ifNothingElse")).contains("FEN-35");
+        assertThat(answer.rules()).doesNotContain("FEN-01", "FEN-09");
     }
 
     @Test
@@ -64,48 +71,49 @@ class PartOfAClusterTest {
                           - {id: f, agent: "stonith:fence_xvm", instance_attrs: [{attrs: [{name: pcmk_host_list, value: "n1,n2"}]}]}
                 """;
 
-        assertThat(Answer.typing(inventory, "check", "-").out()).doesNotContain("is no node", "never monitored", "other");
-        assertThat(Answer.typing(inventory.replace("hosts: {n1: , n2: }", ""), "check", "-").out()).doesNotContain("is no node");
-        assertThat(Answer.typing(inventory, "simulate", "-", "--do", "crash:r").out())
-                .contains("n1, n2: quorate", "The monitor of r has failed. [half a monitor interval of 10s;");
+        SimulateAnswer crash = SimulateAnswer.typing(inventory, "--do", "crash:r");
+
+        assertThat(CheckAnswer.typing(inventory).rules()).doesNotContain("FEN-09", "RES-24");
+        assertThat(CheckAnswer.typing(inventory.replace("hosts: {n1: , n2: }", "")).rules()).doesNotContain("FEN-09");
+        assertThat(crash.partitions()).containsExactly("[n1, n2] 2/1 quorate");
+        assertThat(crash.seconds("detection", "typical")).as("half a monitor interval of 10s").containsExactly(5.0);
     }
 
     @Test
     void nothingIsSaidOfDevicesThatAreNotKnown() {
         String off = NODES + "pcs property set stonith-enabled=false";
 
-        assertThat(Answer.typing(off, "check", "-").out()).contains("FEN-01").doesNotContain("No node has a fence device");
-        assertThat(Answer.typing(off, "simulate", "-").out()).doesNotContain("taken as working");
+        RuleVerdict.of("FEN-01", Listings.text(off)).hasReasons(1).cites("stonith-enabled");
+        assertThat(SimulateAnswer.typing(off).assumed()).as("only the rest of the cluster").hasSize(1);
     }
 
     @Test
     void aTimeoutThatIsWrittenIsJudgedThoughPcsAddsOthers() {
-        String out = Answer.typing(NODES + "pcs resource create db ocf:heartbeat:mysql op stop timeout=5s", "check", "-").out();
-
-        assertThat(out).contains("db has 5s to stop (advised: 120s).").doesNotContain("to start");
+        RuleVerdict.of("RES-23", Listings.text(NODES + "pcs resource create db ocf:heartbeat:mysql op stop timeout=5s"))
+                .finds(on("resource.db").at("op").stating("stop", "5s", "120s").omitting("start"));
     }
 
     @Test
     @Tag("slow")
     void commandsThatBuildAFaultDoNotPass() {
-        assertThat(Answer.typing(NODES + DEVICE, "check", "-").code()).isOne();
-        assertThat(Answer.typing("crm configure primitive disks stonith:fence_scsi params devices=/dev/sdb", "check", "-").code()).isOne();
-        assertThat(Answer.typing(NODES + DEVICE.strip() + " meta provides=unfencing", "check", "-").code()).isZero();
+        assertThat(CheckAnswer.typing(NODES + DEVICE).code()).isOne();
+        assertThat(CheckAnswer.typing("crm configure primitive disks stonith:fence_scsi params devices=/dev/sdb").code()).isOne();
+        assertThat(CheckAnswer.typing(NODES + DEVICE.strip() + " meta provides=unfencing").code()).isZero();
         for (String format : List.of("github", "sarif")) {
             Answer answer = Answer.typing(NODES + DEVICE, "check", "-", "--format", format);
-            assertThat(answer.out()).containsSubsequence("FEN-35", "(If the cluster has nothing else.)");
+            assertThat(answer.out()).contains("FEN-35");
             assertThat(answer.code()).isOne();
         }
     }
 
     @Test
     void aPrintedPartDoesNotFailByWhatItDoesNotShow() {
-        Answer answer = Answer.typing("""
+        CheckAnswer answer = CheckAnswer.typing("""
                 <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
                 <resources><primitive id="web" class="ocf" provider="pacemaker" type="Dummy"/></resources>
-                """, "check", "-");
+                """);
 
-        assertThat(answer.out()).containsSubsequence("If it has nothing else", "error");
+        assertThat(answer.json().path("ifNothingElse").findValuesAsText("severity")).contains("error");
         assertThat(answer.code()).isZero();
     }
 
@@ -115,9 +123,9 @@ class PartOfAClusterTest {
         String timeout = "pcs property set stonith-watchdog-timeout=10\n";
         String service = "pcs resource create web ocf:pacemaker:Dummy\n";
 
-        assertThat(Answer.typing(NODES + enable + timeout + service, "check", "-").out())
-                .contains("stonith-watchdog-timeout is 10s, not longer than the watchdog's 20s.");
-        assertThat(Answer.typing(NODES + timeout + enable + service, "check", "-").out()).contains("FEN-02");
+        assertThat(CheckAnswer.typing(NODES + enable + timeout + service).only("FEN-41").states("10s", "20s").severity())
+                .isEqualTo("error");
+        assertThat(CheckAnswer.typing(NODES + timeout + enable + service).rules()).contains("FEN-02");
         assertThat(Answer.typing("pcs cluster setup shop n1 n2\n" + enable, "import", "-", "-o", "-").out())
                 .contains("auto_tie_breaker", "/dev/watchdog1").doesNotContain("two_node");
     }
@@ -129,10 +137,15 @@ class PartOfAClusterTest {
         Answer unlike = Answer.typing(enable + "watchdog=/dev/watchdog2@n2 watchdog=/dev/watchdog1", "import", "-", "-o", "-");
 
         assertThat(alike.out()).containsOnlyOnce("/dev/sdb").doesNotContain("@");
-        assertThat(alike.err()).doesNotContain("different paths", "not understood");
+        assertThat(notices(alike)).isEmpty();
         assertThat(unlike.out()).contains("/dev/watchdog1").doesNotContain("/dev/watchdog2");
-        assertThat(unlike.err()).contains("different paths");
-        assertThat(Answer.typing(enable + "watchdog=/dev/watchdog1@n1", "import", "-", "-o", "-").err()).contains("different paths");
+        assertThat(notices(unlike)).hasSize(1);
+        assertThat(notices(Answer.typing(enable + "watchdog=/dev/watchdog1@n1", "import", "-", "-o", "-"))).hasSize(1);
+    }
+
+    /// Returns the notices about the second command.
+    private static List<String> notices(Answer answer) {
+        return answer.err().lines().filter(line -> line.contains(":2:")).toList();
     }
 
     @Test
@@ -146,6 +159,18 @@ class PartOfAClusterTest {
 
         assertThat(Answer.typing(commands, "import", "-", "-o", "-").out()).contains("msgwait: 120", "two_node")
                 .doesNotContain("auto_tie_breaker");
-        assertThat(Answer.typing(commands, "check", "-").out()).contains("FEN-40");
+        assertThat(CheckAnswer.typing(commands).rules()).contains("FEN-40");
+    }
+
+    @Test
+    @Tag("wording")
+    void theSummaryCountsBothWays() {
+        assertThat(Answer.typing(NODES + DEVICE, "check", "-").out())
+                .containsSubsequence("If it has nothing else (--assume rest=none), these findings also apply:", "FEN-35")
+                .containsPattern("^Check failed: 1 error, .* if the cluster has nothing else; otherwise at least 0 errors, ");
+        for (String format : List.of("github", "sarif")) {
+            assertThat(Answer.typing(NODES + DEVICE, "check", "-", "--format", format).out())
+                    .containsSubsequence("FEN-35", "(Applies if the cluster has nothing else.)");
+        }
     }
 }

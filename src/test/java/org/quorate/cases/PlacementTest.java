@@ -3,14 +3,19 @@ package org.quorate.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.Listings;
 import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
-import org.quorate.cli.Answer;
+import org.quorate.cli.CheckAnswer;
+import org.quorate.cli.SimulateAnswer;
 import org.quorate.designfile.DesignFile;
+import org.quorate.finding.Severity;
 import org.quorate.model.Design;
+import org.quorate.rules.RuleVerdict;
 import org.quorate.simulate.Placement;
 
 /// Where things run.
@@ -21,28 +26,27 @@ class PlacementTest {
     /// The machine db has the name of its guest node, and Pacemaker connects to that all the same.
     @Test
     void aGuestNodeWithTheNameOfItsMachineIsConnected() {
-        Answer answer = Answer.to("simulate", SAMPLE, "--fail", "host:shop2");
-        assertThat(answer.lines("restarted")).singleElement().asString().startsWith("postgres on db");
-        assertThat(answer.lines("moved")).singleElement().asString().contains("db on ");
+        SimulateAnswer answer = SimulateAnswer.to(SAMPLE, "--fail", "host:shop2");
+        assertThat(answer.resources("restarted")).containsExactly("postgres db>db machine-restarted");
+        assertThat(answer.resources("moved")).contains("db shop2>shop1 node-gone");
     }
 
     @Test
     void crmSimulateSaysTheSame() {
         RealTool.require("crm_simulate");
-        Answer answer = Answer.to("simulate", SAMPLE, "--fail", "fence-pdu", "--engine", "crm_simulate");
-        assertThat(answer.code()).as(answer.err()).isZero();
-        assertThat(answer.lines("moved")).isEmpty();
-        assertThat(answer.lines("lost")).singleElement().asString().startsWith("fence-pdu");
+        SimulateAnswer answer = SimulateAnswer.to(SAMPLE, "--fail", "fence-pdu", "--engine", "crm_simulate");
+        assertThat(answer.code()).isZero();
+        assertThat(answer.resources("moved")).isEmpty();
+        assertThat(answer.resources("lost")).containsExactly("fence-pdu shop1>- failed");
     }
 
     @Test
     void whatAnAgentSetsIsThereWhereItRuns() {
-        assertThat(Answer.to("simulate", "ping-rule.xml", "--fail", "vip").lines("lost"))
-                .containsExactly("vip, which ran on n1: it has failed");
-        assertThat(Answer.to("simulate", "ping-rule.xml", "--fail", "host:n1").lines("moved")).first().asString().contains("vip on n2");
-        assertThat(Answer.to("simulate", "ping-rule.xml", "--fail", "vip").out()).doesNotContain("pingd");
-        assertThat(Answer.to("simulate", "ping-attribute-of-nobody.xml", "--fail", "host:n1").out())
-                .contains("gateway is not known: taken as set on no node");
+        assertThat(SimulateAnswer.to("ping-rule.xml", "--fail", "vip").resources("lost"))
+                .containsExactly("vip n1>- failed");
+        assertThat(SimulateAnswer.to("ping-rule.xml", "--fail", "host:n1").resources("moved")).contains("vip n1>n2 node-gone");
+        assertThat(SimulateAnswer.to("ping-rule.xml", "--fail", "vip").assumed()).doesNotContainKey("pingd");
+        assertThat(SimulateAnswer.to("ping-attribute-of-nobody.xml", "--fail", "host:n1").assumed()).containsKey("gateway");
     }
 
     /// What starts first starts elsewhere: the guest node is up only later.
@@ -54,57 +58,63 @@ class PlacementTest {
 
     @Test
     void whatCanRunNowhereIsAnErrorThatNamesTheConstraints() {
-        assertThat(Answer.to("check", "banned-primitive.xml").lines("error"))
-                .containsExactly("RES-22  web can run nowhere: a and b rule every node out for it.");
-        assertThat(Answer.to("check", "banned-group.xml").lines("error"))
-                .containsExactly("RES-22  web can run nowhere: a and b rule every node out for it.");
-        assertThat(Answer.to("check", "drbd-not-promotable.xml").lines("error"))
-                .containsExactly("RES-22  fs can run nowhere: it needs ms promoted, which never is (o1).");
+        runsNowhere("banned-primitive.xml", "banned", "web", "a", "b");
+        runsNowhere("banned-group.xml", "banned", "web", "a", "b");
+        runsNowhere("drbd-not-promotable.xml", "dependency", "fs", "ms", "o1");
+    }
+
+    private static void runsNowhere(String file, String caseId, String... names) {
+        CheckAnswer answer = CheckAnswer.to(file);
+
+        assertThat(answer.errors()).hasSize(1);
+        assertThat(answer.only("RES-22").states(names).severity()).isEqualTo("error");
+        assertThat(RuleVerdict.of("RES-22", Listings.cases(file)).first().caseId()).contains(caseId);
     }
 
     @Test
     void whatIsSwitchedOffIsANoteAndWhatWaitsForItAWarning() {
-        Answer answer = Answer.to("check", "target-role-stopped.xml");
+        CheckAnswer answer = CheckAnswer.to("target-role-stopped.xml");
         assertThat(answer.code()).isZero();
-        assertThat(answer.lines("info")).isEmpty();
-        assertThat(answer.lines("warning")).singleElement().asString().contains("RES-22", "db", "web");
-        Answer byDefault = Answer.to("check", "default-stopped.xml");
-        assertThat(byDefault.lines("info")).containsExactly("RES-22  A is switched off by target-role.");
-        assertThat(byDefault.lines("error")).contains("FEN-17  f1 is disabled.", "FEN-17  f2 is disabled.");
+        assertThat(answer.with(Severity.INFO)).isEmpty();
+        assertThat(answer.warnings()).hasSize(1);
+        assertThat(answer.only("RES-22").states("db", "web").severity()).isEqualTo("warning");
+        CheckAnswer byDefault = CheckAnswer.to("default-stopped.xml");
+        assertThat(byDefault.with(Severity.INFO)).containsExactly("RES-22 A");
+        assertThat(byDefault.errors()).contains("FEN-17 f1", "FEN-17 f2");
     }
 
     @Test
     void whatWaitsForAnAttributeThatNobodySetsIsAWarning() {
-        assertThat(Answer.to("check", "ping-attribute-of-nobody.xml").lines("warning")).filteredOn(line -> line.startsWith("RES-22"))
-                .singleElement().asString().contains("gateway");
-        assertThat(Answer.to("check", "ping-rule.xml").out()).doesNotContain("RES-22");
+        assertThat(CheckAnswer.to("ping-attribute-of-nobody.xml").only("RES-22").states("gateway").severity()).isEqualTo("warning");
+        assertThat(CheckAnswer.to("ping-rule.xml").rules()).doesNotContain("RES-22");
     }
 
     @Test
     void rulesReadWhatCountsInTheEnd() {
-        assertThat(Answer.to("check", "template-dev.xml").out()).doesNotContain("FEN-48");
-        assertThat(Answer.to("check", "util.xml").lines("error"))
-                .contains("CAP-07  The utilization cpu=4.5 of A is no whole number, and counts as 4.");
-        assertThat(Answer.to("check", "res07-clone-node-max.xml").out()).contains("RES-07");
-        assertThat(Answer.to("check", "clone-node-max-of-pacemaker3.xml").out()).doesNotContain("RES-07");
+        assertThat(CheckAnswer.to("template-dev.xml").rules()).doesNotContain("FEN-48");
+        assertThat(CheckAnswer.to("util.xml").of("CAP-07")).filteredOn(finding -> finding.objects().equals(List.of("A"))).singleElement()
+                .satisfies(finding -> assertThat(finding.states("cpu=4.5").severity()).isEqualTo("error"));
+        assertThat(CheckAnswer.to("res07-clone-node-max.xml").rules()).contains("RES-07");
+        assertThat(CheckAnswer.to("clone-node-max-of-pacemaker3.xml").rules()).doesNotContain("RES-07");
     }
 
     @Test
     void aVirtualMachineThatMayMigrateDoesNotStop() {
-        Answer alone = Answer.to("simulate", "vm-migrates.xml", "--do", "standby:n1");
-        assertThat(alone.lines("migrated")).containsExactly("vm1 on n2, from n1");
-        assertThat(alone.out()).contains("vm1 migrates live to n2.").doesNotContain("vm1 stops");
-        Answer guests = Answer.to("simulate", "samples/three-node-remotes-guests.yaml", "--do", "standby:node1");
-        assertThat(guests.lines("migrated")).containsExactly("remote1 on node2, vm-guest2 on node2, from node1");
-        assertThat(guests.lines("restarted")).as("what runs in the guest runs on").isEmpty();
-        assertThat(Answer.to("simulate", "vm-migrates.xml", "--fail", "host:n1").lines("moved")).first().asString().contains("vm1");
+        SimulateAnswer alone = SimulateAnswer.to("vm-migrates.xml", "--do", "standby:n1");
+        assertThat(alone.resources("migrated")).containsExactly("vm1 n1>n2 -");
+        assertThat(alone.steps("machines")).hasSize(1);
+        assertThat(alone.steps("stop")).noneMatch(step -> step.path("text").asText().contains("vm1"));
+        SimulateAnswer guests = SimulateAnswer.to("samples/three-node-remotes-guests.yaml", "--do", "standby:node1");
+        assertThat(guests.resources("migrated")).containsExactly("remote1 node1>node2 -", "vm-guest2 node1>node2 -");
+        assertThat(guests.resources("restarted")).as("what runs in the guest runs on").isEmpty();
+        assertThat(SimulateAnswer.to("vm-migrates.xml", "--fail", "host:n1").resources("moved")).contains("vm1 n1>n2 node-gone");
     }
 
     /// crm_simulate: Restart b:0, due to required A running
     @Test
     void aNodesReturnShowsWhatItRestarts() {
-        Answer answer = Answer.to("simulate", "clone-not-interleaved.xml", "--do", "standby:n1", "--then", "unstandby:n1");
-        assertThat(answer.lines("restarted")).containsExactly("b:1 on n2, b:2 on n3: they have to wait for A, which starts anew");
+        SimulateAnswer answer = SimulateAnswer.to("clone-not-interleaved.xml", "--do", "standby:n1", "--then", "unstandby:n1");
+        assertThat(answer.resources("restarted")).containsExactly("b:1 n2>n2 needed-starts-anew", "b:2 n3>n3 needed-starts-anew");
     }
 
     /// crm_simulate: Restart C, due to required A-clone running
@@ -112,28 +122,28 @@ class PlacementTest {
     @ValueSource(strings = {"builtin", "crm_simulate"})
     void whatWaitsForACloneStartsAnewWithTheInstanceBesideIt(String engine) {
         RealTool.require("crm_simulate");
-        assertThat(Answer.to("simulate", "clone-before-one.xml", "--do", "crash:A@n1", "--engine", engine).lines("restarted"))
-                .contains("C on n1: it has to wait for A-clone, which starts anew");
-        assertThat(Answer.to("simulate", "clone-before-one.xml", "--do", "crash:A@n2", "--engine", engine).lines("restarted")).hasSize(1);
+        assertThat(SimulateAnswer.to("clone-before-one.xml", "--do", "crash:A@n1", "--engine", engine).resources("restarted"))
+                .contains("C n1>n1 needed-starts-anew");
+        assertThat(SimulateAnswer.to("clone-before-one.xml", "--do", "crash:A@n2", "--engine", engine).resources("restarted")).hasSize(1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ordered-after-start-not-promote", "without-order", "colocated-without-role", "without-constraints"})
     void aFileSystemThatDoesNotWaitForItsDeviceIsAnError(String fault) {
-        assertThat(Answer.to("check", "drbd-fs-" + fault + ".xml").lines("error"))
-                .contains("RES-32  fs may start before drbd-clone is promoted, and cannot be mounted then.");
+        assertThat(CheckAnswer.to("drbd-fs-" + fault + ".xml").errors())
+                .contains("RES-32 fs drbd-clone");
     }
 
     @Test
     void aCloneThatFollowsAnAddressIsAWarning() {
-        assertThat(Answer.to("check", "clone-follows-primitive.xml").lines("warning"))
-                .contains("RES-33  web-clone runs on one node alone, that of ip.");
+        assertThat(CheckAnswer.to("clone-follows-primitive.xml").warnings())
+                .contains("RES-33 web-clone c");
     }
 
     @Test
     void startsThatWaitForEachOtherNeverHappen() {
-        assertThat(Answer.to("simulate", "order-circle.xml").lines("stopped"))
-                .containsExactly("x, y, z: they wait for each other to start");
-        assertThat(Answer.to("check", "order-circle.xml").lines("error")).containsExactly("RES-01  x, y, z wait for each other.");
+        assertThat(SimulateAnswer.to("order-circle.xml").resources("idle"))
+                .containsExactly("x ->- circle", "y ->- circle", "z ->- circle");
+        assertThat(CheckAnswer.to("order-circle.xml").only("RES-01").states("x", "y", "z").severity()).isEqualTo("error");
     }
 }

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.RealTool;
-import org.quorate.cli.Answer;
+import org.quorate.Stated;
+import org.quorate.cli.CheckAnswer;
+import org.quorate.cli.SimulateAnswer;
 
 /// What `check` says cannot work does not work in `simulate` either.
 class PredictionFollowsCheckTest {
@@ -53,9 +55,9 @@ class PredictionFollowsCheckTest {
                 location first both role=Promoted 100: a
                 """.formatted(role);
 
-        assertThat(Answer.typing(cluster, "simulate", "-", "--do", "crash:data@a").out().contains("The monitor of data"))
+        assertThat(SimulateAnswer.typing(cluster, "--do", "crash:data@a").resources("lost").isEmpty())
                 .isEqualTo(ofPromoted);
-        assertThat(Answer.typing(cluster, "simulate", "-", "--do", "crash:data@b").out().contains("The monitor of data"))
+        assertThat(SimulateAnswer.typing(cluster, "--do", "crash:data@b").resources("lost").isEmpty())
                 .isEqualTo(ofOther);
     }
 
@@ -67,15 +69,16 @@ class PredictionFollowsCheckTest {
                 clone both db meta promotable=true notify=true
                 """.formatted(list);
 
-        assertThat(Answer.typing(cluster, "simulate", "-").out().contains("(promoted)")).isEqualTo(isPromoted);
+        assertThat(SimulateAnswer.typing(cluster).promoted()).hasSize(isPromoted ? 1 : 0);
     }
 
     @ParameterizedTest
-    @CsvSource({"2, ring1_addr: 198.51.100.1, not all nodes have the same number of links", "3, '', totem does not say version: 2"})
-    void whatCorosyncRefusesDoesNotComeUp(String version, String more, String reason) {
-        Answer answer = Answer.typing(COROSYNC.formatted(version, more), "simulate", "-");
+    @CsvSource({"2, ring1_addr: 198.51.100.1, NET-02", "3, '', NET-20"})
+    void whatCorosyncRefusesDoesNotComeUp(String version, String more, String rule) {
+        SimulateAnswer answer = SimulateAnswer.typing(COROSYNC.formatted(version, more));
 
-        assertThat(answer.out()).isEqualTo("No node comes up, since corosync does not start: " + reason + ".\n");
+        answer.states("refusal", "Corosync");
+        assertThat(CheckAnswer.typing(COROSYNC.formatted(version, more)).rules()).contains(rule);
         assertThat(answer.code()).isEqualTo(1);
     }
 
@@ -83,8 +86,10 @@ class PredictionFollowsCheckTest {
     void crmVerifyIsNotAskedAboutACibThatIsNotKnown() {
         RealTool.require("corosync");
 
-        assertThat(Answer.typing(COROSYNC.formatted(2, ""), "check", "--tools", "-").out()).contains("1 error,")
-                .doesNotContain("crm_verify");
+        CheckAnswer answer = CheckAnswer.typing(COROSYNC.formatted(2, ""), "--tools");
+
+        assertThat(answer.errors()).hasSize(1);
+        assertThat(answer.rules()).doesNotContain("crm_verify");
     }
 
     private static final String EXPORT = """
@@ -98,20 +103,21 @@ class PredictionFollowsCheckTest {
 
     @Test
     void aStopThatNeverHasTheTimeGetsItsNodeFenced() {
-        assertThat(Answer.typing(EXPORT.formatted(20), "simulate", "-", "--do", "standby:n1").lines("fenced")).singleElement().asString()
-                .startsWith("n1 by");
-        assertThat(Answer.typing(EXPORT.formatted(120), "simulate", "-", "--do", "standby:n1").out()).doesNotContain("fenced")
-                .contains("since it waits for NFSv4 leases (wait_for_leasetime_on_stop)");
-        assertThat(Answer.typing(EXPORT.formatted(120), "check", "-").out()).contains("Each move of ex takes 92s longer");
+        SimulateAnswer inTime = SimulateAnswer.typing(EXPORT.formatted(120), "--do", "standby:n1");
+
+        assertThat(SimulateAnswer.typing(EXPORT.formatted(20), "--do", "standby:n1").fenced())
+                .containsExactly("n1 by n2 [fence] operation-failed");
+        assertThat(inTime.fenced()).isEmpty();
+        assertThat(inTime.states("timeline", "wait_for_leasetime_on_stop").seconds("stop", "typical")).containsExactly(94.5);
+        CheckAnswer.typing(EXPORT.formatted(120)).only("RES-50").states("ex", "92s");
     }
 
     @Test
     void aClusterThatStartsAnewFencesWhoStaysAway() {
-        String[] events = "simulate - --do shutdown:n3 --then shutdown:n2 --then shutdown:n1 --then return:n1 --then return:n2".split(" ");
+        String[] events = "--do shutdown:n3 --then shutdown:n2 --then shutdown:n1 --then return:n1 --then return:n2".split(" ");
 
-        assertThat(Answer.typing(EXPORT.formatted(120), events).lines("fenced")).singleElement().asString().startsWith("n3 by")
-                .endsWith("nobody has seen it since the cluster started (startup-fencing)");
-        assertThat(Answer.typing(EXPORT.formatted(120) + "property startup-fencing=false\n", events).lines("fenced")).isEmpty();
+        assertThat(SimulateAnswer.typing(EXPORT.formatted(120), events).fenced()).containsExactly("n3 by n1 [fence] unseen");
+        assertThat(SimulateAnswer.typing(EXPORT.formatted(120) + "property startup-fencing=false\n", events).fenced()).isEmpty();
     }
 
     @Test
@@ -124,7 +130,9 @@ class PredictionFollowsCheckTest {
                 cluster: {name: shop, nodes: [{node: n1}]}
                 """;
 
-        assertThat(Answer.typing(design, "check", "-").out()).containsOnlyOnce("198.51.100.1 of n1 is not in ring0");
+        assertThat(CheckAnswer.typing(design).json().path("findings").findValuesAsText("message"))
+                .filteredOn(message -> message.contains("198.51.100.1")).singleElement()
+                .satisfies(message -> Stated.assertIn(message, "n1", "ring0"));
     }
 
     @Test
@@ -132,7 +140,7 @@ class PredictionFollowsCheckTest {
         String cluster = EXPORT.formatted(120)
                 + "primitive a Dummy\nprimitive b Dummy\nclone c a\norder o Mandatory: b c\norder p Mandatory: c b\n";
 
-        assertThat(Answer.typing(cluster, "simulate", "-").lines("stopped")).singleElement().asString().contains("wait for each other");
+        assertThat(SimulateAnswer.typing(cluster).resources("idle")).containsExactly("b ->- circle", "a:0 ->- circle");
     }
 
     @ParameterizedTest
@@ -157,26 +165,23 @@ class PredictionFollowsCheckTest {
                 <node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member"/>
                 <node_state id="3" uname="n3" in_ccm="true" crmd="online" join="member" expected="member"/>
                 </status></cib>""".formatted(started.formatted("a"), started.formatted("b"));
-        Answer resting = Answer.typing(cib, "simulate", "-", "--now", "--do", "standby:n1", "--engine", engine);
-        Answer lost = Answer.typing(cib, "simulate", "-", "--now", "--fail", "n1", "--engine", engine);
+        SimulateAnswer resting = SimulateAnswer.typing(cib, "--now", "--do", "standby:n1", "--engine", engine);
+        SimulateAnswer lost = SimulateAnswer.typing(cib, "--now", "--fail", "n1", "--engine", engine);
 
-        assertThat(resting.lines("blocked")).as(resting.out() + resting.err()).singleElement().asString().contains("a, b",
-                "wait for each other to stop");
-        assertThat(resting.out()).doesNotContain("moved", "stopped");
-        assertThat(lost.out()).contains("wait for each other to start").doesNotContain("moved");
-        assertThat(List.of(resting, lost)).allSatisfy(answer -> assertThat(answer.lines("engine")).singleElement().asString()
-                .matches(engine.equals("builtin") ? "builtin .estimate." : "crm_simulate \\S+ .ordering loops by Quorate's estimate."));
-        String json = Answer.typing(cib, "simulate", "-", "--now", "--fail", "n1", "--engine", engine, "--format", "json").out();
-        assertThat(json).containsPattern("\"engine\" ?: \"(builtin .estimate.|crm_simulate \\S+)\"");
-        assertThat(json.matches("(?s).*\"loopsEstimated\" ?: true.*")).isEqualTo(engine.equals("crm_simulate"));
+        assertThat(resting.resources("blocked")).containsExactly("a n1>- deadlock", "b n1>- deadlock");
+        assertThat(lost.resources("lost")).containsExactly("a n1>- circle", "b n1>- circle");
+        assertThat(List.of(resting, lost)).extracting(SimulateAnswer::json).allSatisfy(json -> {
+            assertThat(json.path("resources")).hasSize(2);
+            assertThat(json.path("engine").asText()).matches(engine.equals("builtin") ? "builtin .estimate." : "crm_simulate \\S+");
+            assertThat(json.path("loopsEstimated").asBoolean()).isEqualTo(engine.equals("crm_simulate"));
+        });
     }
 
     @Test
     void aFailedStopWithoutFencingIsAWarning() {
         String cluster = "node 1: n1\nnode 2: n2\nprimitive a Dummy\nproperty stonith-enabled=false\n";
 
-        assertThat(Answer.typing(cluster, "simulate", "-", "--do", "stop-fails:a").out())
-                .contains("Fencing is disabled, so the failed stop leads to no fencing: nothing recovers a before a cleanup.");
+        assertThat(SimulateAnswer.typing(cluster, "--do", "stop-fails:a").warnings()).containsExactly("stop-blocked");
     }
 
     @Test
@@ -185,8 +190,7 @@ class PredictionFollowsCheckTest {
                 COROSYNC.formatted(2, "").replace("corosync_votequorum", "corosync_votequorum\n    two_node: 1"));
         String cluster = "node 1: a\nnode 2: b\nprimitive web Dummy\nproperty stonith-watchdog-timeout=10\n";
 
-        assertThat(Answer.typing(cluster, "check", "-", corosync.toString()).out())
-                .contains("FEN-42", "SBD_DEVICE is not known").doesNotContain("nothing but");
+        CheckAnswer.typing(cluster, corosync.toString()).only("FEN-42").cites("SBD_DEVICE");
     }
 
     @Test
@@ -194,7 +198,7 @@ class PredictionFollowsCheckTest {
         RealTool.require("crm_simulate");
         String cluster = EXPORT.formatted(120) + "primitive a Dummy\nprimitive b Dummy\ngroup g a b\norder o Mandatory: b a\n";
 
-        assertThat(Answer.typing(cluster, "simulate", "-").lines("stopped")).containsExactly("a, b: they wait for each other to start");
-        assertThat(Answer.typing(cluster, "simulate", "-", "--do", "standby:n2", "--engine", "crm_simulate").lines("started")).isEmpty();
+        assertThat(SimulateAnswer.typing(cluster).resources("idle")).containsExactly("a ->- circle", "b ->- circle");
+        assertThat(SimulateAnswer.typing(cluster, "--do", "standby:n2", "--engine", "crm_simulate").resources("started")).isEmpty();
     }
 }

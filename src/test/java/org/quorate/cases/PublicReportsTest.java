@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.cli.Answer;
+import org.quorate.cli.SimulateAnswer;
 
 /// Checks small inputs that were rebuilt from public problem reports.
 class PublicReportsTest {
@@ -58,20 +59,21 @@ class PublicReportsTest {
 
     @Test
     void aDeviceThatListsOtherNodesFencesNoClusterNode() {
-        Answer answer = Answer.to("simulate", FOLDER + "plugin-lists-other-nodes.txt", FOLDER + "corosync.conf", "--fail", "birch");
-        assertThat(answer.lines("fenced")).isEmpty();
-        assertThat(answer.lines("unfenced")).hasSize(1);
+        SimulateAnswer answer = SimulateAnswer.to(FOLDER + "plugin-lists-other-nodes.txt", FOLDER + "corosync.conf", "--fail", "birch");
+        assertThat(answer.fenced()).isEmpty();
+        assertThat(answer.unfenced()).hasSize(1);
     }
 
     @Test
     void nothingIsDemotedInABundleOnAHostThatIsDown() {
-        Answer answer = Answer.to("simulate", FOLDER + "demoted-on-dead-host.xml", FOLDER + "corosync.conf", "--fail", "ash");
-        assertThat(answer.out()).contains("promote timeout").doesNotContain("demote timeout", "stop db:0");
+        SimulateAnswer answer = SimulateAnswer.to(FOLDER + "demoted-on-dead-host.xml", FOLDER + "corosync.conf", "--fail", "ash");
+        assertThat(answer.resources("promoted")).containsExactly("db:1 store-1>store-1 takes-over");
+        assertThat(answer.steps("stop")).isEmpty();
     }
 
     @Test
     void aMonitorHasTheTimeoutOfTheOperationDefaults() {
-        Answer answer = Answer.to("simulate", FOLDER + "timeline-ignores-op-defaults.xml", FOLDER + "corosync.conf", "--fail", "edge1");
-        assertThat(answer.out()).contains("165.0 s");
+        SimulateAnswer answer = SimulateAnswer.to(FOLDER + "timeline-ignores-op-defaults.xml", FOLDER + "corosync.conf", "--fail", "edge1");
+        assertThat(answer.seconds("detection", "typical")).containsExactly(165.0);
     }
 }

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.cli.Answer;
+import org.quorate.cli.CheckAnswer;
+import org.quorate.cli.SimulateAnswer;
 
 /// Who survives when nodes fence each other. Held against crm_simulate, which writes the delay of each fencing into its graph, and
 /// for guests against lib/pengine/native.c.
@@ -13,17 +14,17 @@ class RaceTest {
 
     @Test
     void afterARandomDelayOneSurvives() {
-        assertThat(Answer.to("check", "delay-random.xml", "n2.conf").out()).doesNotContain("FEN-28");
-        assertThat(Answer.to("simulate", "delay-random.xml", "n2.conf", "--do", "split:node1/node2").lines("warning")).containsExactly(
-                "Several partitions go on and fence each other after random delays: one survives, and which one is chance. "
-                        + "What follows is for the case that it is node1.");
+        assertThat(CheckAnswer.to("delay-random.xml", "n2.conf").rules()).doesNotContain("FEN-28");
+        SimulateAnswer answer = SimulateAnswer.to("delay-random.xml", "n2.conf", "--do", "split:node1/node2");
+        assertThat(answer.states("warnings", "node1").warnings()).containsExactly("random-race");
     }
 
     @ParameterizedTest
     @CsvSource({"prio-promoted.xml, node1", "prio-defaults.xml, node1", "prio-guest.xml, node2"})
     void thePromotedInstanceAndTheGuestsCountForTheirNode(String input, String survivor) {
-        assertThat(Answer.to("simulate", input, "n2.conf", "--do", "split:node1/node2").lines("warning")).containsExactly(
-                "Several partitions go on and fence each other: %s shoots first, because the others have to wait longer."
-                        .formatted(survivor));
+        SimulateAnswer answer = SimulateAnswer.to(input, "n2.conf", "--do", "split:node1/node2");
+
+        assertThat(answer.states("warnings", survivor).warnings()).containsExactly("one-fences-first");
+        assertThat(answer.json().path("fenced").findValuesAsText("by")).containsExactly(survivor);
     }
 }

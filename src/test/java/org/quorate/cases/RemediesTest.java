@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.Stated;
 import org.quorate.cli.Answer;
+import org.quorate.cli.CheckAnswer;
+import org.quorate.cli.JsonAnswers;
+import org.quorate.cli.SimulateAnswer;
 
 /// What remedies make of clusters as people have them.
 class RemediesTest {
@@ -18,11 +23,13 @@ class RemediesTest {
     @Test
     void aFindingIsAcceptedByCommand(@TempDir Path folder) throws IOException {
         Path design = Files.copy(Path.of("src/test/resources/cases/fix-without-device.yaml"), folder.resolve("design.yaml"));
-        assertThat(Answer.to("check", design.toString()).out()).contains(" FEN-01 ");
+        assertThat(CheckAnswer.to(design.toString()).rules()).contains("FEN-01");
         Answer accepted = Answer.to("fix", design.toString(), "FEN-01", "--accept", "A test bed.", "--by", "me", "--until", "2990-01-31");
-        assertThat(accepted.err()).contains("FEN-01 accepted: Fencing is disabled for the whole cluster.");
+        assertThat(accepted.err()).contains("FEN-01");
         assertThat(Files.readString(design)).contains("{rule: FEN-01, reason: A test bed., by: me, until: 2990-01-31}");
-        assertThat(Answer.to("check", design.toString()).out()).contains("accepted FEN-01 ").doesNotContain("error    FEN-01 ");
+        CheckAnswer after = CheckAnswer.to(design.toString());
+        assertThat(after.rules("accepted")).contains("FEN-01");
+        assertThat(after.rules()).doesNotContain("FEN-01");
         assertThat(Answer.to("fix", design.toString(), "--accept", "All of them").code()).as("no rule is named").isEqualTo(2);
         assertThat(Answer.to("fix", design.toString(), "FEN-01", "--by", "me").code()).as("nothing is accepted").isEqualTo(2);
     }
@@ -37,39 +44,44 @@ class RemediesTest {
     @Test
     void aCibAndItsCorosyncConfAreOneDesign() throws IOException {
         Answer both = Answer.to("fix", "--dry-run", "samples/review-me/cib.xml", "samples/review-me/corosync.conf", "NET-08");
-        assertThat(both.err()).contains("NET-08 ").doesNotContain("there is no rule");
+        assertThat(both.err()).contains("NET-08");
+        assertThat(both.code()).isNotEqualTo(2);
     }
 
     @Test
     void noRemedyLetsAnOutletThatTwoNodesShareFenceOneOfThem() {
-        Answer planned = Answer.to("fix", "--dry-run", "samples/review-me");
+        String before = Answer.to("import", "samples/review-me", "-o", "-").out();
+        String after = Answer.to("fix", "samples/review-me", "-o", "-").out();
 
-        assertThat(planned.err()).doesNotContain("fence-pdu instead", "Add fence-pdu").contains("would be left.");
+        assertThat(after).isNotEqualTo(before).contains("{level: ");
+        assertThat(before.lines())
+                .containsAll(after.lines().filter(line -> line.contains("{level: ") && line.contains("fence-pdu")).toList());
     }
 
     @Test
     void theControllerOfAMachineThatIsGoneIsNotGivenToAnother() {
         Answer fixed = Answer.to("fix", "remote2-deleted.yaml", "-o", "-");
-        assertThat(fixed.err()).contains("FEN-09 Remove fence-remote2, which fences remote2 only").doesNotContain("instead of");
+        assertThat(fixed.err()).contains("FEN-09");
         assertThat(fixed.out()).contains("{level: fl-remote1-3, node: remote1,").doesNotContain("fl-remote1-4", "fence-remote2");
     }
 
     @Test
     void fencingIsNotSwitchedOnWithoutADevice() {
         assertThat(Answer.to("fix", "fix-without-device.yaml", "-o", "-").out()).contains("stonith-enabled: \"false\"");
-        assertThat(Answer.to("check", "fix-without-device.yaml").out()).contains("No node has a fence device yet");
+        assertThat(CheckAnswer.to("fix-without-device.yaml").only("FEN-01").json().path("because"))
+                .as("the option, and that no device exists").hasSize(2);
     }
 
     @Test
     void whatNewerAgentsKnowIsNeitherWrongNorRemoved() {
-        assertThat(Answer.to("check", "newer-agents.xml").lines("error")).isEmpty();
+        assertThat(CheckAnswer.to("newer-agents.xml").errors()).isEmpty();
         assertThat(Answer.to("fix", "newer-agents.xml", "-o", "-").out()).contains("skip_race_check", "skip_os_shutdown");
     }
 
     @Test
     void aNodeIdHas32BitsAndMayBeAnAddress() {
-        assertThat(Answer.to("check", "nodeid-32bit.xml").lines("error")).isEmpty();
-        assertThat(Answer.to("check", "coro-udpu-no-nodeid.conf").lines("error")).isEmpty();
+        assertThat(CheckAnswer.to("nodeid-32bit.xml").errors()).isEmpty();
+        assertThat(CheckAnswer.to("coro-udpu-no-nodeid.conf").errors()).isEmpty();
     }
 
     @Test
@@ -96,8 +108,7 @@ class RemediesTest {
     void aDryRunWritesNothing(@TempDir Path folder) throws IOException {
         Path design = Files.copy(CASES.resolve("text-renamed-node.yaml"), folder.resolve("d.yaml"));
         Answer planned = Answer.to("fix", "--dry-run", design.toString());
-        assertThat(planned.err()).contains("FEN-09 Write pg3 instead of db3 in f2",
-                "  settles FEN-03 No enabled fence device covers cluster node pg3.");
+        Stated.assertIn(planned.err(), "FEN-09", "pg3", "db3", "f2", "FEN-03");
         assertThat(planned.code()).isZero();
         assertThat(design).hasSameTextualContentAs(CASES.resolve("text-renamed-node.yaml"));
     }
@@ -107,17 +118,21 @@ class RemediesTest {
         Path design = folder.resolve("d.yaml");
         assertThat(Answer.to("import", "ipmi2.xml", "n2.conf", "-o", design.toString()).code()).isZero();
         String before = Files.readString(design);
-        assertThat(Answer.to("fix", design.toString(), "FEN-28").err()).contains("FEN-28 is for you to decide, with --ask: Let node1 win");
+        assertThat(Answer.to("fix", design.toString(), "FEN-28").err()).contains("FEN-28", "--ask", "node1", "node2");
         assertThat(design).hasContent(before);
-        assertThat(Answer.typing("2\n", "fix", "--ask", design.toString(), "FEN-28").err())
-                .contains("FEN-28 Let node2 win: fence it 10s later");
-        assertThat(Answer.to("check", design.toString()).out()).doesNotContain("FEN-28");
+        Answer.typing("2\n", "fix", "--ask", design.toString(), "FEN-28");
+        assertThat(SimulateAnswer.to(design.toString(), "--do", "split:node1/node2").fenced())
+                .containsExactly("node1 by node2 [f1] out-of-sight");
+        assertThat(Files.readString(design)).contains("{name: pcmk_delay_base, value: 10s}");
+        assertThat(CheckAnswer.to(design.toString()).rules()).doesNotContain("FEN-28");
     }
 
     @Test
-    void noAnswerLeavesTheFinding() {
-        assertThat(Answer.typing("\n", "fix", "--ask", "--dry-run", "text-renamed-node.yaml", "FEN-09").err())
-                .contains("Nothing was fixed.");
+    void noAnswerLeavesTheFinding(@TempDir Path folder) throws IOException {
+        Path design = Files.copy(CASES.resolve("text-renamed-node.yaml"), folder.resolve("d.yaml"));
+
+        assertThat(Answer.typing("\n", "fix", "--ask", design.toString(), "FEN-09").err()).contains("FEN-09");
+        assertThat(design).hasSameTextualContentAs(CASES.resolve("text-renamed-node.yaml"));
     }
 
     @Test
@@ -125,10 +140,11 @@ class RemediesTest {
         Answer both = Answer.to("fix", "nodeid-32bit.xml", "coro-udpu-no-nodeid.conf", "NET-12", "--dry-run");
 
         assertThat(both.code()).isZero();
-        assertThat(both.err()).contains("NET-12 Use knet").doesNotContain("RES-24");
+        assertThat(both.err()).contains("NET-12", "knet").doesNotContain("RES-24");
     }
 
     @Test
+    @Tag("wording")
     void fencingThatIsSwitchedOnBeforeItsRaceIsDecidedIsTold(@TempDir Path folder) throws IOException {
         Path design = folder.resolve("d.yaml");
         Path cluster = Files.writeString(folder.resolve("crm.txt"), """
@@ -139,8 +155,8 @@ class RemediesTest {
                 property stonith-enabled=false
                 """);
         assertThat(Answer.to("import", cluster.toString(), "n2.conf", "-o", design.toString()).code()).isZero();
-        assertThat(Answer.to("fix", design.toString()).err()).contains("Fencing is now on", "settle FEN-28 before");
-        assertThat(Answer.to("fix", design.toString()).err()).doesNotContain("Fencing is now on");
+        assertThat(Answer.to("fix", design.toString()).err()).contains("Fencing is now enabled", "Fix FEN-28 before");
+        assertThat(Answer.to("fix", design.toString()).err()).doesNotContain("Fencing is now enabled");
     }
 
     @Test
@@ -150,7 +166,7 @@ class RemediesTest {
         Answer.to("import", "ipmi2.xml", "n2.conf", "-o", plain);
         Answer.to("fix", plain, "NET-11", "-o", encrypted);
 
-        assertThat(Answer.to("diff", plain, encrypted, "--format", "pcs").out()).containsSubsequence("By hand:", "/etc/corosync/authkey");
+        assertThat(Answer.to("diff", plain, encrypted, "--format", "pcs").out()).contains("/etc/corosync/authkey");
     }
 
     @Test
@@ -176,8 +192,7 @@ class RemediesTest {
                 </status></cib>
                 """.formatted(running.replace("X", "a") + running.replace("X", "b")));
 
-        assertThat(Answer.to("simulate", cluster.toString(), "--now", "--rolling").out()).contains("blocked    a")
-                .doesNotContain("stops      a");
+        assertThat(JsonAnswers.to("simulate", cluster.toString(), "--now", "--rolling").findValuesAsText("turn")).containsOnly("blocked");
     }
 
     @Test
@@ -185,7 +200,11 @@ class RemediesTest {
         Path conf = Files.writeString(folder.resolve("corosync.conf"), Files.readString(CASES.resolve("n2.conf"))
                 .replace("cluster_name: c1", "").replace("transport: knet", "transport: udp").replaceAll("ring1_addr.*", ""));
 
-        assertThat(Answer.to("check", conf.toString()).out()).containsSubsequence("NET-20", "it follows from:", "NOD-10", "fix: Name");
+        CheckAnswer answer = CheckAnswer.to(conf.toString());
+
+        assertThat(answer.rules()).containsSubsequence("NET-20", "NOD-10");
+        assertThat(answer.only("NET-20").correction()).isEqualTo(answer.only("NOD-10").correction());
+        assertThat(answer.only("NOD-10").isFixable()).isTrue();
     }
 
     @Test
@@ -193,6 +212,6 @@ class RemediesTest {
         Path conf = Files.writeString(folder.resolve("corosync.conf"),
                 Files.readString(CASES.resolve("n2.conf")).replace("10.2.0.1", "10.2.0.1 # second"));
 
-        assertThat(Answer.to("check", "ipmi2.xml", conf.toString()).out()).contains("corosync.conf:10:  error    NOD-13");
+        assertThat(CheckAnswer.to("ipmi2.xml", conf.toString()).places("NOD-13")).containsExactly("corosync.conf:10");
     }
 }

@@ -1,14 +1,18 @@
 package org.quorate.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cli.Answer;
+import org.quorate.cli.JsonAnswers;
 
 /// From a cluster's files to what is handed over, with a remedy that renames the resource of a guest.
 class ReviewTest {
@@ -25,17 +29,22 @@ class ReviewTest {
     }
 
     @Test
+    @Tag("wording")
     void bothFilesAreComparedAndAMissingOneIsNamed() {
         assertThat(Answer.to("export", design, "--format", "report", "--since", CIB, FOLDER + "/corosync.conf").out())
                 .contains("11 errors and 2 warnings", "totem consensus").doesNotContain("was not compared");
         Answer half = Answer.to("export", design, "--format", "report", "--since", CIB);
         assertThat(half.out().replaceAll("</?span[^>]*>", "")).contains("corosync.conf was not compared");
-        assertThat(half.err()).contains("Name all files of the cluster after --since.");
+        assertThat(half.err()).contains("List all files of the cluster after --since.");
     }
 
     @Test
     void theMachineStaysAndWhatRunsInItIsRestarted() {
-        assertThat(Answer.to("diff", FOLDER, design).out()).contains("Restart  postgres").doesNotContain("virtual machine db");
+        JsonNode diff = JsonAnswers.to("diff", FOLDER, design);
+
+        assertThat(diff.path("resources")).extracting(move -> move.path("resource").asText(), move -> move.path("action").asText())
+                .contains(tuple("postgres", "restart"));
+        assertThat(diff.path("changes").findValuesAsText("id")).contains("resource.db").doesNotContain("db");
     }
 
     @Test
@@ -49,6 +58,7 @@ class ReviewTest {
     }
 
     @Test
+    @Tag("wording")
     void theReportTellsOneRenamedResource() {
         assertThat(Answer.to("export", design, "--format", "report", "--since", FOLDER).out().replaceAll("<[^>]*>", ""))
                 .contains("resource db (renamed to vm-db)namedbvm-db", "guest node web").doesNotContain("Removed: resource db");

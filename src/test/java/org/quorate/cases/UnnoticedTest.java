@@ -6,41 +6,44 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.cli.Answer;
+import org.quorate.cli.JsonAnswers;
+import org.quorate.cli.SimulateAnswer;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
+import org.quorate.simulate.whatif.FateReason;
 import org.quorate.simulate.whatif.Play;
 
 /// What dies without a monitor that would tell. Seen on a cluster with Pacemaker 2.1.5, whose remote node was off for minutes.
 class UnnoticedTest {
 
-    private static final String GONE = "nobody notices that r1 is gone: its connection has no monitor";
-
     @Test
     void aRemoteNodeWithoutMonitorIsNotMissed() {
-        Answer answer = Answer.to("simulate", "remote-no-monitor.xml", "--fail", "host:r1");
+        SimulateAnswer answer = SimulateAnswer.to("remote-no-monitor.xml", "--fail", "host:r1");
 
-        assertThat(answer.lines("fenced")).isEmpty();
-        assertThat(answer.lines("lost")).containsExactly("r1, which ran on node1: " + GONE, "A, which ran on r1: " + GONE);
-        assertThat(answer.out()).contains("host r1 fails: the cluster goes on as before.");
+        assertThat(answer.fenced()).isEmpty();
+        assertThat(answer.resources("lost")).containsExactly("r1 node1>- unnoticed", "A r1>- unnoticed");
+        assertThat(answer.steps("detection")).isEmpty();
     }
 
     @Test
     void itsServiceStaysDeadWhenTheHostIsBack() {
-        assertThat(Answer.to("simulate", "remote-no-monitor.xml", "--fail", "host:r1", "--then", "return:host:r1").lines("lost"))
-                .endsWith("A, which ran on r1: nobody notices that it has failed: it has no monitor");
+        assertThat(SimulateAnswer.to("remote-no-monitor.xml", "--fail", "host:r1", "--then", "return:host:r1").resources("lost"))
+                .containsExactly("A r1>- unnoticed");
     }
 
     @Test
     void whoTakesTheConnectionOverNoticesIt() {
-        assertThat(Answer.to("simulate", "remote-no-monitor.xml", "--fail", "host:r1,host:node1").lines("fenced"))
-                .contains("r1 by node2 (fr1): it is gone without a good-bye");
+        assertThat(SimulateAnswer.to("remote-no-monitor.xml", "--fail", "host:r1,host:node1").fenced())
+                .contains("r1 by node2 [fr1] gone");
     }
 
     @Test
     void aSweepCountsWhatNobodyNotices() {
-        assertThat(Answer.to("sweep", "remote-no-monitor.xml").out()).containsPattern("r1.*\\bA\\b");
+        assertThat(JsonAnswers.to("sweep", "remote-no-monitor.xml").path("failures")).anySatisfy(failure -> {
+            assertThat(JsonAnswers.texts(failure.path("failed"))).containsExactly("host:r1");
+            assertThat(JsonAnswers.texts(failure.path("lost"))).contains("A");
+        });
     }
 
     @ParameterizedTest
@@ -54,6 +57,7 @@ class UnnoticedTest {
                 """.formatted(role))), false).design();
 
         assertThat(Play.on(design).then("crash:db").fates().stream().filter(fate -> fate.role().before()))
-                .singleElement().extracting(fate -> fate.why().startsWith("nobody notices")).isEqualTo(isUnnoticed);
+                .singleElement().extracting(fate -> fate.reason().filter(FateReason.Unnoticed.class::isInstance).isPresent())
+                .isEqualTo(isUnnoticed);
     }
 }

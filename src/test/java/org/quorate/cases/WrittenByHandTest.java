@@ -9,39 +9,37 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.Stated;
 import org.quorate.cli.Answer;
+import org.quorate.cli.CheckAnswer;
+import org.quorate.cli.SimulateAnswer;
 
 /// Designs that people write in an editor.
 class WrittenByHandTest {
 
     @Test
     void namesThatLeadNowhereAreErrorsWithTheirPlace() {
-        Answer answer = Answer.to("check", "text-dangling-names.yaml");
+        CheckAnswer answer = CheckAnswer.to("text-dangling-names.yaml");
 
-        assertThat(answer.lines("error")).contains("RES-40  drbd-clone contains drdb, which is no resource.",
-                "RES-40  g contains pgg, which is no resource.", "OPS-09  score is \"INFINTY\" in l, and Pacemaker does not read it.");
+        assertThat(answer.errors()).contains("RES-40 drbd-clone", "RES-40 g", "OPS-09 l");
         assertThat(answer.places("RES-40")).containsExactly("text-dangling-names.yaml:11:31", "text-dangling-names.yaml:13:32");
         assertThat(answer.places("OPS-09")).containsExactly("text-dangling-names.yaml:15:51");
-        assertThat(answer.out()).contains("fix: Write drbd instead of drdb", "probably INFINITY is meant");
+        Stated.assertIn(answer.of("RES-40").getFirst().states("drdb").json().path("fix").asText(), "drbd");
+        answer.of("RES-40").getLast().states("pgg");
+        answer.only("OPS-09").states("score", "INFINTY", "INFINITY");
     }
 
     @Test
     void tenMistakesAreKnownAtOnce() {
         Answer answer = Answer.to("check", "text-ten-mistakes.yaml");
+        List<String> lines = answer.err().lines().map(line -> line.replaceFirst(".*text-ten-mistakes.yaml:", "")).toList();
 
         assertThat(answer.code()).isEqualTo(2);
-        assertThat(answer.err().lines().map(line -> line.replaceFirst(".*text-ten-mistakes.yaml:", ""))).containsExactly(
-                "12:7: hypervisr is no key of the host kvm1. Did you mean hypervisor?",
-                "17:7: The id kvm2 belongs to the network in line 9; another id is to be written here (id: ...).",
-                "22:6: The indentation does not match that of the lines above, or a list and keys are mixed.",
-                "33:29: cores is \"two\"; a whole number is expected.",
-                "34:40: memory is \"8G\"; a whole number of MiB (8192) is expected.",
-                "36:7: The virtual machine in line 35 has the same name; another name is to be written here.",
-                "44:40: machine names kmv3, which is no machine of this design. Did you mean kvm3?",
-                "51:50: FEN-09 fence-kvm2 names kmv2, which is no node. Write kvm2 instead of kmv2 in fence-kvm2.",
-                "65:110: OPS-11 vm3 sets remote-nod, which is no meta attribute; probably remote-node is meant. Write remote-node instead.",
-                "66:43: machine names guest4, which is no machine of this design. Did you mean guest1?",
-                "70:43: RES-04 The constraint web-on-guest1 speaks of wbe, which is no resource. Speak of web instead.");
+        assertThat(lines).zipSatisfy(List.of("12:7: hypervisr kvm1 hypervisor", "17:7: kvm2 9", "22:6:", "33:29: cores two",
+                "34:40: memory 8G 8192",
+                "36:7: 35", "44:40: kmv3 kvm3", "51:50: FEN-09 fence-kvm2 kmv2 kvm2", "65:110: OPS-11 vm3 remote-nod remote-node",
+                "66:43: guest4 guest1", "70:43: RES-04 web-on-guest1 wbe web"), (line, values) -> Stated.assertIn(line,
+                        values.split(" ", -1)));
     }
 
     @Test
@@ -67,13 +65,13 @@ class WrittenByHandTest {
 
         assertThat(answer.err().lines().map(line -> line.split(":")[1])).containsExactly("3", "6", "9", "10", "11", "12", "13", "14",
                 "16");
-        assertThat(answer.err()).contains("Did you mean controller?", "probably pgsql is meant");
+        Stated.assertIn(answer.err(), "controller", "pgsql");
     }
 
     @Test
     void aNodeWithoutMachineRunsOnTheHostOfItsName() {
-        assertThat(Answer.to("simulate", "text-no-machine.yaml", "--fail", "host:a,host:b").lines("dead"))
-                .containsExactly("node:a, because of host:a", "node:b, because of host:b");
+        assertThat(SimulateAnswer.to("text-no-machine.yaml", "--fail", "host:a,host:b").dead())
+                .containsExactly("node:a < host:a", "node:b < host:b");
     }
 
     @Test
@@ -84,31 +82,35 @@ class WrittenByHandTest {
                 cluster: {nodes: [{node: a, nodeId: 1}, {node: b, nodeId: 2}, {node: n3, nodeId: 3}]}
                 """;
 
-        assertThat(Answer.typing(design, "simulate", "-", "--fail", "host:c").out())
-                .contains("the machine of n3 is not known: taken as none of the hosts of the design");
+        SimulateAnswer.typing(design, "--fail", "host:c").states("assumed", "n3");
     }
 
     @Test
     void aHostMapWithoutPortNamesNoTarget() {
-        assertThat(fenced("pcmk_host_map: 'a:;b:'")).contains("unfenced   b").doesNotContain("virtual machine");
-        assertThat(azure("pcmk_host_map: 'a:;b:'", "check", "-")).contains("Pacemaker leaves out an entry without a port.");
-        assertThat(azure("pcmk_host_map: 'a:1,b:2'", "check", "-")).contains("FEN-12").doesNotContain("without a port");
-        assertThat(fenced("pcmk_host_list: a b, pcmk_host_map: 'a:;b:'")).contains("  fenced     b by a (f)")
-                .contains("the name of b's virtual machine for f is not known: taken as b");
-        assertThat(fenced("pcmk_host_map: 'a:vm-a;b:vm-b'")).contains("  fenced     b by a (f)").doesNotContain("virtual machine");
+        SimulateAnswer portless = failed("pcmk_host_map: 'a:;b:'");
+        SimulateAnswer listed = failed("pcmk_host_list: a b, pcmk_host_map: 'a:;b:'");
+        SimulateAnswer mapped = failed("pcmk_host_map: 'a:vm-a;b:vm-b'");
+
+        assertThat(portless.unfenced()).containsExactly("b []");
+        assertThat(portless.assumed()).isEmpty();
+        assertThat(CheckAnswer.typing(azure("pcmk_host_map: 'a:;b:'")).only("FEN-12").json().path("because")).hasSize(2);
+        assertThat(CheckAnswer.typing(azure("pcmk_host_map: 'a:1,b:2'")).only("FEN-12").json().path("because")).hasSize(1);
+        assertThat(listed.fenced()).isEqualTo(mapped.fenced()).containsExactly("b by a [f] gone");
+        assertThat(listed.assumed().values()).containsExactly("b");
+        assertThat(mapped.assumed()).isEmpty();
     }
 
-    private static String fenced(String parameters) {
-        return azure(parameters, "simulate", "-", "--fail", "b");
+    private static SimulateAnswer failed(String parameters) {
+        return SimulateAnswer.typing(azure(parameters), "--fail", "b");
     }
 
-    private static String azure(String parameters, String... arguments) {
-        return Answer.typing("""
+    private static String azure(String parameters) {
+        return """
                 quorate: 1
                 cluster:
                   nodes: [{node: a, nodeId: 1}, {node: b, nodeId: 2}]
                   resources: [{primitive: f, agent: "stonith:fence_azure_arm", parameters: {%s}}]
-                """.formatted(parameters), arguments).out();
+                """.formatted(parameters);
     }
 
     @Test
@@ -119,10 +121,10 @@ class WrittenByHandTest {
 
         Answer answer = Answer.to("fix", file.toString(), "FEN-48");
 
-        assertThat(answer.err()).contains("Nothing to fix");
+        assertThat(answer.code()).isZero();
         assertThat(Files.getLastModifiedTime(file)).isEqualTo(old);
         assertThat(file).hasSameBinaryContentAs(Path.of("src/test/resources/cases/text-template.yaml"));
-        assertThat(Answer.to("check", file.toString()).out()).doesNotContain("FEN-48");
+        assertThat(CheckAnswer.to(file.toString()).rules()).doesNotContain("FEN-48");
     }
 
     /// pcs adds a monitor where none is given.
@@ -143,6 +145,6 @@ class WrittenByHandTest {
         assertThat(Answer.to("export", "text-no-operations.yaml", "--format", "cib").out()).doesNotContain("<op ");
         assertThat(Answer.to("export", "text-no-operations.yaml", "--format", "pcs").out())
                 .contains("new resource op remove ip monitor", "new resource op remove pg monitor");
-        assertThat(Answer.to("check", "text-no-operations.yaml").lines("warning")).contains("RES-24  ip is never monitored.");
+        assertThat(CheckAnswer.to("text-no-operations.yaml").warnings()).contains("RES-24 ip");
     }
 }

@@ -136,9 +136,9 @@ class CibImportTest {
                 <constraints><rsc_order id="o" first="a" then="b"><resource_set id="s"/></rsc_order></constraints>
                 <acls><acl_user id="u"><read id="w" xpath="/cib"/></acl_user><acl_role id="r"><write id="v" xpath="/cib"/></acl_role></acls><nvpair id="n"/>""");
         assertThat(parts.elements().stream().filter(Unmodelled.class::isInstance)).extracting(Element::name).containsExactly("b", "o", "u");
-        assertThat(parts.problems()).extracting(FileProblem::toString).containsExactly("The attributes of <nvpair> are left out.",
-                "Kept as it is, not shown: 1 bundle, 1 order constraint, 1 ACL user of the old form.",
-                "Kept in its object as it is, not shown: element write (1).");
+        assertThat(parts.problems()).extracting(FileProblem::toString).containsExactly("The attributes of <nvpair> are not imported.",
+                "Preserved but not shown: 1 bundle, 1 ordering constraint, 1 legacy ACL user.",
+                "Preserved inside their objects but not shown: element write (1).");
         Primitive p = (Primitive) parts.elements().get(1);
         assertThat(p.foreign()).isEqualTo(new Foreign(Map.of(), List.of(new Foreign.Fragment(0, "<operations/>"))));
         assertThat(p.id()).isEqualTo(ElementId.of("resource.p"));

@@ -61,7 +61,8 @@ class AlertSecretsTest {
 
         assertThat(ofCibs.out()).contains("~ recipient ops").doesNotContain("MARKER");
         assertThat(ofDesigns.out()).contains("~ recipient ops", "~ routing_key").doesNotContain("MARKER");
-        assertThat(Answer.to("check", file("a.yaml", open)).out()).contains("recipient of chat contains a token").doesNotContain("MARKER");
+        assertThat(Answer.to("check", file("a.yaml", open), "--format", "json").objects("OPS-10")).contains("chat");
+        assertThat(Answer.to("check", file("a.yaml", open)).out()).contains("OPS-10").doesNotContain("MARKER");
     }
 
     @Test

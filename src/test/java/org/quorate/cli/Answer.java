@@ -1,7 +1,10 @@
 package org.quorate.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.cli.output.Display;
 import org.quorate.cli.output.Streams;
 
 /// What the command answers about the small inputs in `src/test/resources/cases`, which are named by their file names alone.
@@ -17,12 +21,31 @@ public record Answer(int code, String out, String err) {
 
     private static final Path CASES = Path.of("src/test/resources/cases");
 
+    /// Lets a test match a whole sentence.
+    static final Display UNWRAPPED = new Display(Integer.MAX_VALUE, false, false);
+
     private static final Pattern PLACE = Pattern.compile("^\\S[^:]*:[0-9]+(:[0-9]+)?:");
 
     /// Where the findings of a rule stand: `shop.yaml:41:7`.
     public List<String> places(String rule) {
-        return out.lines().filter(line -> line.contains(" " + rule + " ")).map(PLACE::matcher).filter(Matcher::find)
+        return out.lines().filter(line -> line.contains(" " + rule + ": ")).map(PLACE::matcher).filter(Matcher::find)
                 .map(place -> place.group().substring(place.group().lastIndexOf("/") + 1, place.end() - 1)).toList();
+    }
+
+    /// Returns the findings of a rule in the output of `check --format json`.
+    public List<JsonNode> findings(String rule) throws IOException {
+        return new ObjectMapper().readTree(out).get("findings").valueStream()
+                .filter(each -> each.get("rule").asText().equals(rule)).toList();
+    }
+
+    /// Returns the names of the objects of those findings.
+    public List<String> objects(String rule) throws IOException {
+        return findings(rule).stream().flatMap(each -> each.get("objects").valueStream()).map(JsonNode::asText).toList();
+    }
+
+    /// Returns a field of the first of those findings.
+    public String field(String rule, String name) throws IOException {
+        return findings(rule).getFirst().get(name).asText();
     }
 
     public static Answer to(String... arguments) {
@@ -31,11 +54,15 @@ public record Answer(int code, String out, String err) {
 
     /// @param input what is typed
     public static Answer typing(String input, String... arguments) {
+        return shown(UNWRAPPED, input, arguments);
+    }
+
+    static Answer shown(Display display, String input, String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Streams streams = new Streams(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                 new PrintStream(out, true, StandardCharsets.UTF_8),
-                new PrintStream(err, true, StandardCharsets.UTF_8), false);
+                new PrintStream(err, true, StandardCharsets.UTF_8), false).with(display);
         int code = new Commands(streams).run(Arrays.stream(arguments).map(Answer::located).toArray(String[]::new));
         return new Answer(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }

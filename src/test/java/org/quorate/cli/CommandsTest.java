@@ -52,7 +52,7 @@ class CommandsTest {
         Outcome outcome = run("export", EXAMPLE, "--format", "corosync", "-o", file("corosync.conf"));
 
         assertThat(outcome.code()).isEqualTo(2);
-        assertThat(outcome.err()).contains("left out: corosync.conf", "there is nothing to write");
+        assertThat(outcome.err()).contains("not exported: ", "corosync.conf", "Nothing was exported");
         assertThat(folder.resolve("corosync.conf")).hasContent("totem {\n}\n");
     }
 
@@ -95,7 +95,7 @@ class CommandsTest {
         Files.writeString(folder.resolve("d.yaml"), "mine");
         Outcome refused = run("new", "--template", "two-node-qdevice", "-o", file("d.yaml"));
         assertThat(refused.code()).isEqualTo(2);
-        assertThat(refused.err()).contains("exists already");
+        assertThat(refused.err()).contains("already exists");
         assertThat(folder.resolve("d.yaml")).hasContent("mine");
     }
 
@@ -149,15 +149,16 @@ class CommandsTest {
         String name = "n".repeat(70);
         Outcome outcome = runWith("pcs cluster setup shop n1 addr=%s\n".formatted(name), "check", "--tools", "-");
 
-        assertThat(outcome.out()).contains("this machine does not know the name " + name).doesNotContainPattern("error +corosync");
+        assertThat(outcome.out()).contains("info corosync: ", name).doesNotContainPattern("error +corosync");
     }
 
     @Test
     void anUpgradeIsJudgedBefore() {
         String old = "src/test/resources/cases/dropped-by-pacemaker3.yaml";
         assertThat(run("check", old).out()).doesNotContain("pacemaker-3.0");
-        assertThat(run("check", old, "--target", "pacemaker-3.0").out()).containsPattern("warning +pacemaker-3.0 .* is left out: .*Pacemaker 3.0");
-        assertThat(run("check", old, "--target", "pacemaker-9").err()).contains("there are pacemaker-2.0, pacemaker-2.1 and pacemaker-3.0");
+        assertThat(run("check", old, "--target", "pacemaker-3.0").out()).containsPattern("warning pacemaker-3.0: .*Pacemaker 3.0");
+        assertThat(run("check", old, "--target", "pacemaker-9").err()).contains("Use pacemaker-2.0, pacemaker-2.1, pacemaker-3.0");
+        assertThat(run("export", old, "--format", "cib", "--target", "pacemaker-3.0").err()).contains("not exported: ", "converted: ");
     }
 
     @Test
@@ -184,7 +185,7 @@ class CommandsTest {
     void anImportAgainChangesNothing() throws IOException {
         run("import", EXAMPLE, "-o", file("d.yaml"));
         String before = Files.readString(folder.resolve("d.yaml"));
-        assertThat(run("import", EXAMPLE, "-o", file("d.yaml")).err()).contains("Nothing changed.");
+        assertThat(run("import", EXAMPLE, "-o", file("d.yaml")).err()).contains("Nothing changed");
         assertThat(folder.resolve("d.yaml")).hasContent(before);
     }
 
@@ -195,13 +196,13 @@ class CommandsTest {
 
         assertThat(run("layout", file("d.yaml")).code()).isZero();
         assertThat(run("format", "--check", file("d.yaml"))).isEqualTo(new Outcome(1, "",
-                file("d.yaml") + " is not in the program's own form; 'quorate format' brings it there.\n"));
+                file("d.yaml") + " is not formatted. Run 'quorate format' on it.\n"));
         assertThat(design).hasContent(byHand);
 
         assertThat(run("format", file("d.yaml"))).isEqualTo(new Outcome(0, "", ""));
         assertThat(design).content().isEqualTo("# sites\n\nquorate: 1\n\ntopology: # ours\n  sites:\n    - {name: a}\n");
         assertThat(run("format", "--check", file("d.yaml"))).isEqualTo(new Outcome(0, "", ""));
-        assertThat(run("format", EXAMPLE).err()).contains("is no design file");
+        assertThat(run("format", EXAMPLE).err()).contains("is not a design file");
     }
 
     @Test
@@ -230,14 +231,16 @@ class CommandsTest {
         assertThat(missing.code()).isEqualTo(2);
         assertThat(missing.err()).contains("none.yaml").hasLineCount(1);
         assertThat(run("check").code()).isEqualTo(2);
-        assertThat(run("export", EXAMPLE, "--format", "docx").err()).contains("there is no format docx; there are pcs, cib, crmsh, ansible, corosync, svg");
+        assertThat(run("export", EXAMPLE, "--format", "docx").err()).contains("docx", "pcs, cib, crmsh, ansible, corosync, svg");
     }
 
     @Test
     void whatTheProgramCannotMendIsSaidToo() throws IOException {
         Files.writeString(folder.resolve("rack.yaml"),
                 "quorate: 2\ntopology:\n  racks: [{name: r}]\n  hosts: [{name: n1..n3, place: r}]\ncluster:\n  nodes: [{node: n1..n3}]\n");
-        assertThat(run("check", file("rack.yaml")).out()).contains("DOM-01", "by hand: Spread the voters");
+        String fix = Answer.to("check", file("rack.yaml"), "--format", "json").field("DOM-01", "fix");
+        assertThat(fix).isNotBlank();
+        assertThat(run("check", file("rack.yaml")).out()).containsIgnoringWhitespaces("DOM-01", "Manual fix: " + fix.split("[`*\n]", 2)[0]);
     }
 
     @Test
@@ -260,12 +263,12 @@ class CommandsTest {
     @Test
     void objectsAreSelectedByNameOrIdAndBringWhatTheyNeed() {
         String sample = "samples/three-node-remotes-guests.yaml";
-        assertThat(run("export", sample, "--format", "cib", "--select", "web-1").err()).contains("merges by id and removes nothing");
-        assertThat(run("export", sample, "--format", "cib", "--section", "resources").err()).contains("replaces the section whole");
-        assertThat(run("export", sample, "--format", "crmsh").err()).contains("replaces each object whole");
+        assertThat(run("export", sample, "--format", "cib", "--select", "web-1").err()).contains("merges by ID and removes nothing");
+        assertThat(run("export", sample, "--format", "cib", "--section", "resources").err()).contains("replaces the whole section");
+        assertThat(run("export", sample, "--format", "crmsh").err()).contains("replaces whole objects");
         assertThat(run("export", sample, "--format", "cib", "--select", "web-1").out()).contains("id=\"web-1\"").doesNotContain("vm-guest1", "rsc_location");
         assertThat(run("export", sample, "--format", "cib", "--select", "resource.web-1", "--with-needs").out()).contains("id=\"web-1\"", "vm-guest1", "web-1-on-guest1");
-        assertThat(run("export", sample, "--format", "cib", "--with-needs").err()).contains("--with-needs goes with --select");
+        assertThat(run("export", sample, "--format", "cib", "--with-needs").err()).contains("--with-needs applies only together with --select.");
     }
 
     @Test
@@ -302,22 +305,10 @@ class CommandsTest {
         Outcome outcome = runWith(SMALL, "simulate", "-", "--fail", "h1");
 
         assertThat(outcome.code()).isZero();
-        assertThat(outcome.out()).isEqualTo("""
-                h1
-                  dead       n1, because of h1
-                  partition  n2, n3: quorate (2 votes, needed: 2)
-                  fenced     n1 by n2 (fence-all): it is gone without a good-bye
-                  moved      web on n2, from n1: its node n1 is gone
-                  moved      fence-all on n3, from n2
-                  0.0 s      h1 fails.
-                  8.0 s      Corosync has noticed that n1 is gone. [token 3650 ms + consensus 4380 ms]
-                  8.0 s      n2 and n3 keep quorum and go on (2 votes, needed: 2).
-                  8.5 s      The DC has planned what to do: fence n1; start web. [the scheduler's work, typically; at worst a DC is elected first]
-                  10.5 s     n1 is fenced by n2 with fence-all. [typically 2s for a hypervisor; 1.2 × stonith-timeout at worst]
-                  12.5 s     web runs on n2. [typically 2s; start timeout 20s at worst]
-                  engine     builtin (estimate)
-                  assumed    the name of n1's virtual machine for fence-all is not known: taken as n1
-                """);
+        assertThat(outcome.out()).startsWith("If h1 fails, web is down for about 13 s.\nAssumption: ").doesNotContain("fence-all  n2")
+                .containsPattern("\nweb +n1 +n2 +13 s +110 s +n1 is down\n").containsPattern("\nn1 +fence-all +-\n");
+        assertThat(runWith(SMALL, "simulate", "-", "--fail", "h1", "--verbose").out()).containsPattern("\nfence-all +n2 +n3 ")
+                .containsPattern("\nh1 +n1\n").contains("[token 3650 ms + consensus 4380 ms]");
     }
 
     @Test
@@ -326,7 +317,7 @@ class CommandsTest {
 
         assertThat(json.fieldNames()).toIterable().contains("failed", "partitions", "fenced", "placement", "lost", "engine");
         assertThat(json.get("failed")).extracting(JsonNode::asText).containsExactly("h2", "h3");
-        assertThat(json.get("partitions").get(0).toString()).isEqualTo("{\"nodes\":[\"n1\"],\"votes\":1,\"quorum\":2,\"quorate\":false,\"acts\":false,\"why\":\"1 vote, needed: 2\",\"reason\":\"too-few\"}");
+        assertThat(json.get("partitions").get(0).toString()).isEqualTo("{\"nodes\":[\"n1\"],\"votes\":1,\"quorum\":2,\"quorate\":false,\"acts\":false,\"why\":\"1 vote, 2 required\",\"reason\":\"too-few\"}");
         assertThat(json.get("placement").get("web").isNull()).isTrue();
         assertThat(json.get("lost")).extracting(JsonNode::asText).contains("web");
         assertThat(json.get("steps").get(0).get("placement").get("web").asText()).isEqualTo("n2");
@@ -334,10 +325,10 @@ class CommandsTest {
 
     @Test
     void whatHasTheSameReasonIsSaidTogether() {
-        assertThat(run("simulate", "samples/three-node-remotes-guests.yaml", "--do", "sw-1", "--then", "sw-2").out())
-                .containsPattern("lost       fence-node1, [^\n]*, which ran on node1: sbd has reset node1\n");
-        assertThat(run("simulate", "samples/three-node-remotes-guests.yaml", "--fail", "pdu-b1,pdu-b2").out())
-                .contains("dead       host:node2, host:node2/bmc, because of host:node2/psu2\n");
+        assertThat(Answer.to("simulate", "samples/three-node-remotes-guests.yaml", "--do", "sw-1", "--then", "sw-2", "--verbose").out())
+                .containsPattern("\nfence-node1 +node1 +stopped .*SBD has reset node1\n");
+        assertThat(run("simulate", "samples/three-node-remotes-guests.yaml", "--fail", "pdu-b1,pdu-b2", "--verbose").out())
+                .containsPattern("\nhost:node2/psu2 +host:node2, host:node2/bmc\n");
     }
 
     @Test
@@ -345,7 +336,8 @@ class CommandsTest {
         assertThat(runWith(SMALL, "simulate", "-", "--scenario", "one").code()).isZero();
         Outcome missed = runWith(SMALL, "simulate", "-", "--scenario", "two");
         assertThat(missed.code()).isEqualTo(1);
-        assertThat(missed.out()).contains("NOT MET    quorum is kept, but it is lost", "NOT MET    web runs, but it runs nowhere");
+        assertThat(missed.out()).startsWith("Scenario \"two\" failed: 2 of 2 expectations not met.\nAfter 2 steps, ")
+                .contains("NOT MET  quorum is kept, but it is lost", "NOT MET  web runs, but it is stopped");
     }
 
     @Test
@@ -353,15 +345,15 @@ class CommandsTest {
         String design = SMALL.replace("quorate: 1", "quorate: 2").replace("fenced: [n1]}", "within: 12}")
                 .replace("runs: {web: any}}", "nobodyFenced: true, within: 600}");
 
-        assertThat(runWith(design, "simulate", "-", "--scenario", "one").out()).contains("NOT MET    all is done within 12 s, but it takes 13 s");
+        assertThat(runWith(design, "simulate", "-", "--scenario", "one").out()).contains("NOT MET  the cluster is stable within 12 s, but it takes 13 s");
         assertThat(runWith(design, "simulate", "-", "--scenario", "two").out())
-                .contains("met        nobody is fenced", "met        all is done within 600 s");
+                .contains("met      no node is fenced", "met      the cluster is stable within 600 s");
         assertThat(runWith(design.replace("[[\"fail:h1\"], [\"fail:h2\"]]", "[[h1]]"), "simulate", "-", "--scenario", "two").out())
-                .contains("NOT MET    nobody is fenced, but n1 has to be");
+                .contains("NOT MET  no node is fenced, but n1 must be fenced");
     }
 
     @Test
-    void aWaiverMayNameItsObjectOrGiveTheId() {
+    void aWaiverMayNameItsObjectOrGiveTheId() throws IOException {
         String design = """
                 quorate: 1
                 cluster:
@@ -371,8 +363,8 @@ class CommandsTest {
                 settings:
                   waivers: [{rule: RES-24, object: x, reason: by name}, {rule: RES-24, object: resource.y, reason: by id}]
                 """;
-        assertThat(runWith(design.replace("object: x", "object: z"), "check", "-").out()).contains("warning  RES-24  x is never monitored.");
-        assertThat(runWith(design, "check", "-").out()).contains("accepted RES-24").doesNotContain("warning  RES-24");
+        assertThat(Answer.typing(design.replace("object: x", "object: z"), "check", "-", "--format", "json").objects("RES-24")).containsExactly("x");
+        assertThat(runWith(design, "check", "-").out()).contains("Accepted RES-24").doesNotContain("warning RES-24");
     }
 
     @Test
@@ -380,33 +372,25 @@ class CommandsTest {
         Outcome outcome = run("simulate", "samples/review-me");
 
         assertThat(outcome.code()).isZero();
-        assertThat(outcome.out()).startsWith("In doubt: ").contains("\nat rest\n  partition  shop1, shop2, shop3, shop4: quorate").contains("""
-                  runs       shop2: vm-web, db
-                """, """
-                  runs       db: postgres
-                  stopped    apache: what it has to run with, or apart from, leaves it no node
-                """);
+        assertThat(outcome.out()).startsWith("Without any event, apache stays stopped.\n").contains("QUO-22", "\nQuorum: held by shop1, shop2, shop3 and shop4")
+                .containsPattern("\nshop2 +vm-web, db\n").containsPattern("\ndb +postgres\n")
+                .containsPattern("\napache +Colocation constraints leave no eligible node\n");
         assertThat(run("simulate", "samples/two-node-qdevice.yaml", "--format", "json").out()).contains("\"placement\" : {");
     }
 
     @Test
     void refusesEventsThatAreNone() {
-        assertThat(runWith(SMALL, "simulate", "-", "--scenario", "x")).isEqualTo(new Outcome(2, "", "quorate: there is no scenario x; there are one; two\n"));
-        assertThat(runWith(SMALL, "simulate", "-", "--fail", "h1,,h2").err()).isEqualTo("quorate: an event has no words; is there a comma too many?\n");
-        assertThat(runWith(SMALL, "simulate", "-", "--fail", "it's").err()).isEqualTo("quorate: nothing that can fail is called it's\n");
-        assertThat(runWith(SMALL, "simulate", "-", "--fail", "h9")).isEqualTo(new Outcome(2, "", "quorate: nothing that can fail is called h9; did you mean h1?\n"));
+        assertThat(runWith(SMALL, "simulate", "-", "--scenario", "x")).isEqualTo(new Outcome(2, "", "quorate: Scenario x does not exist. Available scenarios: one; two\n"));
+        assertThat(runWith(SMALL, "simulate", "-", "--fail", "h1,,h2").err()).isEqualTo("quorate: An event is empty. Remove the extra comma.\n");
+        assertThat(runWith(SMALL, "simulate", "-", "--fail", "it's").err()).isEqualTo("quorate: The design has no object named it's that can fail.\n");
+        assertThat(runWith(SMALL, "simulate", "-", "--fail", "h9")).isEqualTo(new Outcome(2, "", "quorate: The design has no object named h9 that can fail. Did you mean h1?\n"));
     }
 
     @Test
     void guestsAreFencedWithTheirHosts() throws IOException {
-        Outcome outcome = run("sweep", "samples/three-node-remotes-guests.yaml");
-
-        assertThat(outcome.out()).contains("""
-                  remote2  1: fence-remote2                works
-                           2: fence-pdu-b1 + fence-pdu-b2  works
-                           3: watchdog                     only if: sbd and a watchdog run on remote2
-                  guest1, guest2, guest3, guest4, by recovery of the VM: works
-                """, "  capacity left at least: 96 GiB of memory, after rack-a\n");
+        assertThat(run("sweep", "samples/three-node-remotes-guests.yaml", "--verbose").out())
+                .containsPattern("\nremote2 +1 +fence-remote2 +works\n +2 +fence-pdu-b1 \\+ fence-pdu-b2 +works\n +3 +watchdog +only if")
+                .containsPattern("\nguest1.*guest4 +- +recovery of the VM +works\n").containsPattern("\n0 +LOST +site hall-1\n");
         assertThat(new ObjectMapper().readTree(run("sweep", "samples/three-node-remotes-guests.yaml", "--format", "json").out()).get("fencing").get(5).toString())
                 .isEqualTo("{\"node\":\"guest1\",\"kind\":\"guest node\",\"verdict\":\"works\",\"reasons\":[],\"causes\":[],\"vm\":\"vm-guest1\",\"hosts\":[\"node1\",\"node2\",\"node3\"]}");
     }
@@ -416,20 +400,14 @@ class CommandsTest {
         Outcome outcome = runWith(SMALL, "sweep", "-", "--order", "2");
 
         assertThat(outcome.code()).isZero();
-        assertThat(outcome.out()).isEqualTo("""
-                Quorum: 3 votes of cluster nodes, 3 expected, 2 needed; one cluster node may fail
-                  quorate, 2 votes left after host h1, host h2, host h3
-
-                Fencing, in the order in which it is tried:
-                  n1  fence-all  only if: n1 is a virtual machine of the platform that fence-all asks
-                  n2  fence-all  only if: n2 is a virtual machine of the platform that fence-all asks
-                  n3  fence-all  only if: n3 is a virtual machine of the platform that fence-all asks
-
-                10 failures tried, 10 of them different in effect, 6 do harm at once
-                  quorum is lost with: h1 + h2; h1 + h3; h2 + h3
-                  n1, n2, n3 cannot be fenced after: fence-all
-                  web with nowhere to run after: h1 + h2; h1 + h3; h1 + fence-all; h2 + h3
-                """);
+        assertThat(outcome.out()).startsWith("""
+                0 of 4 single failures leave services stopped.
+                4 combinations of failures stop further services or lose quorum.
+                """).contains("""
+                IMPACT        CAUSED BY ANY OF
+                Quorum lost   h1 + h2; h1 + h3; h2 + h3
+                Stopped: web  h1 + fence-all
+                """, "All 3 nodes can be fenced, 3 of them only under the conditions below.");
         JsonNode json = new ObjectMapper().readTree(runWith(SMALL, "sweep", "-", "--format", "json").out());
         assertThat(json.get("failures").get(0).toString()).isEqualTo("{\"failed\":[\"h1\"],\"quorate\":true,\"unfenceable\":[],\"lost\":[],\"capacityLeft\":{},"
                 + "\"recovery\":{\"typical\":12.53,\"bound\":109.58}}");
@@ -438,38 +416,36 @@ class CommandsTest {
         assertThat(json.get("cutSets").fieldNames()).toIterable().containsExactly("quorum", "fencing", "service");
         assertThat(json.get("cutSets").get("fencing").get("n1").toString()).isEqualTo("[[\"fence-all\"]]");
         assertThat(json.get("quorum").get("tolerated").asInt()).isEqualTo(1);
-        assertThat(json.get("quorum").get("byCount").get(2).toString()).isEqualTo("{\"lost\":\"any 2 cluster nodes\",\"votes\":1,\"quorate\":false,\"why\":\"1 vote, needed: 2\",\"reason\":\"too-few\"}");
+        assertThat(json.get("quorum").get("byCount").get(2).toString()).isEqualTo("{\"lost\":\"any 2 cluster nodes\",\"votes\":1,\"quorate\":false,\"why\":\"1 vote, 2 required\",\"reason\":\"too-few\"}");
         assertThat(json.get("fencing").get(0).get("ways").get(0).toString()).isEqualTo("{\"level\":\"\",\"devices\":[\"fence-all\"],\"verdict\":\"only if\","
-                + "\"reasons\":[\"n1 is a virtual machine of the platform that fence-all asks\"],\"causes\":[\"wrong-machine\"]}");
-        assertThat(runWith(SMALL, "sweep", "-", "--order", "4")).isEqualTo(new Outcome(2, "", "quorate: --order is 1, 2 or 3, and not 4\n"));
+                + "\"reasons\":[\"n1 is a virtual machine on the platform that fence-all controls\"],\"causes\":[\"wrong-machine\"]}");
+        assertThat(runWith(SMALL, "sweep", "-", "--order", "4")).isEqualTo(new Outcome(2, "", "quorate: Invalid value for --order: 4. Use 1, 2 or 3.\n"));
     }
 
     @Test
     void sweepsSayTogetherWhatIsAlike() {
         String out = run("sweep", "samples/scale-out-16-64-64.yaml").out();
-        assertThat(out).contains("  guest33, guest34, guest35, guest36, guest37, guest38 and 26 more: each alone; the first: lost: vm-guest33, db33\n",
-                "vm-guest06 and 90 more with nowhere to run after: hall-1; san-1; each after one of its own: guest01, guest02, guest03, guest04, guest05, guest06 and 58 more\n");
-        assertThat(out.substring(out.indexOf("failures tried")).lines()).hasSizeLessThan(12);
+        assertThat(out).containsPattern("\nguest33 +kept +vm-guest33, db33\n31 similar failures +kept +2 resources each");
+        assertThat(out.lines()).hasSizeLessThan(20);
+        assertThat(Answer.to("sweep", "samples/scale-out-16-64-64.yaml", "--verbose").out()).contains("\nguest64 ", " san-1; individually: guest01, ");
     }
 
     @Test
     void sweepsThroughDesignsThatAreSmallOrEmpty() {
         assertThat(runWith("quorate: 1\n", "sweep", "-").out()).isEqualTo("""
-                Quorum: there is no cluster node that could vote
+                The design has no component that can fail.
 
-                Fencing: there is no node that could be fenced
-
-                0 failures tried, 0 of them different in effect, 0 do harm at once
-                  quorum is lost: as it stands, without any failure
+                Quorum:   The design has no voting cluster node.
+                Fencing:  The design has no node to fence.
                 """);
         assertThat(runWith("quorate: 1\ncluster:\n  nodes:\n    - {node: only}\n", "sweep", "-").out())
-                .contains("Quorum: 1 vote of cluster nodes, 1 expected", "1 failure tried, 1 of them different in effect, 1 does harm at once\n");
+                .contains("Quorum:   1 vote, 1 required.", "0 of 1 single failure leave", "1 causes loss of quorum");
     }
 
     @Test
     void aVeryLongNameDoesNotMakeEveryLineLong() {
-        String out = runWith("quorate: 1\ncluster:\n  nodes:\n    - {node: n1}\n    - {id: long, node: %s}\n".formatted("n".repeat(300)), "sweep", "-").out();
-        assertThat(out).contains("\n  n1    cannot: no device covers n1\n");
+        String out = runWith("quorate: 1\ncluster:\n  nodes:\n    - {node: n1}\n    - {id: long, node: %s}\n".formatted("n".repeat(300)), "sweep", "-", "--verbose").out();
+        assertThat(out).containsPattern("\nn1 {4}- {6}- {14}cannot");
     }
 
     @Test

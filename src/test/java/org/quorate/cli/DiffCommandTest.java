@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +39,7 @@ class DiffCommandTest {
     void endsWithOneWhereDesignsDiffer() {
         Answer same = Answer.to("diff", SAMPLE, SAMPLE);
         assertThat(same.code()).isZero();
-        assertThat(same.out()).isEqualTo("No difference in meaning.\n");
+        assertThat(same.out()).isEqualTo("No configuration differences.\n");
 
         Answer other = Answer.to("diff", SAMPLE, changed);
         assertThat(other.code()).isEqualTo(1);
@@ -46,12 +47,48 @@ class DiffCommandTest {
     }
 
     @Test
+    @Tag("wording")
+    void aChangeThatAddsErrorsPromisesNothingAboutServices() throws IOException {
+        String cluster = "quorate: 2\ncluster:\n  nodes: [{node: node1..node3}]\n  properties: {no-quorum-policy: %s}\n";
+
+        assertThat(Answer.to("diff", file("stop.yaml", cluster.formatted("stop")), file("ignore.yaml", cluster.formatted("ignore"))).out())
+                .startsWith("This change adds errors: ").doesNotContain("No service is interrupted");
+    }
+
+    @Test
+    @Tag("wording")
+    void theVerdictComesFirstAndImprovementsNeedVerbose() throws IOException {
+        String cluster = """
+                quorate: 2
+                cluster:
+                  nodes: [{node: node1..node3}]
+                  resources:
+                    - {primitive: web, agent: "ocf:pacemaker:Dummy"}
+                    - {primitive: power, agent: "stonith:fence_virsh", parameters: {ip: 192.0.2.1, username: u, pcmk_host_list: %s}}
+                """;
+        String all = file("all.yaml", cluster.formatted("node1 node2 node3"));
+        String two = file("two.yaml", cluster.formatted("node1 node2"));
+        Path saved = folder.resolve("diff.txt");
+
+        String unsafe = Answer.to("diff", all, two).out();
+        Answer.to("diff", all, two, "-o", saved.toString());
+
+        assertThat(unsafe).startsWith("Unsafe change: 0 to add, 1 to change, 0 to remove.\n1 risk during the change. Worse afterwards: ")
+                .containsSubsequence("\n\nRisks during the change\n  - node3 can no longer be fenced.", "\n\nWorse after the change\n",
+                        "  error Fencing of node3\n    Before: can be fenced\n", "    Cause:  resource power\n",
+                        "\n\nACTION   RESOURCE  NODES\nRestart  power ", "\n\nChanges\n  ~ resource power\n");
+        assertThat(saved).hasContent(unsafe);
+        assertThat(Answer.to("diff", two, all).out()).contains("Nothing gets worse.", "Use --verbose").doesNotContain("Fencing of node3");
+        assertThat(Answer.to("diff", two, all, "--verbose").out()).contains("Better after the change", "  improved Fencing of node3\n");
+    }
+
+    @Test
     void whatIsNoPartOfTheClusterIsListedBesideIt() throws IOException {
         String other = file("goal.yaml", Files.readString(Path.of(SAMPLE)).replace("survive: 1", "survive: 2"));
         Answer answer = Answer.to("diff", SAMPLE, other);
         assertThat(answer.code()).isZero();
-        assertThat(answer.out()).contains("Beside the cluster", "~ survive: 1 -> 2")
-                .endsWith("The cluster is the same, but the designs differ in intentions.\n");
+        assertThat(answer.out()).contains("Design only", "~ survive: 1 -> 2")
+                .startsWith("The cluster is the same, but the designs differ in intentions.\n");
         assertThat(Answer.to("diff", SAMPLE, other, "--format", "json").out()).contains("besides", "intentions");
     }
 
@@ -61,7 +98,7 @@ class DiffCommandTest {
         String renumbered = file("ids.yaml", text.replaceFirst("nodeId: 3", "nodeId: 7"));
         assertThat(Answer.to("diff", SAMPLE, renumbered).out()).contains("~ node node3 nodeid: 3 -> 7");
         assertThat(Answer.to("diff", SAMPLE, renumbered, "--format", "pcs", "--allow-unsafe").out())
-                .contains("Nothing: pcs has no command", "By hand:",
+                .contains("No commands: pcs does not support", "Manual steps:",
                         "corosync.conf: node node3 nodeid=7 (now 3), on every node, while the whole cluster is stopped");
     }
 
@@ -89,9 +126,9 @@ class DiffCommandTest {
         Answer refused = Answer.to("diff", SAMPLE, without, "--format", "pcs");
         assertThat(refused.code()).isEqualTo(2);
         assertThat(refused.out()).isEmpty();
-        assertThat(refused.err()).contains("unsafe: Nothing can fence", "--allow-unsafe");
+        assertThat(refused.err()).contains("unsafe: node1", "--allow-unsafe");
 
-        assertThat(Answer.to("diff", SAMPLE, without).out()).contains("Fencing of node1\n      before  there is a way\n      now     ");
+        assertThat(Answer.to("diff", SAMPLE, without).out()).contains("Fencing of node1\n    Before: can be fenced\n    After:  ");
 
         Answer allowed = Answer.to("diff", SAMPLE, without, "--format", "pcs", "--allow-unsafe");
         assertThat(allowed.code()).isEqualTo(1);
@@ -103,7 +140,7 @@ class DiffCommandTest {
         String cib = folder.resolve("cib.xml").toString();
         assertThat(Answer.to("export", SAMPLE, "--format", "cib", "-o", cib).code()).isZero();
 
-        assertThat(Answer.to("diff", SAMPLE, cib).out()).isEqualTo("No difference in meaning.\n");
+        assertThat(Answer.to("diff", SAMPLE, cib).out()).isEqualTo("No configuration differences.\n");
         assertThat(Answer.to("diff", cib, changed).out()).contains("~ stop timeout: 90s -> 600s").doesNotContain("rack");
     }
 
@@ -118,7 +155,7 @@ class DiffCommandTest {
         String cib = folder.resolve("cib.xml").toString();
         Answer.to("export", design, "--format", "cib", "-o", cib);
 
-        assertThat(Answer.to("diff", cib, design).out()).isEqualTo("No difference in meaning.\n");
+        assertThat(Answer.to("diff", cib, design).out()).isEqualTo("No configuration differences.\n");
     }
 
     @Test

@@ -20,7 +20,7 @@ import picocli.CommandLine;
 class DocsTest {
 
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#\\s]*)#?([^)\\s]*)\\)");
-    private static final Pattern COMMAND = Pattern.compile("(?m)^(?:\\$ )?\\./quorate ([a-z]++)(?![/.])([^#|<\n]*)");
+    private static final Pattern COMMAND = Pattern.compile("(?m)^ *(?:\\$ )?\\./quorate ([a-z]++)(?![/.])([^#|<\n]*)");
     private static final Pattern OPTION = Pattern.compile("(?<= )--?[a-z][a-z-]*");
     private static final Pattern CLASS = Pattern.compile("`((?:[A-Z][a-z]+){2,})`");
     private static final List<String> ABOUT_CODE = List.of("CONTRIBUTING.md", "docs/architecture.md", "docs/proofs.md");

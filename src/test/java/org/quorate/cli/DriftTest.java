@@ -15,7 +15,7 @@ class DriftTest {
 
     private static final Path DESIGN = Path.of("src/test/resources/diff/fresh-cluster.yaml");
     private static final String CLUSTER = "src/test/resources/diff/fresh-cluster";
-    private static final String SAME = "No difference in meaning.\n";
+    private static final String SAME = "No configuration differences.\n";
 
     @TempDir
     private Path folder;
@@ -42,7 +42,7 @@ class DriftTest {
     void anotherOrderOfResourcesAddsNothingToARealChange() throws IOException {
         Answer answer = Answer.to("diff", edited("timeout: 180s", "timeout: 200s"), CLUSTER);
 
-        assertThat(answer.out()).startsWith("What changes\n  ~ resource app\n").endsWith("0 to add, 1 to change, 0 to remove.\n");
+        assertThat(answer.out()).containsSubsequence("0 to add, 1 to change, 0 to remove.\n", "Changes\n  ~ resource app\n");
     }
 
     @Test

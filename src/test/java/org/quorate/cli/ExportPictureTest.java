@@ -18,6 +18,13 @@ class ExportPictureTest {
     }
 
     @Test
+    void theServicesViewIsDrawnWhenItIsAskedFor() {
+        assertThat(Answer.to("export", SAMPLE, "--format", "svg", "--view", "services").out()).contains("vm-guest1", "<polyline")
+                .doesNotContain("rack-a");
+        assertThat(Answer.to("export", SAMPLE, "--format", "drawio", "--view", "services").code()).isEqualTo(2);
+    }
+
+    @Test
     void aSmallPictureHasLessInIt() {
         assertThat(Answer.to("export", SAMPLE, "--format", "svg").out()).contains("10.0.0.102");
         assertThat(Answer.to("export", SAMPLE, "--format", "svg", "--scale", "0.4").out()).contains("node1").doesNotContain("10.0.0.102");
@@ -27,7 +34,7 @@ class ExportPictureTest {
     void aScaleThatIsNoneIsRefused() {
         Answer answer = Answer.to("export", SAMPLE, "--format", "png", "--scale", "0");
         assertThat(answer.code()).isEqualTo(2);
-        assertThat(answer.err()).contains("the scale of a picture is above 0 and at most 100, not 0.0");
+        assertThat(answer.err()).contains("must be greater than 0 and at most 100, but is 0.0");
     }
 
     @Test

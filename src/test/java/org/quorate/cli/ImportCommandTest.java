@@ -34,7 +34,7 @@ class ImportCommandTest {
 
     @Test
     void itShowsOldAndNewValues() throws IOException {
-        assertThat(Answer.to("import", file(LISTING.formatted("blue", "small")), "-o", design).err())
+        assertThat(Answer.to("import", file(LISTING.formatted("blue", "small")), "-o", design, "--verbose").err())
                 .contains("~ resource p\n    ~ fake: red -> blue\n");
     }
 
@@ -42,7 +42,7 @@ class ImportCommandTest {
     void itTakesOverWhatIsChosen() throws IOException {
         Answer answer = Answer.typing("\ny\n", "import", file(LISTING.formatted("blue", "large")), "-o", design, "--ask");
 
-        assertThat(answer.err()).contains("Taken over: 1 of 2 differences.");
+        assertThat(answer.err()).contains("Imported 1 of 2 changes.");
         assertThat(Path.of(design)).content().contains("fake: red", "fake: large");
     }
 
@@ -52,7 +52,7 @@ class ImportCommandTest {
         Answer answer =
                 Answer.typing("n\ny\ny\ny\n", "import", file(LISTING.formatted("red", "small") + "node 2: b\n"), "-o", design, "--ask");
 
-        assertThat(answer.err()).contains("nothing is written");
+        assertThat(answer.err()).contains("Nothing was written");
         assertThat(Path.of(design)).hasContent(before);
     }
 

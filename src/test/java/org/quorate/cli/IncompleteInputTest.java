@@ -2,6 +2,7 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ class IncompleteInputTest {
 
         assertThat(Answer.typing(COMMANDS, "check", "-", "--partly").out()).contains("FEN-01").doesNotContain("INCOMPLETE");
         assertThat(check.out()).startsWith("INCOMPLETE: The check is incomplete because --partly skipped 1 line.")
-                .doesNotContain("error    ", "fix:");
+                .doesNotContain(": error ", "Fix:", "fix:");
         assertThat(Answer.typing(text, "import", "-", "--partly", "-o", "-").err()).startsWith("INCOMPLETE");
         assertThat(Answer.typing(text, "simulate", "-", "--partly").out()).startsWith("INCOMPLETE");
         assertThat(Answer.typing(text, "check", "-", "--partly", "--format", "json").out()).containsPattern("\"incomplete\" ?: \"--partly");
@@ -52,10 +53,11 @@ class IncompleteInputTest {
     }
 
     @Test
-    void nodeAttributesThatAListingOmitsCauseNoFinding() {
-        String out = Answer.typing("", "check", LISTING.toString(), CONF).out();
+    void nodeAttributesThatAListingOmitsCauseNoFinding() throws IOException {
+        Answer answer = Answer.to("check", LISTING.toString(), CONF, "--format", "json");
 
-        assertThat(out).doesNotContain("RES-22 ").contains("node attributes are not known");
-        assertThat(Answer.typing("", "check", LISTING.toString(), CONF, "--assume", "rest=none").out()).contains("RES-22 ");
+        assertThat(answer.findings("RES-22")).isEmpty();
+        assertThat(new ObjectMapper().readTree(answer.out()).get("unjudged").findValuesAsText("rule")).contains("RES-22");
+        assertThat(Answer.typing("", "check", LISTING.toString(), CONF, "--assume", "rest=none").out()).contains("warning RES-22: ");
     }
 }

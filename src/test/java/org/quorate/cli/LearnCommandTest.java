@@ -33,15 +33,15 @@ class LearnCommandTest {
 
     @Test
     void listsPrintsAndStarts() {
-        assertThat(Answer.to("learn").out()).contains("04  The service that waits for ever").hasLineCount(13);
-        assertThat(Answer.to("learn", "1").out()).contains("Question 1: web runs on node1", "Task: Turn the wall into a wish")
+        assertThat(Answer.to("learn").out()).contains("04  No recovery without fencing").hasLineCount(13);
+        assertThat(Answer.to("learn", "1").out()).contains("Question 1: web runs on node1", "Task: Change the constraint web-on-node1")
                 .isEqualTo(Answer.to("learn", "Read a cluster").out()).isEqualTo(Answer.to("learn", LESSON.toString()).out());
         String mine = folder.resolve("mine.yaml").toString();
         assertThat(Answer.to("learn", "01", "-o", mine).code()).isZero();
         assertThat(Path.of(mine)).hasSameTextualContentAs(LESSON.resolve("start.yaml"));
         Answer again = Answer.to("learn", "01", "-o", mine);
         assertThat(again.code()).isEqualTo(2);
-        assertThat(again.err()).contains("exists already");
+        assertThat(again.err()).contains("already exists");
         assertThat(Answer.to("learn", "01-read-a-clustr").err()).contains("Did you mean 01-read-a-cluster?");
     }
 
@@ -49,11 +49,11 @@ class LearnCommandTest {
     void scoresOne() throws IOException {
         Answer open = Answer.to("learn", "01", answer("mine.yaml", "start.yaml"));
         assertThat(open.code()).isEqualTo(1);
-        assertThat(open.out()).contains("NOT MET  node1 crashes: web runs (it runs nowhere)", "Not solved, 0 of 10 points, 0 changes")
+        assertThat(open.out()).contains("NOT MET  node1 crashes: web runs (it is stopped)", "Not solved, 0 of 10 points, 0 changes")
                 .doesNotContain("A cluster keeps services running");
         Answer solved = Answer.to("learn", "01", answer("good.yaml", "solution.yaml"));
         assertThat(solved.code()).isZero();
-        assertThat(solved.out()).contains("Solved, 10 of 10 points, 1 change", "minute later? It runs nowhere.",
+        assertThat(solved.out()).startsWith("Solved, 10 of 10 points, 1 change").contains("minute later? web runs nowhere.",
                 "A cluster keeps services running");
         JsonNode json =
                 new ObjectMapper().readTree(Answer.to("learn", "01", folder.resolve("good.yaml").toString(), "--format", "json").out());
@@ -83,12 +83,12 @@ class LearnCommandTest {
         Answer table = Answer.to("learn", "01", anna, ben, cleo);
         assertThat(Answer.to("learn", "01", folder.toString()).out()).isEqualTo(table.out());
         assertThat(table.code()).isEqualTo(1);
-        assertThat(table.out()).contains("Read a cluster: solved by 1 of 3.");
+        assertThat(table.out()).startsWith("Read a cluster: solved by 1 of 3.");
         String dan = answer("dan.yaml", "start.yaml");
         assertThat(Answer.to("learn", "01", anna, ben, cleo, dan).out().replaceAll(" +", " ")).contains("anna.yaml solved 10 of 10\n",
-                "ben.yaml not solved 0 of 10 5\n", "(the most missed first)\n 3 2 node1 crashes: web runs\n 5 1 node2 crashes: web runs");
+                "ben.yaml not solved 0 of 10 5\n", "(most missed first)\n 3 2 node1 crashes: web runs\n 5 1 node2 crashes: web runs");
         answer("eve.yaml.txt", "solution.yaml");
-        assertThat(Answer.to("learn", "01", folder.toString()).err()).contains("eve.yaml.txt is passed over");
+        assertThat(Answer.to("learn", "01", folder.toString()).err()).contains("Skipped ", "eve.yaml.txt");
         JsonNode json = new ObjectMapper().readTree(Answer.to("learn", "01", folder.toString(), "--format", "json").out());
         assertThat(json.get("designs")).hasSize(4);
         assertThat(json.at("/missed/0")).hasToString("{\"goal\":\"node1 crashes: web runs\",\"times\":2}");
@@ -96,7 +96,7 @@ class LearnCommandTest {
         String broken = Files.writeString(folder.resolve("=dora.yaml"), "quorate: 1\nclster: {}\n").toString();
         Answer csv = Answer.to("learn", "01", anna, cleo, broken, "--format", "csv");
         assertThat(csv.code()).isEqualTo(2);
-        assertThat(csv.err()).contains("=dora.yaml:2:1: clster is no key");
+        assertThat(csv.err()).contains("=dora.yaml:2:1: clster is not a valid key");
         assertThat(csv.out().lines()).hasSize(5).first().asString().startsWith("design,solved,points,of,changes,the design has no error,");
         assertThat(csv.out()).contains("anna.yaml,yes,10,10,1,yes", "=dora.yaml,cannot be used,,,,,", "missed by,,,,,0,0,1,0");
     }
@@ -126,7 +126,7 @@ class LearnCommandTest {
     void helpsAuthors() throws IOException {
         Answer proof = Answer.to("learn", "--prove", LESSON.toString());
         assertThat(proof.code()).isZero();
-        assertThat(proof.out()).contains("ok     trap-another-wall: not solved", "1 of 1 lesson is proven");
+        assertThat(proof.out()).contains("ok     trap-another-wall: not solved", "1 of 1 lesson verified");
         String mine = folder.resolve("mine").toString();
         Answer draft = Answer.to("learn", "--draft", LESSON.resolve("start.yaml").toString(), LESSON.resolve("solution.yaml").toString(),
                 "-o", mine);

@@ -177,7 +177,7 @@ class LimitsTest {
         String cib = "<cib><configuration><resources><primitive id='1st-web' class='lsb' type='web'/></resources></configuration></cib>";
 
         for (String text : List.of(design("{primitive: 1st-web, agent: \"lsb:web\"}", ""), cib)) {
-            assertThat(check(text).out()).contains("NOD-16", "\"1st-web\" is not a valid id");
+            assertThat(Answer.typing(text, "check", "-", "--format", "json").objects("NOD-16")).containsExactly("1st-web");
         }
     }
 }

@@ -113,7 +113,7 @@ class MergeCommandTest {
                 merge(BASE.replace("alpha, cores: 8", "alpha, cores: 16"),
                         BASE.replace("alpha, cores: 8", "alpha, cores: 32").replace("nginx", "httpd"));
         assertThat(outcome.code()).isEqualTo(1);
-        assertThat(outcome.err()).contains("Both have changed topology › hosts › alpha › cores");
+        assertThat(outcome.err()).contains("Conflict: both versions changed topology › hosts › alpha › cores");
         assertThat(ours).content()
                 .contains("<<<<<<< ours\n    - {name: alpha, cores: 16}\n=======\n    - {name: alpha, cores: 32}\n>>>>>>> theirs\n",
                         "systemd:httpd");
@@ -148,7 +148,7 @@ class MergeCommandTest {
         CommandsTest.Outcome outcome =
                 merge(BASE.replace("    - {name: beta, cores: 8} # lent\n", ""), BASE.replace("\ncluster:", node));
         assertThat(outcome.code()).isEqualTo(1);
-        assertThat(outcome.err()).contains("machine names beta");
+        assertThat(outcome.err()).contains("machine refers to beta");
     }
 
     @Test
@@ -166,7 +166,7 @@ class MergeCommandTest {
         String our = BASE.replace("[address]", "[ip]").replace("primitive: address,", "primitive: ip,");
         CommandsTest.Outcome outcome = merge(our, BASE + "  constraints:\n    - {order: address-first, first: address, then: db}\n");
         assertThat(outcome.code()).isEqualTo(1);
-        assertThat(outcome.err()).contains("Only both together have this error: RES-04").contains("address-first");
+        assertThat(outcome.err()).contains("The merge introduces an error that neither version has: RES-04").contains("address-first");
     }
 
     @Test
@@ -178,7 +178,7 @@ class MergeCommandTest {
 
         CommandsTest.Outcome chosen = merge(base + "    - {node: gamma, nodeId: 7}\n", base + "    - {node: delta, nodeId: 7}\n");
         assertThat(chosen.code()).isEqualTo(1);
-        assertThat(chosen.err()).contains("NOD-02 delta shares the node id 7");
+        assertThat(chosen.err()).contains("NOD-02", "delta", "7");
     }
 
     @Test

@@ -37,7 +37,7 @@ class OutletTest {
                 new PrintStream(err, true, StandardCharsets.UTF_8), false);
 
         assertThat(new Commands(streams).run("export", SAMPLE, "--format", "cib")).isEqualTo(code);
-        assertThat(err.toString(StandardCharsets.UTF_8).contains("the output could not be written as a whole")).isEqualTo(code != 0);
+        assertThat(err.toString(StandardCharsets.UTF_8).contains("could not be written completely")).isEqualTo(code != 0);
     }
 
     @Test
@@ -47,7 +47,7 @@ class OutletTest {
         for (String format : new String[] {"cib", "png"}) {
             Answer answer = Answer.to("export", design.toString(), "--format", format, "-o", design.toString());
             assertThat(answer.code()).isEqualTo(2);
-            assertThat(answer.err()).contains("shop.yaml is a design, and an export does not replace it");
+            assertThat(answer.err()).contains("shop.yaml is a design file and was not overwritten");
         }
         assertThat(design).hasSameTextualContentAs(Path.of(SAMPLE));
     }
@@ -61,7 +61,7 @@ class OutletTest {
         Files.writeString(design, theirs);
 
         assertThatThrownBy(() -> files.write(design.toString(), read)).isInstanceOf(Refusal.class)
-                .hasMessageContaining("was changed by somebody else meanwhile");
+                .hasMessageContaining("was changed by another program");
         assertThat(design).hasContent(theirs);
     }
 
@@ -69,6 +69,6 @@ class OutletTest {
     void anApostropheWithinApostrophesIsNamed(@TempDir Path folder) throws Exception {
         Path design = Files.writeString(folder.resolve("shop.yaml"), "quorate: 1\ndesign:\n  title: 'Bob's shop'\n");
 
-        assertThat(Answer.to("check", design.toString()).err()).contains("shop.yaml:3:15: A text in quotes ends before this place");
+        assertThat(Answer.to("check", design.toString()).err()).contains("shop.yaml:3:15: Unexpected text after a closing quote");
     }
 }

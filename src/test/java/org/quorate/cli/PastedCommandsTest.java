@@ -11,10 +11,10 @@ class PastedCommandsTest {
     private static final String COMMANDS = "guest-by-rule.sh";
 
     private static void assertRestarts(String engine) {
-        Answer answer = Answer.to("simulate", COMMANDS, "--fail", "kvm1", "--engine", engine);
+        SimulateAnswer answer = SimulateAnswer.to(COMMANDS, "--fail", "kvm1", "--engine", engine);
 
-        assertThat(answer.lines("lost")).isEmpty();
-        assertThat(answer.lines("restarted")).anyMatch(line -> line.startsWith("app "));
+        assertThat(answer.resources("lost")).isEmpty();
+        assertThat(answer.resources("restarted")).anyMatch(line -> line.startsWith("app "));
     }
 
     @Test

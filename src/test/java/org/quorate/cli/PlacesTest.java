@@ -49,13 +49,14 @@ class PlacesTest {
     }
 
     @Test
-    void aFindingStandsAtTheEntryThatItNamesElseAtItsElement() {
+    void aFindingStandsAtTheEntryThatItNamesElseAtItsElement() throws IOException {
         Answer answer = Answer.to("check", file);
 
         assertThat(answer.places("FEN-09")).containsExactly("my shop.yaml:17:25");
         assertThat(answer.places("OPS-10")).containsExactly("my shop.yaml:16:9");
         assertThat(answer.places("NOD-02")).containsExactly("my shop.yaml:8:7");
-        assertThat(answer.out()).contains("\n" + file + ":17:25:  error    FEN-09  f names n3, which is no node.\n");
+        assertThat(answer.out()).contains("\n" + file + ":17:25: error FEN-09: "
+                + Answer.to("check", file, "--format", "json").field("FEN-09", "message").replaceFirst("\\.$", "") + "\n");
     }
 
     @Test
@@ -88,7 +89,7 @@ class PlacesTest {
             JsonNode last = results.get(results.size() - 1);
 
             assertThat(answer.code()).isEqualTo(2);
-            assertThat(last.at("/message/text").asText()).startsWith("topologie is no key of a design.");
+            assertThat(last.at("/message/text").asText()).startsWith("topologie is not a valid key for a design.");
             assertThat(last.at("/locations/0/physicalLocation/region/startLine").asInt()).isEqualTo(2);
         }
     }
@@ -130,7 +131,7 @@ class PlacesTest {
 
         assertThat(Answer.to("check", without).err())
                 .contains(
-                        "without.yaml:5:13: No host is fenced by its watchdog, since none has one; write `watchdog: ");
+                        "without.yaml:5:13: Watchdog fencing is selected, but no host has a watchdog. Add `watchdog: ");
         assertThat(Answer.to("check", with).err()).isEmpty();
     }
 
@@ -149,8 +150,9 @@ class PlacesTest {
                 """;
         String out = Answer.to("check", Files.writeString(folder.resolve("short.yaml"), text).toString()).out();
 
-        assertThat(out.lines().skip(1).findFirst().orElseThrow()).endsWith("NOD-07  No host is called nod3; probably node3 is meant.");
-        assertThat(out.substring(out.indexOf("the same mistake"))).contains("FEN-03", "NET-02");
+        assertThat(out.lines().filter(line -> line.contains(": error ") || line.contains(": warning ")).findFirst().orElseThrow())
+                .contains("NOD-07", "nod3", "node3");
+        assertThat(out.substring(out.indexOf("Related:"))).contains("FEN-03", "NET-02");
     }
 
     private static JsonNode result(JsonNode results) {

@@ -46,8 +46,8 @@ class RenameCommandTest {
     void aQuorumDevicesNewNameIsOnlyAssumedToBeItsHosts() throws IOException {
         Files.writeString(file, TEXT + "  quorumDevices: [{name: qnetd1, net: {host: qnetd1}}]\n");
         assertThat(CommandsTest.run("rename", file.toString(), "qnetd1", "judge").err())
-                .isEqualTo("qnetd1 is now called judge.\nHost of the quorum device assumed: judge.\n");
-        assertThat(CommandsTest.run("rename", file.toString(), "judge", "10.0.0.991").err()).doesNotContain("assumed");
+                .matches("(?i)Renamed qnetd1 to judge.\n(?=.*assumed).*judge.*\n");
+        assertThat(CommandsTest.run("rename", file.toString(), "judge", "10.0.0.991").err()).doesNotContainIgnoringCase("assumed");
         assertThat(file).content().contains("host: judge");
     }
 
@@ -61,12 +61,12 @@ class RenameCommandTest {
     @Test
     void aDefinitionThatKeepsTheOldNameIsTold() {
         assertThat(CommandsTest.run("rename", "samples/three-node-remotes-guests.yaml", "guest1", "mail", "-o", "-").err())
-                .contains("Libvirt definition assumed: vm-mail still has /etc/libvirt/qemu/guest1.xml.");
+                .contains("Assumed libvirt definition: vm-mail still uses /etc/libvirt/qemu/guest1.xml.");
     }
 
     @ParameterizedTest
-    @CsvSource({"nod7, lion, Did you mean node7?", "web, www, web and resource.web", "node7, node6, There is another node6",
-            "node7, home, There is another home", "node7, a b, use letters"})
+    @CsvSource({"nod7, lion, Did you mean node7?", "web, www, web and resource.web", "node7, node6, The name node6 is already in use",
+            "node7, home, The name home is already in use", "node7, a b, Use letters"})
     void whatCannotBeDoneLeavesTheFile(String old, String name, String why) {
         CommandsTest.Outcome outcome = CommandsTest.run("rename", file.toString(), old, name);
         assertThat(outcome.code()).isNotZero();

@@ -41,7 +41,7 @@ class ScenariosTest {
 
     private static void isMet(CommandsTest.Outcome outcome) {
         assertThat(outcome.err()).isEmpty();
-        assertThat(outcome.out()).contains("  met  ").doesNotContain("NOT MET");
+        assertThat(outcome.out()).startsWith("Scenario ").contains(" passed: ", "\nmet  ").doesNotContain("NOT MET");
         assertThat(outcome.code()).isZero();
     }
 }

@@ -67,21 +67,22 @@ class ShellTest {
 
         assertThat(wrong.code()).isEqualTo(ExitCode.UNUSABLE);
         assertThat(wrong.err()).isEqualTo(
-                "quorate: there is neither a subcommand nor a file 'chek'. Did you mean check? (quorate --help lists the subcommands)\n");
+                "quorate: 'chek' is neither a subcommand nor a file. Did you mean check? (see quorate --help)\n");
     }
 
     @Test
     void aWrongCallIsToldHowItGoes() {
-        assertThat(CommandsTest.run("export", "shop.yaml").err()).startsWith("quorate: export needs --format <format>: pcs, cib, ");
-        assertThat(CommandsTest.run("diff").err()).startsWith("quorate: diff needs DESIGN DESIGN, as in: quorate diff shop.yaml cib.xml");
-        assertThat(CommandsTest.run("check", "shop.yaml", "--formt=json").err()).contains("no option --formt. Did you mean --format?");
+        assertThat(CommandsTest.run("export", "shop.yaml").err()).startsWith("quorate: export needs --format <format>. One of: pcs, cib, ");
+        assertThat(CommandsTest.run("diff").err()).startsWith("quorate: diff needs DESIGN DESIGN. Example: quorate diff shop.yaml cib.xml");
+        assertThat(CommandsTest.run("check", "shop.yaml", "--formt=json").err())
+                .contains("Option --formt does not exist. Did you mean --format?");
     }
 
     @Test
     void quietLeavesOutNotesAndKeepsErrors() throws IOException {
         String design = Files.copy(SAMPLE, folder.resolve("shop.yaml")).toString();
 
-        assertThat(CommandsTest.run("export", design, "--format", "cib").err()).contains("left out:");
+        assertThat(CommandsTest.run("export", design, "--format", "cib").err()).contains("not exported:");
         assertThat(CommandsTest.run("export", design, "--format", "cib", "--quiet").err()).isEmpty();
         String archive = "src/test/resources/forms/archives/crm_report.tar.bz2";
         assertThat(CommandsTest.run("check", archive).err()).contains("Read: ");
@@ -132,6 +133,6 @@ class ShellTest {
 
         assertThat(fish.run(folder, "--no-config", "-c",
                 "source " + script + "; complete -C 'quorate check --fail-on w'; complete -C 'quorate swe'").said())
-                .contains("warning", "sweep\tTries every failure");
+                .contains("warning", "sweep\tSimulate the failure of every");
     }
 }

@@ -17,7 +17,7 @@ class UnsavedTest {
         assertThat(Unsaved.hint(places, "b.yaml")).isEmpty();
         Files.writeString(Files.createDirectories(places.recovery()).resolve("1.properties"),
                 "original=" + Path.of("./b.yaml").toAbsolutePath());
-        assertThat(Unsaved.hint(places, "b.yaml")).contains("offers to restore it");
+        assertThat(Unsaved.hint(places, "b.yaml")).contains("recovery file");
         assertThat(Unsaved.hint(places, "c.yaml")).isEmpty();
     }
 }

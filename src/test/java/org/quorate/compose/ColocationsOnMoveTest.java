@@ -55,8 +55,9 @@ class ColocationsOnMoveTest {
         Design design = following().design();
         Verdict verdict = drop(design, GUEST2, "ip");
         assertThat(verdict.choices()).extracting(Offer::effect).containsExactly(
-                "ip will run only on guest2 and let go of web, which cannot run there", "ip will run only on guest2 and take along web",
-                "ip will prefer guest2 (score 100) and let go of web");
+                "ip will run only on guest2 and lose its colocation with web, which cannot run there",
+                "ip will run only on guest2 and move together with web",
+                "ip will prefer guest2 (score 100) and lose its colocation with web");
         assertThat(placed(choice(design, verdict, 0)).node("web")).contains("guest1");
         assertThat(placed(choice(design, verdict, 1)).node("web")).contains("guest2");
     }
@@ -71,8 +72,8 @@ class ColocationsOnMoveTest {
 
     @Test
     void aDropOnTheOneThatItFollowsChangesNothing() {
-        assertThat(drop(following().design(), "web", "ip")).isEqualTo(Verdict.refused("ip and web are placed together already"));
-        assertThat(drop(following().design(), "ip", "web")).isEqualTo(Verdict.refused("web and ip are placed together already"));
+        assertThat(drop(following().design(), "web", "ip")).isEqualTo(Verdict.refused("ip and web are already placed together"));
+        assertThat(drop(following().design(), "ip", "web")).isEqualTo(Verdict.refused("web and ip are already placed together"));
     }
 
     @Test
@@ -94,6 +95,11 @@ class ColocationsOnMoveTest {
     }
 
     private static void holds(Offer offer, Design after) {
+        Matcher allowed = Pattern.compile("ip can (?:also|already) run on (\\w+)").matcher(offer.effect());
+        if (allowed.matches()) {
+            assertThat(Inspected.allowed(after, "ip")).contains(allowed.group(1));
+            return;
+        }
         Matcher said = Pattern.compile("ip will (run only on|run with|prefer) (\\w+).*").matcher(offer.effect());
         assertThat(said.matches()).as(offer.effect()).isTrue();
         Placement placed = placed(after);

@@ -81,7 +81,7 @@ class ConfigurationTest {
         Primitive web = made.topology().find(Designs.id("web"), Primitive.class).orElseThrow();
         assertThat(web.template()).contains("web-template");
         assertThat(web.agent()).isEqualTo(AgentName.OF_TEMPLATE);
-        assertThat(drop(PaletteItem.TEMPLATE, "app").sentence()).isEqualTo("app is made from base already");
+        assertThat(drop(PaletteItem.TEMPLATE, "app").sentence()).isEqualTo("app already uses the template base");
     }
 
     @Test
@@ -90,7 +90,7 @@ class ConfigurationTest {
         TicketConstraint ticket = last(after(design, drop(PaletteItem.TICKET, "ip")), TicketConstraint.class);
         assertThat(ticket.ticket()).as("the ticket that is there").isEqualTo("siteA");
         assertThat(ticket.resources()).containsExactly("ip");
-        assertThat(drop(PaletteItem.TICKET, "node1").sentence()).isEqualTo("A ticket is needed by a resource, not by a cluster node");
+        assertThat(drop(PaletteItem.TICKET, "node1").sentence()).isEqualTo("A ticket constraint applies to a resource, not to a cluster node");
     }
 
     @Test

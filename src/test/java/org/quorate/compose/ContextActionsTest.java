@@ -22,12 +22,12 @@ class ContextActionsTest {
 
     @Test
     void a_menu_begins_with_what_is_usually_done() {
-        assertThat(deeds("node2")).containsExactly("Fence it by its controller", "Add a virtual machine", "Add a service");
-        assertThat(deeds("node1")).as("is fenced").containsExactly("Add a virtual machine", "Add a service");
-        assertThat(deeds("remote1")).as("runs no virtual machines").containsExactly("Fence it by its controller", "Add a service");
-        assertThat(deeds("spare")).containsExactly("Make it a cluster node", "Make it a remote node");
-        assertThat(deeds("rack-a")).containsExactly("Add a cluster node", "Add a remote node", "Add a PDU");
-        assertThat(deeds("pdu-a")).containsExactly("Fence by its outlets");
+        assertThat(deeds("node2")).containsExactly("Add BMC fence device", "Add virtual machine", "Add service");
+        assertThat(deeds("node1")).as("is fenced").containsExactly("Add virtual machine", "Add service");
+        assertThat(deeds("remote1")).as("runs no virtual machines").containsExactly("Add BMC fence device", "Add service");
+        assertThat(deeds("spare")).containsExactly("Use as cluster node", "Use as remote node");
+        assertThat(deeds("rack-a")).containsExactly("Add cluster node", "Add remote node", "Add PDU");
+        assertThat(deeds("pdu-a")).containsExactly("Add PDU fence device");
         assertThat(deeds("ring0")).isEmpty();
     }
 
@@ -51,7 +51,7 @@ class ContextActionsTest {
 
     @Test
     void how_many_copies_is_asked_and_they_are_one_step() {
-        Offer three = Copying.counts(room, List.of(id("spare")), Design.EMPTY).get(1);
+        Offer three = Copying.repetitions(room, List.of(id("spare")), Design.EMPTY).getLast().verdict().apply(3).choices().getFirst();
         assertThat(three.effect()).isEqualTo("3 copies");
         Design after = three.edit().apply(room);
         assertThat(three.shows()).extracting(copy -> after.topology().find(copy).orElseThrow().name()).containsExactly("spare2", "spare3",

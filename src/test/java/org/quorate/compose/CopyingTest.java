@@ -53,6 +53,18 @@ class CopyingTest {
                 .isEqualTo(design.topology().named(Host.class, "node1").orElseThrow().ports().stream().map(Port::network).toList());
     }
 
+    @Test
+    void aCopyOfAVirtualMachineKeepsOnlyTheDisksThatNoOtherMachineHas() {
+        Design design = Designs.cluster().nodes(2).opaque("vm1")
+                .change(VirtualMachine.class, "vm1", vm -> vm.withDisks(List.of("/srv/vm1.raw"))).design();
+        Design clip = Copying.clip(design, List.of(id("vm1-machine")));
+        Design elsewhere = Copying.paste(Design.EMPTY, clip).orElseThrow().edit().apply(Design.EMPTY);
+
+        assertThat(duplicated(design, "vm1-machine").topology().all(VirtualMachine.class)).extracting(VirtualMachine::disks)
+                .containsExactly(List.of("/srv/vm1.raw"), List.of());
+        assertThat(elsewhere.topology().all(VirtualMachine.class)).flatExtracting(VirtualMachine::disks).containsExactly("/srv/vm1.raw");
+    }
+
     private static Design duplicated(Design design, String... ids) {
         return Copying.duplicate(design, Arrays.stream(ids).map(ElementId::of).toList()).orElseThrow().edit().apply(design);
     }

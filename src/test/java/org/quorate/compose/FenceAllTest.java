@@ -45,13 +45,14 @@ class FenceAllTest {
     @Test
     void a_pattern_has_the_names_of_the_hosts() {
         assertThat(fencing.addresses("{name}-bmc.example")).containsEntry("remote1", "remote1-bmc.example");
-        assertThatThrownBy(() -> fencing.addresses("somewhere")).hasMessage("An address such as 10.0.0.11 is expected, not somewhere.");
-        assertThatThrownBy(() -> fencing.addresses("10.0.9.255")).hasMessage("There are not enough free addresses from 10.0.9.255 on.");
+        assertThatThrownBy(() -> fencing.addresses("somewhere"))
+                .hasMessage("somewhere is not an IPv4 address. Enter an address such as 10.0.0.11.");
+        assertThatThrownBy(() -> fencing.addresses("10.0.9.255")).hasMessage("There are not enough free addresses starting at 10.0.9.255.");
     }
 
     @Test
     void the_step_has_its_name() {
-        assertThat(fencing.offer(fencing.proposal()).edit().label()).isEqualTo("Fence all hosts");
+        assertThat(fencing.offer(fencing.proposal()).edit().label()).isEqualTo("Add fencing for all hosts");
         assertThat(fencing.offer(fencing.proposal()).shows()).hasSize(2);
     }
 }

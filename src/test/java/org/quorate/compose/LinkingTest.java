@@ -36,7 +36,7 @@ class LinkingTest {
         Design design = Designs.cluster().nodes(2).resource("a").resource("b").location("a", "node1", "-INFINITY")
                 .location("b", "node2", "-INFINITY").design();
         assertThat(Linking.of(design, Facts.of(design.topology()), Designs.id("a"), Designs.id("b")).choices()).extracting(Offer::effect)
-                .contains("a runs where b runs (it would stop: they have no node in common)");
+                .contains("a runs where b runs (it would stop: no node is eligible for both)");
     }
 
     private final Design room = Room.designs().resource("db", "ocf:heartbeat:pgsql").design();
@@ -68,7 +68,7 @@ class LinkingTest {
     @Test
     void a_ban_takes_the_place_of_a_preference() {
         Design prefers = Room.designs().location("web", "node1", "100").design();
-        assertThat(choice(prefers, link(prefers, "web", "node1"), 3).topology().all(LocationConstraint.class).map(LocationConstraint::place))
+        assertThat(choice(prefers, link(prefers, "web", "node1"), 2).topology().all(LocationConstraint.class).map(LocationConstraint::place))
                 .containsExactly(new LocationConstraint.OnNode("node1", Score.MINUS_INFINITY));
     }
 
@@ -119,7 +119,7 @@ class LinkingTest {
         Design two = Room.designs().site("annex").design();
         Design linked = best(two, link(two, "hall", "annex"));
         assertThat(linked.topology().all(SiteLink.class)).hasSize(1);
-        assertThat(link(linked, "annex", "hall")).isEqualTo(Verdict.refused("annex and hall are linked already"));
+        assertThat(link(linked, "annex", "hall")).isEqualTo(Verdict.refused("annex and hall are already connected"));
     }
 
     @ParameterizedTest
@@ -130,12 +130,12 @@ class LinkingTest {
 
     static Stream<Arguments> refusals() {
         return Stream.of(
-                Arguments.of("vm-guest1-machine", "fence-node1", "A guest node cannot run a fence device: fencing is the cluster nodes' work"),
-                Arguments.of("fence-node1", "vm-guest1-machine", "A guest node is fenced by recovering its VM; it needs no fence device"),
-                Arguments.of("fence-node1", "rack-a", "A fence device fences nodes; rack-a is a rack, not a node of the cluster"),
-                Arguments.of("rack-a", "web", "No link leads from a rack to a service"),
-                Arguments.of("sw-1", "ring0", "sw-1 carries ring0 already"),
-                Arguments.of("node1", "node1", "A link has two different ends"));
+                Arguments.of("vm-guest1-machine", "fence-node1", "A guest node cannot run a fence device. Only cluster nodes perform fencing"),
+                Arguments.of("fence-node1", "vm-guest1-machine", "A guest node needs no fence device: Pacemaker fences it by recovering its VM"),
+                Arguments.of("fence-node1", "rack-a", "A fence device can target only nodes; rack-a is a rack"),
+                Arguments.of("rack-a", "web", "You cannot connect a rack to a service"),
+                Arguments.of("sw-1", "ring0", "sw-1 already carries ring0"),
+                Arguments.of("node1", "node1", "A line must connect two different objects"));
     }
 
     @Test
@@ -159,6 +159,6 @@ class LinkingTest {
 
     @Test
     void a_link_to_nowhere_is_none() {
-        assertThat(Linking.of(room, Room.facts(room), id("web"), ElementId.of("gone"))).isEqualTo(Verdict.refused("A link has two ends"));
+        assertThat(Linking.of(room, Room.facts(room), id("web"), ElementId.of("gone"))).isEqualTo(Verdict.refused("A line must connect two objects"));
     }
 }

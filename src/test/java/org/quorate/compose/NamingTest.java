@@ -44,9 +44,18 @@ class NamingTest {
     }
 
     @Test
+    void a_vm_that_is_no_node_and_its_resource_are_renamed_together() {
+        Design design = org.quorate.Designs.cluster().nodes(2).opaque("vm1").with(VirtualMachine.named(id("machine"), "vm1")).machine("vm1", "machine").design();
+        for (String renamed : java.util.List.of("machine", "vm1")) {
+            Design after = best(design, Naming.of(design, id(renamed), "windows"));
+            assertThat(get(after, Primitive.class, "windows").machine()).contains(get(after, VirtualMachine.class, "windows").id());
+        }
+    }
+
+    @Test
     void a_name_that_is_taken_or_empty_is_refused() {
-        assertThat(Naming.of(room, id("node1"), "node2")).isEqualTo(Verdict.refused("There is another node2"));
-        assertThat(Naming.of(room, id("node1"), " ")).isEqualTo(Verdict.refused("A name is needed"));
+        assertThat(Naming.of(room, id("node1"), "node2")).isEqualTo(Verdict.refused("The name node2 is already in use"));
+        assertThat(Naming.of(room, id("node1"), " ")).isEqualTo(Verdict.refused("A name is required"));
     }
 
     @Test
@@ -56,7 +65,7 @@ class NamingTest {
 
     @Test
     void aNodeGetsNoNameThatAHostListWouldTakeForTwo() {
-        assertThat(Naming.of(Room.design(), Room.id("node1"), "node 1").sentence()).startsWith("A node's name has no blank");
+        assertThat(Naming.of(Room.design(), Room.id("node1"), "node 1").sentence()).startsWith("A node name cannot contain a space");
         assertThat(Naming.of(Room.design(), Room.id("rack-a"), "rack 1").choices()).isNotEmpty();
     }
 

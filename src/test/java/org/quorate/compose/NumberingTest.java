@@ -53,7 +53,7 @@ class NumberingTest {
         Numbering again = new Numbering(typed, facts(typed));
         assertThat(again.sparingEdit(List.of("10.0.0.11", "", "10.0.0.101")).apply(typed)).isEqualTo(typed);
         assertThat(again.replaced(again.sparingEdit(List.of("10.0.0.11", "10.0.0.47", ""))))
-                .containsExactly("remote1 10.0.0.61 by 10.0.0.48");
+                .containsExactly("remote1 10.0.0.61 with 10.0.0.48");
     }
 
     @Test
@@ -67,6 +67,6 @@ class NumberingTest {
     @Test
     void what_is_no_address_is_refused() {
         assertThatThrownBy(() -> numbering.edit(List.of("", "10.0.0.61", "10.0.0.101")))
-                .hasMessage("An address such as 10.0.0.11 is expected, not nothing.");
+                .hasMessage("Enter an address such as 10.0.0.11.");
     }
 }

@@ -88,7 +88,7 @@ class PaletteDropTest {
         Design after = best(room, verdict);
         Host host = get(after, Host.class, "node3");
         ClusterNode node = get(after, ClusterNode.class, "node3");
-        assertThat(verdict.sentence()).isEqualTo("node3 becomes a cluster node with 1 vote in rack-a, fed by pdu-a and pdu-b");
+        assertThat(verdict.sentence()).isEqualTo("node3 becomes a cluster node with 1 vote in rack-a, powered by pdu-a and pdu-b");
         assertThat(host.place()).contains(id("rack-a"));
         assertThat(host.supplies()).extracting(PowerSupply::source).containsExactly(on("pdu-a"), on("pdu-b"));
         assertThat(host.controller().orElseThrow().address()).contains("10.0.9.3");
@@ -118,7 +118,8 @@ class PaletteDropTest {
         Design named = Designs.cluster().nodes(2).addresses("node1", "alpha").addresses("node2", "beta").design();
         Design after = best(named, drop(named, CLUSTER_NODE, Optional.empty()));
         assertThat(get(after, ClusterNode.class, "node3").addresses()).containsExactly("");
-        assertThat(new Checker(Rules.standard()).check(after).findings()).extracting(Finding::message).contains("node3 has no address, and node1 has 1.");
+        assertThat(new Checker(Rules.standard()).check(after).findings()).filteredOn(finding -> finding.rule().equals("NET-02"))
+                .flatMap(Finding::subjects).contains(get(after, ClusterNode.class, "node3").id());
     }
 
     @Test
@@ -237,6 +238,11 @@ class PaletteDropTest {
     }
 
     @Test
+    void a_pdu_without_known_outlets_gets_no_fence_device() {
+        assertThat(drop(room, FENCE_DEVICE, on("pdu-b"))).isInstanceOf(Verdict.Refusal.class);
+    }
+
+    @Test
     void a_pdu_in_a_rack_uses_the_feed_that_serves_it_least_and_brings_one_where_there_is_none() {
         Design after = best(room, drop(room, PDU, on("rack-b")));
         Pdu pdu = get(after, Pdu.class, "pdu-b2");
@@ -303,34 +309,34 @@ class PaletteDropTest {
 
     static Stream<Arguments> refusals() {
         return Stream.of(
-                Arguments.of(SITE, "rack-a", "A site cannot stand in a rack"),
-                Arguments.of(RACK, "node1", "A rack cannot stand in a host"),
-                Arguments.of(HOST, "node1", "A host cannot stand in a host"),
-                Arguments.of(CLUSTER_NODE, "node1", "node1 is a cluster node already"),
+                Arguments.of(SITE, "rack-a", "A site cannot be placed in a rack"),
+                Arguments.of(RACK, "node1", "A rack cannot be placed in a host"),
+                Arguments.of(HOST, "node1", "A host cannot be placed in a host"),
+                Arguments.of(CLUSTER_NODE, "node1", "node1 is already a cluster node"),
                 Arguments.of(CLUSTER_NODE, "remote1", "remote1 is a remote node; it cannot be a cluster node as well"),
                 Arguments.of(REMOTE_NODE, "vm-guest1-machine", "guest1 is a guest node; it cannot be a remote node as well"),
                 Arguments.of(VIRTUAL_MACHINE, "remote1", "Pacemaker never runs a guest node's VM on a remote node"),
-                Arguments.of(VIRTUAL_MACHINE, "rack-a", "A virtual machine runs on a host, not in a rack"),
-                Arguments.of(SERVICE, "hall", "A service runs on a node of the cluster, not in a site"),
-                Arguments.of(SERVICE, "spare", "A service runs on a node of the cluster, not in a host"),
-                Arguments.of(FENCE_DEVICE, "spare", "spare is not in the cluster: there is nothing to fence"),
-                Arguments.of(FENCE_DEVICE, "vm-guest1-machine", "A guest node is fenced by recovering its VM; it needs no fence device"),
-                Arguments.of(QUORUM_DEVICE, "node1", "A quorum device must not run on a machine of the cluster that it judges"),
-                Arguments.of(STORAGE, "node1", "Shared storage stands in a rack or a site"),
-                Arguments.of(PDU, "node1", "A PDU stands in a rack, a power feed belongs to a site"));
+                Arguments.of(VIRTUAL_MACHINE, "rack-a", "A virtual machine must run on a host, not in a rack"),
+                Arguments.of(SERVICE, "hall", "A service must run on a node, not in a site"),
+                Arguments.of(SERVICE, "spare", "A service must run on a node, not in a host"),
+                Arguments.of(FENCE_DEVICE, "spare", "spare is not a node, so it cannot be fenced"),
+                Arguments.of(FENCE_DEVICE, "vm-guest1-machine", "A guest node needs no fence device: Pacemaker fences it by recovering its VM"),
+                Arguments.of(QUORUM_DEVICE, "node1", "The qnetd host must be outside the cluster that uses the quorum device"),
+                Arguments.of(STORAGE, "node1", "Shared storage must be in a rack or a site"),
+                Arguments.of(PDU, "node1", "Drop this item on a rack to add a PDU, or on a site to add a power feed"));
     }
 
     @Test
     void what_can_be_there_once_cannot_be_there_several_times() {
         assertThat(PaletteDrop.several(new Draft(room, Room.facts(room)), QUORUM_DEVICE, on("hall"), 2))
-                .isEqualTo(Verdict.refused("The cluster has a quorum device already: qnetd1"));
+                .isEqualTo(Verdict.refused("The cluster already has a quorum device: qnetd1"));
         assertThat(PaletteDrop.several(new Draft(room, Room.facts(room)), RACK, on("hall"), 3).choices().getFirst().shows()).hasSize(3);
     }
 
     @Test
     void refuses_a_second_quorum_device() {
         Design judged = Room.designs().qdevice("ffsplit").design();
-        assertThat(drop(judged, QUORUM_DEVICE, on("hall")).sentence()).isEqualTo("The cluster has a quorum device already: qdevice");
+        assertThat(drop(judged, QUORUM_DEVICE, on("hall")).sentence()).isEqualTo("The cluster already has a quorum device: qdevice");
     }
 
     @ParameterizedTest

@@ -17,13 +17,14 @@ import org.quorate.model.Host;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
+import org.quorate.model.Rack;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 
 class PlannedClusterTest {
 
     private static Design planned(int racks, int nodes, int remotes, int guests, Plan.Service service, String floating) {
-        return PlannedCluster.of(new Plan("shop", racks, 2, new Plan.Machines(nodes, "10.0.0.11"), Optional.of("10.0.1.11"),
+        return PlannedCluster.of(new Plan("shop", 0, racks, 2, new Plan.Machines(nodes, "10.0.0.11"), Optional.of("10.0.1.11"),
                 new Plan.Machines(remotes, "10.0.0.61"), new Plan.Machines(guests, "10.0.0.101"), Optional.of(service),
                 Optional.of(floating), Optional.of("10.0.9.11"), "admin", true,
                 Optional.of("10.0.5.1").filter(_ -> Plan.needsQuorumDevice(racks, nodes))));
@@ -33,6 +34,18 @@ class PlannedClusterTest {
         assertThat(new Checker(Rules.standard()).check(design).findings())
                 .filteredOn(finding -> finding.severity() != Severity.INFO || finding.rule().equals("FEN-60"))
                 .isEmpty();
+    }
+
+    @Test
+    void sitesShareTheRacksAndHaveTheirOwnFeeds() {
+        Plan.Machines nothing = new Plan.Machines(0, "");
+        Design design = PlannedCluster.of(new Plan("shop", 2, 4, 2, new Plan.Machines(4, "10.0.0.11"), Optional.empty(), nothing, nothing,
+                Optional.empty(), Optional.empty(), Optional.empty(), "", false, Optional.empty()));
+
+        assertThat(design.topology().all(Rack.class)).extracting(rack -> rack.site().orElseThrow().value())
+                .containsExactly("site1", "site2", "site1", "site2");
+        assertThat(design.topology().all(PowerFeed.class)).extracting(feed -> feed.site().orElseThrow().value())
+                .containsExactly("site1", "site1", "site2", "site2");
     }
 
     @Test
@@ -67,16 +80,17 @@ class PlannedClusterTest {
     @Test
     void whatIsNoAddressIsRefused() {
         assertThatIllegalArgumentException().isThrownBy(() -> planned(3, 3, 0, 0, Plan.Service.NGINX, "10.0.300.1"))
-                .withMessage("An address such as 10.0.0.11 is expected, not 10.0.300.1.");
+                .withMessage("10.0.300.1 is not an IPv4 address. Enter an address such as 10.0.0.11.");
     }
 
     @ParameterizedTest
     @CsvSource({"10.0.5.991", "10.0.5.1/24", "the judge"})
     void aQuorumDeviceNeedsWhatCanBeAHost(String host) {
         Plan.Machines none = new Plan.Machines(0, "10.0.0.61");
-        Plan plan = new Plan("shop", 2, 2, new Plan.Machines(2, "10.0.0.11"), Optional.empty(), none, none, Optional.empty(),
+        Plan plan = new Plan("shop", 0, 2, 2, new Plan.Machines(2, "10.0.0.11"), Optional.empty(), none, none, Optional.empty(),
                 Optional.empty(), Optional.empty(), "admin", true, Optional.of(host));
-        assertThatIllegalArgumentException().isThrownBy(() -> PlannedCluster.of(plan)).withMessageStartingWith("The quorum device needs");
+        assertThatIllegalArgumentException().isThrownBy(() -> PlannedCluster.of(plan))
+                .withMessageStartingWith("Enter the name or address of the qnetd host");
     }
 
     @Test

@@ -60,7 +60,7 @@ class RelinkingTest {
         assertThat(moved.first()).isEqualTo("db");
         assertThat(moved.then()).isEqualTo("mail");
         assertThat(Relinking.end(ordered, Room.facts(ordered), order, id("web"), id("rack-a")).sentence())
-                .isEqualTo("rack-a is a rack, and the constraint is about resources");
+                .isEqualTo("rack-a is a rack, but the constraint needs a resource");
     }
 
     @Test

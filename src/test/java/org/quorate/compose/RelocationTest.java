@@ -37,7 +37,7 @@ class RelocationTest {
     @Test
     void a_host_stands_where_it_is_dropped() {
         Verdict verdict = move(room, "node1", "rack-b");
-        assertThat(verdict.sentence()).isEqualTo("node1 stands in rack-b");
+        assertThat(verdict.sentence()).isEqualTo("node1 moves to rack-b");
         assertThat(get(best(room, verdict), Host.class, "node1").place()).contains(id("rack-b"));
         assertThat(get(best(room, moveOut(room, "node1")), Host.class, "node1").place()).isEmpty();
     }
@@ -50,17 +50,17 @@ class RelocationTest {
     @Test
     void several_elements_move_together_or_not_at_all() {
         Verdict both = Relocation.of(room, Room.facts(room), List.of(id("node1"), id("node2")), Optional.of(id("rack-b")));
-        assertThat(both.choices().getFirst().edit().label()).isEqualTo("Move 2 elements");
+        assertThat(both.choices().getFirst().edit().label()).isEqualTo("Move 2 objects");
         assertThat(best(room, both).topology().all(Host.class).map(Host::place)).containsOnly(Optional.of(id("rack-b")));
         Verdict withRack = Relocation.of(room, Room.facts(room), List.of(id("node1"), id("rack-a")), Optional.of(id("rack-b")));
-        assertThat(withRack.sentence()).isEqualTo("A rack cannot stand in a rack");
+        assertThat(withRack.sentence()).isEqualTo("A rack cannot be placed in a rack");
     }
 
     @Test
     void a_rack_stands_in_a_site_only() {
         assertThat(get(best(room, moveOut(room, "rack-a")), Rack.class, "rack-a").site()).isEmpty();
-        assertThat(move(room, "rack-a", "node1")).isEqualTo(Verdict.refused("A rack cannot stand in a host"));
-        assertThat(move(room, "hall", "rack-a")).isEqualTo(Verdict.refused("A site cannot stand in a rack"));
+        assertThat(move(room, "rack-a", "node1")).isEqualTo(Verdict.refused("A rack cannot be placed in a host"));
+        assertThat(move(room, "hall", "rack-a")).isEqualTo(Verdict.refused("A site cannot be placed in a rack"));
     }
 
     @Test
@@ -149,13 +149,13 @@ class RelocationTest {
         Design ruled = best(room, Room.drop(room, PaletteItem.VIRTUAL_MACHINE, Optional.of(id("node1"))));
         Design opaque = choice(ruled, Room.drop(ruled, PaletteItem.VIRTUAL_MACHINE, Optional.of(id("node1"))), 1);
         Element vm = opaque.topology().all(VirtualMachine.class).reduce((_, last) -> last).orElseThrow();
-        assertThat(move(opaque, vm.id().value(), "remote1").sentence()).isEqualTo("location-" + vm.name() + " keeps " + vm.name() + " off every remote node");
+        assertThat(move(opaque, vm.id().value(), "remote1").sentence()).isEqualTo("location-" + vm.name() + " bans " + vm.name() + " from every remote node");
     }
 
     @Test
     void what_the_cluster_places_does_not_stand_in_racks() {
-        assertThat(move(room, "web", "rack-a").sentence()).isEqualTo("A service runs on a node of the cluster, not in a rack");
-        assertThat(moveOut(room, "web").sentence()).isEqualTo("The cluster places web; drop it on a node that it should prefer");
+        assertThat(move(room, "web", "rack-a").sentence()).isEqualTo("A service must run on a node, not in a rack");
+        assertThat(moveOut(room, "web").sentence()).isEqualTo("The cluster chooses where web runs. Drop it on a node to set a preference");
     }
 
     @Test
@@ -164,7 +164,7 @@ class RelocationTest {
         ElementId vm = unmanaged.topology().all(VirtualMachine.class).reduce((_, last) -> last).orElseThrow().id();
         Design moved = best(unmanaged, move(unmanaged, vm.value(), "spare"));
         assertThat(moved.topology().find(vm, VirtualMachine.class).orElseThrow().host()).contains(id("spare"));
-        assertThat(move(unmanaged, vm.value(), "rack-a").sentence()).isEqualTo("A virtual machine runs on a host");
+        assertThat(move(unmanaged, vm.value(), "rack-a").sentence()).isEqualTo("A virtual machine must run on a host");
     }
 
     @Test
@@ -185,7 +185,7 @@ class RelocationTest {
         assertThat(allowed(choice(room, move(room, "web", "node1"), 2), "web")).contains("remote1");
         assertThat(best(kept, move(kept, "web", "node2")).topology().all(LocationConstraint.class)).hasSize(2);
         Verdict away = move(kept, "web", "remote1");
-        assertThat(away.sentence()).isEqualTo("web will run only on remote1 and leave the cluster nodes");
+        assertThat(away.sentence()).isEqualTo("web will run only on remote1 and no longer be restricted to cluster nodes");
         assertThat(allowed(best(kept, away), "web")).containsExactly("remote1");
     }
 
@@ -195,7 +195,7 @@ class RelocationTest {
                 .confine("shop", "remote1").design();
         Design kept = best(both, move(both, "ip", "node1"));
         Verdict away = move(kept, "web", "remote1");
-        assertThat(away.sentence()).isEqualTo("web will run only on remote1; ip will leave the cluster nodes too");
+        assertThat(away.sentence()).isEqualTo("web will run only on remote1; ip will also be allowed outside the cluster nodes");
         assertThat(allowed(best(kept, away), "ip")).contains("remote1");
         Design web = best(both, move(both, "web", "node1"));
         assertThat(allowed(best(web, move(web, "web", "shop")), "shop")).containsExactly("remote1");
@@ -204,7 +204,7 @@ class RelocationTest {
     @Test
     void a_follower_that_cannot_come_and_a_stronger_preference_are_named() {
         Design held = Room.designs().resource("ip").colocation("ip", "web", "INFINITY").location("ip", "remote1", "-INFINITY").design();
-        assertThat(move(held, "web", "remote1").sentence()).endsWith("; ip must run with it and cannot run there");
+        assertThat(move(held, "web", "remote1").sentence()).endsWith("; the colocated ip cannot run there");
         Design torn = Room.designs().location("web", "node1", "500").location("web", "node2", "200").design();
         assertThat(move(torn, "web", "node1").sentence()).startsWith("web will prefer node1 (score 100), but less than node2 (score 200)");
     }

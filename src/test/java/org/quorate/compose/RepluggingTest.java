@@ -27,7 +27,7 @@ class RepluggingTest {
         Design moved = moved(design, "node1", "rack-b");
         Offer offer = Replugging.after(design.topology(), moved.topology()).orElseThrow();
         assertThat(offer.effect()).isEqualTo("node1 still draws power from pdu-a1 and pdu-a2");
-        assertThat(offer.edit().label()).isEqualTo("Take power from pdu-b1 and pdu-b2");
+        assertThat(offer.edit().label()).isEqualTo("Connect to pdu-b1 and pdu-b2");
         Design plugged = offer.edit().apply(moved);
         assertThat(Room.get(plugged, Host.class, "node1").supplies()).containsExactly(
                 new PowerSupply(Optional.of(Room.id("pdu-b1")), Optional.of("3")),
@@ -42,7 +42,7 @@ class RepluggingTest {
     void aCopyIsOfferedOutletsAndTheFencingByThem() {
         Design copied = Copying.duplicate(design, List.of(Room.id("node3"))).orElseThrow().edit().apply(design);
         Offer offer = Replugging.after(design.topology(), copied.topology()).orElseThrow();
-        assertThat(offer.effect()).isEqualTo("node4 has no outlets, so no PDU fences it");
+        assertThat(offer.effect()).isEqualTo("node4 has no outlet numbers, so no PDU can fence it");
         Design plugged = offer.edit().apply(copied);
         assertThat(Room.get(plugged, Primitive.class, "fence-pdu-c1").parameter("pcmk_host_map")).contains("node3:1;node4:2");
         assertThat(Room.facts(plugged).fencing().levels("node4")).hasSize(3);
@@ -54,7 +54,8 @@ class RepluggingTest {
         Design moved = moved(design, "node1", "rack-b");
         Design copied = Copying.duplicate(moved, List.of(Room.id("node3"))).orElseThrow().edit().apply(moved);
         Offer offer = Replugging.after(design.topology(), copied.topology()).orElseThrow();
-        assertThat(offer.effect()).isEqualTo("node1 still draws power from pdu-a1 and pdu-a2. node4 has no outlets, so no PDU fences it");
+        assertThat(offer.effect())
+                .isEqualTo("node1 still draws power from pdu-a1 and pdu-a2. node4 has no outlet numbers, so no PDU can fence it");
         assertThat(Replugging.after(design.topology(), offer.edit().apply(copied).topology())).isEmpty();
     }
 
@@ -63,7 +64,7 @@ class RepluggingTest {
         Design before = Room.design();
         Design after = Room.best(before, Room.drop(before, PaletteItem.PDU, Optional.of(Room.id("rack-b"))));
         Offer offer = Replugging.after(before.topology(), after.topology()).orElseThrow();
-        assertThat(offer.effect()).startsWith("remote1 and spare are not plugged into pdu-");
+        assertThat(offer.effect()).startsWith("remote1 and spare are not connected to pdu-");
         assertThat(Room.get(offer.edit().apply(after), Host.class, "spare").supplies()).hasSize(1);
     }
 
@@ -77,7 +78,7 @@ class RepluggingTest {
     void hostsOfSeveralRacksAreSpokenOfTogether() {
         Offer offer =
                 Replugging.after(design.topology(), moved(moved(design, "node1", "rack-b"), "node3", "rack-a").topology()).orElseThrow();
-        assertThat(offer.effect()).isEqualTo("node1 and node3 are not plugged into the PDUs of their racks");
+        assertThat(offer.effect()).isEqualTo("node1 and node3 are not connected to the PDUs of their racks");
     }
 
     @Test

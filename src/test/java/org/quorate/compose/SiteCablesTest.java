@@ -33,7 +33,7 @@ class SiteCablesTest {
     void aRackTakesTheFeedsAndSwitchesOfItsNewSite() {
         Design moved = moved(design, id("rack-n2"), "south");
         assertThat(Replugging.after(design.topology(), moved.topology()).orElseThrow().effect())
-                .startsWith("pdu-n21, pdu-n22 and node2 in south still hang on feed-a-n").contains("of north", "feed-b-s");
+                .startsWith("pdu-n21, pdu-n22 and node2 in south are still connected to feed-a-n").contains("of north", "feed-b-s");
         Design plugged = plugged(moved);
         assertThat(get(plugged, Pdu.class, "pdu-n22").feed()).contains(id("feed-b-s"));
         assertThat(get(plugged, Pdu.class, "pdu-n22").port().orElseThrow().through()).contains(id("sw-m2-s"));

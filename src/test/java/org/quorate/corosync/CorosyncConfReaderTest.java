@@ -34,18 +34,18 @@ class CorosyncConfReaderTest {
 
     static Stream<Arguments> refused() {
         return Stream.of(
-                Arguments.of("quorum { provider: x\n}\n", "Line 13, column 9: nothing may follow { on its line."),
-                Arguments.of("quorum {{\n}\n", "Line 13, column 9: nothing may follow { on its line."),
-                Arguments.of("quorum {\n    provider: a{b\n}\n", "Line 14, column 17: nothing may follow { on its line."),
-                Arguments.of("{\n}\n", "Line 13, column 1: a section's name is missing before {."),
-                Arguments.of("foo\n", "Line 13, column 1: neither 'section {' nor 'option: value' nor '}'."),
-                Arguments.of("quorum {\n  provider corosync_votequorum\n}\n", "Line 14, column 3: neither 'section {' nor 'option: value' nor '}'."),
-                Arguments.of("}\n", "Line 13, column 1: } closes a section, and none is open."),
-                Arguments.of("quorum {\n    expected_votes: 3\n", "Line 15, column 1: section quorum of line 13 is not closed; a line with } is missing."),
-                Arguments.of("quorum {\n  x }\n", "Line 14, column 5: } stands alone on its line."),
-                Arguments.of("quorum {\n}  x\n", "Line 14, column 1: } stands alone on its line."),
-                Arguments.of("quorum {\n x: " + "a".repeat(510) + "\n}\n", "Line 14, column 511: the line is longer than 510 bytes, which corosync does not read."),
-                Arguments.of("quorum {\n \u000b#x\n}\n", "Line 14, column 2: a control character stands here; corosync.conf is plain text."));
+                Arguments.of("quorum { provider: x\n}\n", "Line 13, column 9: Nothing may follow { on the same line."),
+                Arguments.of("quorum {{\n}\n", "Line 13, column 9: Nothing may follow { on the same line."),
+                Arguments.of("quorum {\n    provider: a{b\n}\n", "Line 14, column 17: Nothing may follow { on the same line."),
+                Arguments.of("{\n}\n", "Line 13, column 1: The section name is missing before {."),
+                Arguments.of("foo\n", "Line 13, column 1: Expected 'section {', 'option: value' or '}'."),
+                Arguments.of("quorum {\n  provider corosync_votequorum\n}\n", "Line 14, column 3: Expected 'section {', 'option: value' or '}'."),
+                Arguments.of("}\n", "Line 13, column 1: This } has no matching {."),
+                Arguments.of("quorum {\n    expected_votes: 3\n", "Line 15, column 1: Section quorum, opened on line 13, is not closed. Add a line with }."),
+                Arguments.of("quorum {\n  x }\n", "Line 14, column 5: } must be alone on its line."),
+                Arguments.of("quorum {\n}  x\n", "Line 14, column 1: } must be alone on its line."),
+                Arguments.of("quorum {\n x: " + "a".repeat(510) + "\n}\n", "Line 14, column 511: The line is longer than 510 bytes, the limit of Corosync."),
+                Arguments.of("quorum {\n \u000b#x\n}\n", "Line 14, column 2: This line has a control character. Remove it: corosync.conf must be plain text."));
     }
 
     @ParameterizedTest
@@ -74,10 +74,10 @@ class CorosyncConfReaderTest {
     @Test
     void refusesWhatCannotBeACorosyncConf() {
         assertThatThrownBy(() -> CorosyncConfReader.read("c", "a {\n".repeat(100_000))).hasMessage(
-                "c: Line 17, column 3: sections are nested more than 16 deep.");
+                "c: Line 17, column 3: Sections are nested more than 16 deep.");
         assertThatThrownBy(() -> CorosyncConfReader.read("c", "#".repeat(5 << 20))).hasMessage(
-                "c: it is larger than 4 MiB, which no corosync.conf is.");
-        assertThatThrownBy(() -> CorosyncConfReader.read("c", "totem {\u0000}")).hasMessageContaining("column 8: a control character");
+                "c: The file is larger than 4 MiB, the limit for corosync.conf.");
+        assertThatThrownBy(() -> CorosyncConfReader.read("c", "totem {\u0000}")).hasMessageContaining("column 8: This line has a control character");
     }
 
     @Test

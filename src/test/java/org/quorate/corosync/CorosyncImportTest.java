@@ -46,7 +46,7 @@ class CorosyncImportTest {
         assertThat(parts.nodes().get(1).addresses()).containsExactly("beta.example", "");
         assertThat(parts.corosync().links()).extracting(Corosync.Link::number).containsExactly(0, 2);
         assertThat(parts.problems()).extracting(FileProblem::toString)
-                .containsExactly("Line 8: corosync is not known to have the option extra in nodelist.node; it is kept.");
+                .containsExactly("Line 8: Unknown Corosync option extra in nodelist.node is preserved.");
     }
 
     @Test
@@ -137,7 +137,7 @@ class CorosyncImportTest {
         assertThat(hidden.toString()).doesNotContain("hunter");
         assertThat(hidden.corosync().totem()).containsEntry("key", "QUORATE-SECRET(corosync-key)");
         assertThat(hidden.problems()).extracting(FileProblem::toString).containsExactly(
-                "Line 3: The key that the nodes share is left out of the design; QUORATE-SECRET(corosync-key) stands for it.");
+                "Line 3: The Corosync authentication key is not imported. The design has the placeholder QUORATE-SECRET(corosync-key) instead.");
         assertThat(CorosyncImport.parts("corosync.conf", text, true).corosync().totem()).containsEntry("key", "hunter2");
     }
 
@@ -160,9 +160,9 @@ class CorosyncImportTest {
                 }
                 """);
         assertThat(parts.problems()).extracting(FileProblem::toString).containsExactly(
-                "Line 2: linknumber is \"many\"; a number from 0 to 7 is expected. The section is kept as it stands.",
-                "Line 7: This node has neither name nor address. It is kept as it stands, and is no node of the design.",
-                "Line 12: quorum_votes of node b is \"lots\"; a number is expected.");
+                "Line 2: linknumber is \"many\"; expected a number from 0 to 7. The section is preserved.",
+                "Line 7: This node has no name and no address. Its section is preserved, but is not a node in the design.",
+                "Line 12: quorum_votes of node b is \"lots\"; expected a number.");
         assertThat(parts.nodes()).extracting(ClusterNode::votes).isEqualTo(List.of(Optional.empty()));
     }
 }

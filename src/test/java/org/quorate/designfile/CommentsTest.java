@@ -120,8 +120,8 @@ class CommentsTest {
                 """);
         assertThat(parsed.warnings()).extracting(FileProblem::severity).containsOnly(Severity.WARNING);
         assertThat(parsed.warnings()).extracting(FileProblem::toString).containsExactly(
-                "Line 5, column 7: This comment moves to what it stands in, for what it stands at is not written.",
-                "Line 7, column 1: This comment moves to the end of the file, for what it stands at is not written.");
+                "Line 5, column 7: This comment moves to the parent entry, because its own entry is not saved.",
+                "Line 7, column 1: This comment moves to the end of the file, because its entry is not saved.");
         assertThat(DesignText.print(parsed.design(), parsed.comments())).isEqualTo("""
                 quorate: 1
 

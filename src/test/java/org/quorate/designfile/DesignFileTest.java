@@ -77,7 +77,7 @@ class DesignFileTest {
     @Test
     void what_cannot_be_written_is_said_and_leaves_everything_as_it_was() throws IOException {
         Path loop = Files.createSymbolicLink(directory.resolve("loop"), Path.of("loop"));
-        assertRefused(loop, loop + " cannot be written: its links lead in a circle.");
+        assertRefused(loop, loop + " cannot be written: its symbolic links form a loop.");
         assertRefused(directory, directory + " cannot be written: it is a directory.");
         assertRefused(directory.resolve("none/a.yaml"), directory.resolve("none/a.yaml") + " cannot be written: its directory does not exist.");
         Files.writeString(directory.resolve("plain"), "");
@@ -115,9 +115,9 @@ class DesignFileTest {
         Files.write(file(), new byte[] {'a', '\n', 'b', (byte) 0xff});
         assertThatThrownBy(() -> DesignFile.read(file())).isInstanceOfSatisfying(UnusableFileException.class, unusable ->
                 assertThat(unusable.problems()).extracting(FileProblem::toString)
-                        .containsExactly("Line 2: Here is a byte that is not UTF-8; save the file in UTF-8, for instance with iconv -f WINDOWS-1252 -t UTF-8."));
+                        .containsExactly("Line 2: This byte is not valid UTF-8. Save the file as UTF-8, for example with iconv -f WINDOWS-1252 -t UTF-8."));
         Files.write(file(), new byte[] {'a', '\n', 'b', (byte) 0xc3});
-        assertThatThrownBy(() -> DesignFile.read(file())).isInstanceOf(UnusableFileException.class).hasMessageContaining("not UTF-8");
+        assertThatThrownBy(() -> DesignFile.read(file())).isInstanceOf(UnusableFileException.class).hasMessageContaining("not valid UTF-8");
     }
 
     @Test

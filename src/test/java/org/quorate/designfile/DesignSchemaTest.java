@@ -41,6 +41,16 @@ class DesignSchemaTest {
         }
     }
 
+    @Test
+    void theSchemaThatReleasedDesignsNameStillAcceptsThem() throws IOException {
+        try (InputStream released = DesignSchema.class.getResourceAsStream("/schema/quorate-design-2.schema.json")) {
+            JsonSchema schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(released);
+            String design = Files.readString(Path.of("src/test/resources/releases/697840f/format-2-keys.yaml"));
+            assertThat(schema.validate(YAML.readTree(design))).isEmpty();
+            assertThat(problems(design)).isEmpty();
+        }
+    }
+
     @TestFactory
     Stream<DynamicTest> accepts_every_sample() throws IOException {
         Path samples = Path.of("samples");

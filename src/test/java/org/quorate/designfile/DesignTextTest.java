@@ -141,7 +141,7 @@ class DesignTextTest {
     @Test
     void the_example_of_the_documentation_is_in_the_usual_form() throws UnusableFileException, IOException {
         String page = Files.readString(Path.of("docs/design-file.md"));
-        String example = page.substring(page.indexOf("```yaml\n") + 8, page.indexOf("```\n\n## The parts"));
+        String example = page.substring(page.indexOf("```yaml\n") + 8, page.indexOf("```\n\n## Top-level keys"));
         DesignText.Parsed parsed = DesignText.parse("docs/design-file.md", example);
         assertThat(parsed.warnings()).isEmpty();
         assertThat(DesignText.format(parsed)).isEqualTo(example);
@@ -150,7 +150,7 @@ class DesignTextTest {
     @TestFactory
     Stream<DynamicTest> what_the_docs_show_can_be_read() throws IOException {
         String page = Files.readString(Path.of("docs/design-file.md"));
-        String how = page.substring(page.indexOf("## How to write"), page.indexOf("## Names and ids"));
+        String how = page.substring(page.indexOf("## Examples"), page.indexOf("## Names and ids"));
         return Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL).matcher(how).results().map(block -> block.group(1)).map(text -> {
             boolean isWhole = text.startsWith("quorate") || text.startsWith("scenarios") || text.startsWith("topology");
             String whole = text.startsWith("quorate") ? text : "quorate: 2\n" + (isWhole ? text : "cluster:\n" + text.indent(2));

@@ -64,8 +64,8 @@ class MigrationsTest {
                   alpha: {x: ten, y: 20}
                 """));
         assertThat(unusable.problems()).extracting(FileProblem::toString).containsExactly(
-                "Line 3, column 27: host names alfa, which is no host of this design.",
-                "Line 5, column 14: at is \"ten\"; a number is expected.");
+                "Line 3, column 27: host refers to alfa, but no host has that name.",
+                "Line 5, column 14: at is \"ten\"; expected a number.");
     }
 
     @Test
@@ -73,9 +73,9 @@ class MigrationsTest {
         UnusableFileException unusable = catchThrowableOfType(UnusableFileException.class,
                 () -> DesignText.parse("new.yaml", VERSION_0.replace("quorate: 0", "quorate: 1")));
         assertThat(unusable.problems()).extracting(FileProblem::toString).containsExactly(
-                "Line 6, column 3: vms is no key of topology. Did you mean virtualMachines?",
-                "Line 10, column 11: x is no key of a spot.",
-                "Line 10, column 18: y is no key of a spot.");
+                "Line 6, column 3: vms is not a valid key for topology. Did you mean virtualMachines?",
+                "Line 10, column 11: x is not a valid key for a spot.",
+                "Line 10, column 18: y is not a valid key for a spot.");
     }
 
     @Test

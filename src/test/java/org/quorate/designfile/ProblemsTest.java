@@ -50,49 +50,49 @@ class ProblemsTest {
                   "a b": {at: [1, 2]}
                   zeta: {at: [1]}
                 """)).containsExactly(
-                "Line 2, column 1: desing is no key of a design. Did you mean design?",
-                "Line 6, column 7: The site in line 5 has the same name; another name is to be written here.",
-                "Line 7, column 7: id is missing: the name \"hö\" cannot serve as one.",
-                "Line 9, column 27: site names berln, which is no site of this design. Did you mean berlin?",
-                "Line 10, column 27: site names rack1, which is a rack; a site is expected.",
-                "Line 13, column 7: plase is no key of the host alpha. Did you mean place?",
-                "Line 14, column 14: cores is \"many\"; a whole number is expected.",
-                "Line 15, column 11: id is \"-x\"; an id (letters, digits, '.', '_' and '-', at most 200, a letter or digit first) is expected.",
+                "Line 2, column 1: desing is not a valid key for a design. Did you mean design?",
+                "Line 6, column 7: The site on line 5 has the same name. Use a different name.",
+                "Line 7, column 7: id is missing, and the name \"hö\" is not a valid ID. Add an id.",
+                "Line 9, column 27: site refers to berln, but no site has that name. Did you mean berlin?",
+                "Line 10, column 27: site refers to rack1, which is a rack; expected a site.",
+                "Line 13, column 7: plase is not a valid key for the host alpha. Did you mean place?",
+                "Line 14, column 14: cores is \"many\"; expected a whole number.",
+                "Line 15, column 11: id is \"-x\"; expected an id (letters, digits, '.', '_' and '-', at most 200, a letter or digit first).",
                 "Line 16, column 7: name is missing in the host.",
-                "Line 17, column 7: An item of hosts is \"beta\"; a mapping is expected.",
-                "Line 18, column 13: networks is a mapping; a list is expected.",
-                "Line 19, column 3: networks stands twice; first in line 18.",
-                "Line 21, column 8: name is empty; a text is expected.",
-                "Line 23, column 29: An agent is written with its standard. Did you mean ocf:heartbeat:IPaddr2?",
+                "Line 17, column 7: An item of hosts is \"beta\"; expected a mapping.",
+                "Line 18, column 13: networks is a mapping; expected a list.",
+                "Line 19, column 3: networks appears twice. The first occurrence is on line 18.",
+                "Line 21, column 8: name is empty; expected text.",
+                "Line 23, column 29: The agent name must include its class. Did you mean ocf:heartbeat:IPaddr2?",
                 "Line 23, column 54: a has none of the keys secret, sameAs. Did you mean secret?",
-                "Line 23, column 69: b is a list; a text is expected.",
-                "Line 23, column 76: c is empty; a text (\"\" for an empty one) is expected.",
+                "Line 23, column 69: b is a list; expected text.",
+                "Line 23, column 76: c is empty; expected text (\"\" for an empty value).",
                 "Line 24, column 7: An item of resources has more than one of the keys group, clone.",
                 "Line 25, column 7: An item of resources has none of the keys primitive, group, clone, bundle, template, unmodelled.",
                 "Line 27, column 7: score is missing in the location constraint l.",
-                "Line 28, column 46: score is no key of the location constraint l2.",
+                "Line 28, column 46: score is not a valid key for the location constraint l2.",
                 "Line 30, column 3: \"a b\" cannot be a key of diagram.",
-                "Line 31, column 14: at is a list; a list of two numbers is expected.");
+                "Line 31, column 14: at is a list; expected a list of two numbers.");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', ignoreLeadingAndTrailingWhitespace = true, value = {
         "''                                      | The file is empty.",
-        "just text                               | Line 1, column 1: This is no design of Quorate: a design begins with the line quorate: 1.",
-        "<cib/>                                  | Line 1, column 1: This is no design of Quorate: a design begins with the line quorate: 1.",
-        "- a                                     | Line 1, column 1: This is no design of Quorate: a design begins with the line quorate: 1.",
-        "quorate: 4                              | Line 1, column 10: The file was made by a newer Quorate (file version 4; this one reads up to 2).",
-        "quorate: -1                             | Line 1, column 10: quorate is the version of the file; a number up to 2 is expected.",
-        "quorate: 1;design: a: b                 | Line 2, column 10: A key cannot stand here; a text with \": \" in it is put in quotes.",
-        "quorate: 1;\tdesign: a                  | Line 2, column 1: A tab cannot indent; blanks do.",
-        "quorate: 1;design: {title: \"a          | Line 2, column 17: A text in quotes begins here and does not end in its line.",
-        "quorate: 1;design: {title: a            | Line 3, column 1: A list or mapping in brackets is not closed, or a comma is missing, before this place.",
-        "quorate: 1;design:;   a: 1;  b: 2       | Line 4, column 3: The indentation does not match that of the lines above, or a list and keys are mixed.",
-        "quorate: 1;---;quorate: 1               | Line 2, column 1: A second document starts here; a design file has one.",
-        "quorate: 1;design: &a {}                | Line 2, column 9: A design has no anchors: &a is to be removed.",
-        "quorate: 1;design: !x {}                | Line 2, column 9: A design has no tags: !x is to be removed.",
-        "quorate: 1;? [a, b];: 1                 | Line 2, column 3: A key is a text, not a collection.",
-        "quorate: 1;design: {title: \u0001}      | Line 2, column 17: The character U+0001 cannot stand in a text file; in quotes, write it as \\u0001.",
+        "just text                               | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 1'.",
+        "<cib/>                                  | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 1'.",
+        "- a                                     | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 1'.",
+        "quorate: 4                              | Line 1, column 10: The file was created by a newer Quorate (format version 4; this release reads up to 3). Upgrade Quorate.",
+        "quorate: -1                             | Line 1, column 10: The key quorate specifies the file format version. Expected a number up to 3.",
+        "quorate: 1;design: a: b                 | Line 2, column 10: A key is not allowed here. If a value contains \": \", put it in quotes.",
+        "quorate: 1;\tdesign: a                  | Line 2, column 1: YAML does not allow tabs for indentation. Use spaces.",
+        "quorate: 1;design: {title: \"a          | Line 2, column 17: This quote is not closed on the same line. Add the closing quote.",
+        "quorate: 1;design: {title: a            | Line 3, column 1: A closing bracket or a comma is missing before this position.",
+        "quorate: 1;design:;   a: 1;  b: 2       | Line 4, column 3: The indentation does not match the lines above, or list items and keys are mixed.",
+        "quorate: 1;---;quorate: 1               | Line 2, column 1: A second YAML document starts here. A design file must have only one.",
+        "quorate: 1;design: &a {}                | Line 2, column 9: YAML anchors are not supported. Remove &a.",
+        "quorate: 1;design: !x {}                | Line 2, column 9: YAML tags are not supported. Remove !x.",
+        "quorate: 1;? [a, b];: 1                 | Line 2, column 3: A key must be text, not a list or mapping.",
+        "quorate: 1;design: {title: \u0001}      | Line 2, column 17: The character U+0001 is not allowed in YAML. Write it as \\u0001 in double quotes.",
     })
     void of_the_text_itself_are_said_in_plain_words(String text, String problem) {
         assertThat(problems(text.replace(";", "\n").replace("\\t", "\t").replace("\\u0001", "\u0001") + "\n")).contains(problem);
@@ -114,23 +114,23 @@ class ProblemsTest {
     @Tag("slow")
     void of_a_bomb_cost_nothing() {
         String bomb = "quorate: 1\na: &a [x, x]\n" + "b: [*a, *a]\n".repeat(50);
-        assertThat(problems(bomb)).hasSize(101).startsWith("Line 2, column 4: A design has no anchors: &a is to be removed.")
-                .endsWith("There is more; only the first 100 are listed.");
+        assertThat(problems(bomb)).hasSize(101).startsWith("Line 2, column 4: YAML anchors are not supported. Remove &a.")
+                .endsWith("There are more messages. Only the first 100 are listed.");
         assertThat(problems("quorate: 1\ndesign: " + "[".repeat(200_000)))
-                .containsExactly("Line 2, column 649: Collections are nested more than 640 deep, which no design needs.");
+                .containsExactly("Line 2, column 649: Lists and mappings are nested deeper than the limit of 640 levels.");
         assertThat(problems("quorate: 1\ntopology: [" + "a,".repeat(2_000_001)))
-                .containsExactly("Line 2, column 4000002: The file has more than 2 million values, which no design needs.");
+                .containsExactly("Line 2, column 4000002: The file exceeds the limit of 2 million values.");
     }
 
     @Test
     void show_what_stands_in_the_file_without_harm() {
         assertThat(problems("quorate: 1\n\"\\e[31m" + "x".repeat(100) + "\": 1\n"))
-                .containsExactly("Line 2, column 1: ?[31m" + "x".repeat(35) + "... is no key of a design.");
+                .containsExactly("Line 2, column 1: ?[31m" + "x".repeat(35) + "... is not a valid key for a design.");
     }
 
     @Test
     void make_the_file_unusable() {
-        UnusableFileException unusable = catchThrowableOfType(UnusableFileException.class, () -> DesignText.parse("a.yaml", "quorate: 3"));
+        UnusableFileException unusable = catchThrowableOfType(UnusableFileException.class, () -> DesignText.parse("a.yaml", "quorate: 4"));
         assertThat(unusable.file()).isEqualTo("a.yaml");
         assertThat(unusable.problems()).extracting(FileProblem::severity).containsOnly(Severity.ERROR);
     }
@@ -142,7 +142,7 @@ class ProblemsTest {
 
     @Test
     void aMissingBlankIsSaidAndNoOtherKey() {
-        assertThat(problems("quorate: 2\ncluster: {resources: [{primitive:ip, agent: a}]}\n").getFirst()).endsWith("A blank is missing behind the colon of primitive:.");
+        assertThat(problems("quorate: 2\ncluster: {resources: [{primitive:ip, agent: a}]}\n").getFirst()).endsWith("Add a space after the colon of primitive:.");
     }
 
     @Test
@@ -155,6 +155,6 @@ class ProblemsTest {
     @Test
     void name_what_came_along_from_a_web_page() {
         assertThat(DesignText.draft("quorate:\u00A02\ntopology: {}\n").problems().toString()).contains("Line 1 has a no-break space");
-        assertThat(DesignText.draft("```yaml\nquorate: 2\n```\n").problems().toString()).contains("belongs to Markdown");
+        assertThat(DesignText.draft("```yaml\nquorate: 2\n```\n").problems().toString()).contains("is Markdown");
     }
 }

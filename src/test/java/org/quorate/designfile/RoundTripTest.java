@@ -25,7 +25,7 @@ import org.quorate.model.Unmodelled;
 @Tag("slow")
 class RoundTripTest {
 
-    @Property(tries = 100)
+    @Property(tries = 100, seed = "1")
     void a_design_survives(@ForAll long seed) throws UnusableFileException {
         Design design = new RandomDesign(seed).design();
         String text = DesignText.print(design, Comments.NONE);

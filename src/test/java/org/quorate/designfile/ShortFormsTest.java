@@ -80,12 +80,12 @@ class ShortFormsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-            "{name: n1, place:rack2} | A blank is missing behind the colon of place:.",
-            "{name: n1...n3} | n1...n3 is no range of names; write node1..node2",
-            "{name: node1..tiger} | node1..tiger is no range of names",
-            "{name: n1, controller: {address: \"10.0.0.{n}\"}} | 10.0.0.{n} has no number",
-            "{name: n1..n2, controller: {address: \"10.0.0.{n*10}\"}} | 10.0.0.{n*10} has no number",
-            "{name: n1..n2, watchdog: w{n}} | is put in quotes"})
+            "{name: n1, place:rack2} | Add a space after the colon of place:.",
+            "{name: n1...n3} | n1...n3 is not a valid name range. Use the form node1..node2",
+            "{name: node1..tiger} | node1..tiger is not a valid name range",
+            "{name: n1, controller: {address: \"10.0.0.{n}\"}} | 10.0.0.{n} cannot be expanded",
+            "{name: n1..n2, controller: {address: \"10.0.0.{n*10}\"}} | 10.0.0.{n*10} cannot be expanded",
+            "{name: n1..n2, watchdog: w{n}} | needs quotes"})
     void whatIsNoRangeIsSaidWhereItStands(String host, String message) {
         assertThatThrownBy(() -> design("quorate: 2\ntopology:\n  hosts:\n    - " + host + "\n"))
                 .hasMessageContaining("Line 4").hasMessageContaining(message);
@@ -153,7 +153,7 @@ class ShortFormsTest {
             assertThat(node.nodeId()).isEmpty();
         });
         assertThatThrownBy(() -> design("quorate: 1\ntopology: {hosts: [{defaults: {cores: 4}}, {name: a}]}"))
-                .hasMessageContaining("write quorate: 2");
+                .hasMessageContaining("Set 'quorate: 2'");
     }
 
     @Test
@@ -249,8 +249,8 @@ class ShortFormsTest {
         assertThatThrownBy(() -> design("quorate: 2\ntopology: {hosts: [{name: node1..node3, rack: r1, memory: 64G}]}"))
                 .isInstanceOfSatisfying(UnusableFileException.class,
                         refused -> assertThat(refused.problems()).extracting(FileProblem::message)
-                                .containsExactly("rack is no key of the host node1. Did you mean place?",
-                                        "memory is \"64G\"; a whole number of MiB (65536) is expected."));
+                                .containsExactly("rack is not a valid key for the host node1. Did you mean place?",
+                                        "memory is \"64G\"; expected a whole number of MiB (65536)."));
     }
 
     private static Design onAll(Design design, UnaryOperator<Host> change) {
@@ -421,7 +421,7 @@ class ShortFormsTest {
     @ParameterizedTest
     @CsvSource({
             "node3..node1, counts down",
-            "node1..node5000, more than 1000 elements",
+            "node1..node5000, limit of 1000 objects",
     })
     void aRangeThatCannotBeMeantIsRefused(String name, String why) {
         assertThatThrownBy(() -> design("quorate: 2\ntopology: {hosts: [{name: " + name + "}]}")).hasMessageContaining(why);
@@ -456,7 +456,7 @@ class ShortFormsTest {
         assertThat(design(text).topology().all(Host.class)).extracting(host -> host.controller().orElseThrow().address().orElseThrow())
                 .containsExactly("10.0.9.13", "10.0.9.14");
         assertThatThrownBy(() -> design(text + "    - {name: spare}\n")).hasMessageContaining("Line 7").hasMessageContaining(
-                "spare has no number in its name for the {n} of the defaults in line 4; write its own controller and watchdog here.");
+                "spare has no number in its name to replace {n} in the defaults on line 4. Specify controller and watchdog for this item.");
     }
 
     @Test
@@ -520,12 +520,12 @@ class ShortFormsTest {
     @Test
     void aMisspeltKeyInDefaultsIsSaid() throws UnusableFileException {
         assertThatThrownBy(() -> design(TEXT.replace("watchdog:", "watchdgo:")))
-                .hasMessageContaining("watchdgo is no key of an item of hosts. Did you mean watchdog?");
+                .hasMessageContaining("watchdgo is not a valid key for an item of hosts. Did you mean watchdog?");
         assertThat(design(TEXT + "  constraints: [{defaults: {score: 5, discovery: never, kind: Optional}}]\n")).isEqualTo(design(TEXT));
     }
 
     @ParameterizedTest
-    @CsvSource({"node: node1..node3, node: node1..node4, No host is called node4",
+    @CsvSource({"node: node1..node3, node: node1..node4, Host node4 does not exist",
             "[controller], [watchdog], stonith-watchdog-timeout: 70s"})
     void whatFencingLacksIsSaidOnce(String right, String wrong, String message) throws UnusableFileException {
         assertThat(DesignText.parse("x.yaml", TEXT).unmet()).isEmpty();

@@ -38,6 +38,15 @@ class ComparisonTest {
     }
 
     @Test
+    void failuresAreNotComparedIfTheClusterDoesNotStart() {
+        Comparison comparison =
+                compared(cluster().design(), cluster().totem("transport", "udpu").totem("crypto_cipher", "aes256").design());
+
+        assertThat(comparison.consequences()).extracting(Consequence::key).contains("start")
+                .noneMatch(key -> key.equals("quorum") || key.startsWith(Consequence.OF_SINGLE) || key.startsWith(Consequence.OF_PAIRS));
+    }
+
+    @Test
     void theOnlyFencingOfANodeIsNotTakenAwayUnasked() {
         Design before = cluster().design();
         Design after = Edit.remove("", List.of(before.topology().fenceDevices().findFirst().orElseThrow().id())).apply(before);
@@ -84,9 +93,9 @@ class ComparisonTest {
         Design held = cluster().location("web", "node2", "INFINITY").design();
         Design loose = cluster().design();
 
-        assertThat(compared(held, loose).consequences()).filteredOn(each -> each.topic().equals("Needless moves of web"))
+        assertThat(compared(held, loose).consequences()).filteredOn(each -> each.topic().equals("Unnecessary moves of web"))
                 .singleElement().matches(each -> !each.isGain());
-        assertThat(compared(loose, held).consequences()).filteredOn(each -> each.topic().equals("Needless moves of web"))
+        assertThat(compared(loose, held).consequences()).filteredOn(each -> each.topic().equals("Unnecessary moves of web"))
                 .singleElement().matches(Consequence::isGain);
         assertThat(compared(loose, cluster().resource("db").design()).consequences()).noneMatch(each -> each.key().startsWith("drift"));
     }
@@ -99,7 +108,7 @@ class ComparisonTest {
 
         assertThat(compared(before, after).consequences()).filteredOn(each -> each.isOfPairs() && each.now().startsWith("quorum is lost"))
                 .isNotEmpty().allMatch(each -> each.now().contains("db"))
-                .anyMatch(each -> each.topic().endsWith("(told of the first pair)"));
+                .anyMatch(each -> each.topic().endsWith("(results for the first pair)"));
     }
 
     @Test
@@ -127,7 +136,7 @@ class ComparisonTest {
                 .as("they join one by one").isEmpty();
         assertThat(compared(Designs.cluster().nodes(3).links(1).votes("node3", 5).design(), Designs.cluster().nodes(2).links(1).design())
                 .hazards())
-                .anySatisfy(hazard -> assertThat(hazard.what()).isEqualTo("Quorum is lost when node3 leaves."));
+                .anySatisfy(hazard -> assertThat(hazard.what()).isEqualTo("Quorum is lost when node3 is removed."));
         assertThat(compared(cluster().design(), cluster().quorum("wait_for_all", "1").design()).hazards())
                 .anySatisfy(hazard -> assertThat(hazard.what()).contains("stopped on all nodes", "wait_for_all=1"));
         assertThat(compared(cluster().design(), cluster().totem("token", "5000").design()).hazards()).isEmpty();
@@ -162,7 +171,7 @@ class ComparisonTest {
         Design with = cluster().named("shop").sbd().sbdOption("SBD_WATCHDOG_TIMEOUT", "7").design();
 
         assertThat(compared(without, with).hazards())
-                .anyMatch(hazard -> hazard.what().contains("SBD changes") && hazard.instead().isEmpty());
+                .anyMatch(hazard -> hazard.isStop() && hazard.what().contains("SBD") && hazard.instead().isEmpty());
         assertThat(compared(without, with).script(Optional.empty()).text())
                 .contains("sbd is new. Before the build: pcs stonith sbd enable SBD_WATCHDOG_TIMEOUT=7");
         assertThat(compared(with, without).script(Optional.empty()).text()).contains("After the push: pcs stonith sbd disable");
@@ -208,7 +217,7 @@ class ComparisonTest {
 
         assertThat(compared(before, cluster().location("web", "node1", "50").design()).consequences())
                 .filteredOn(each -> each.topic().equals("RES-42")).singleElement()
-                .satisfies(each -> assertThat(each.before()).endsWith("The rule still finds something at web."));
+                .satisfies(each -> assertThat(each.before()).endsWith("The rule still reports web."));
     }
 
     @Test
@@ -244,12 +253,12 @@ class ComparisonTest {
         Comparison paired = compared(Designs.cluster().nodes(5).links(1).fenceEach().resource("web").design(),
                 Designs.cluster().nodes(5).links(1).fenceEach().resource("web").votes("node1", 3).design());
 
-        assertThat(alone.survival().getFirst()).isEqualTo(new Survival("takes quorum", "nothing", "node1", 1));
+        assertThat(alone.survival().getFirst()).isEqualTo(new Survival("causes loss of quorum", "none", "node1", 1));
         assertThat(paired.survival()).allSatisfy(row -> assertThat(row.trend()).isZero());
         assertThat(paired.consequences()).filteredOn(consequence -> consequence.key().startsWith("pairs ")).singleElement()
                 .satisfies(consequence -> assertThat(consequence)
                         .returns("If node1 + node2, node1 + node3, node1 + node4 and 1 more fail", Consequence::topic)
-                        .returns("nothing stays stopped", Consequence::before)
+                        .returns("no service stays stopped", Consequence::before)
                         .returns(Optional.of(Severity.WARNING), Consequence::severity));
         assertThat(paired.reasons(() -> false).because().values()).flatExtracting(changes -> changes).extracting(ObjectChange::title)
                 .contains("corosync.conf");

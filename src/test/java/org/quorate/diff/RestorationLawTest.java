@@ -26,7 +26,6 @@ import org.quorate.model.edit.Edit;
 import org.quorate.template.Templates;
 
 /// Whichever differences are taken back, the design can be saved and opened.
-@org.junit.jupiter.api.Tag("slow")
 @Tag("slow")
 class RestorationLawTest {
 
@@ -51,6 +50,7 @@ class RestorationLawTest {
     }
 
     @Test
+    @org.junit.jupiter.api.Tag("slow")
     void aNodeBringsItsHostWhichStandsInNoRackThatIsGone() {
         Design whole = sample(SHAPES.getFirst());
         Host host = whole.topology().named(Host.class, "node3").orElseThrow();

@@ -126,7 +126,7 @@ class DrawingTest {
 
     @Test
     void aNodeShowsItsVotesAndARemoteNodeThatItHasNone() {
-        assertThat(words(Designs.cluster().hosts(1).votes("node1", 3).remote("r1").design())).contains("DC?", "3", "0");
+        assertThat(words(Designs.cluster().hosts(1).votes("node1", 3).remote("r1").design())).contains("3", "0");
     }
 
     @Test
@@ -216,10 +216,10 @@ class DrawingTest {
     }
 
     @Test
-    void noLineComesFromNetworksThatShareARow() {
+    void networksThatShareARowKeepTheirLines() {
         Drawing drawing = drawing(sample());
         assertThat(drawing.lines(View.at(0.7), LinkSet.NONE)).extracting(Link::kind).contains(LinkKind.RING_0, LinkKind.RING_1);
-        assertThat(drawing.lines(View.at(0.5), LinkSet.NONE)).isEmpty();
+        assertThat(drawing.lines(View.at(0.5), LinkSet.NONE)).extracting(Link::kind).contains(LinkKind.RING_0, LinkKind.RING_1);
     }
 
     @Test
@@ -239,7 +239,7 @@ class DrawingTest {
 
     @Test
     void aLongNameIsCutWithAnEllipsis() {
-        assertThat(words(Designs.cluster().node("a-node-with-a-very-long-name-that-nobody-can-read").design())).anyMatch(word -> word.startsWith("a-node") && word.endsWith("…"));
+        assertThat(words(Designs.cluster().node("a-node-with-a-very-long-name-that-nobody-can-read").design())).anyMatch(word -> word.contains("…") && word.endsWith("can-read"));
     }
 
     @Test
@@ -305,7 +305,7 @@ class DrawingTest {
         Drawing drawing = drawing(sample());
         List<Group> chips = drawing.links(View.at(1), new LinkSet(Set.of(), Set.of(LinkKind.FENCING))).stream().filter(Group::isChip).toList();
         assertThat(chips).as("three levels of five nodes").hasSize(15);
-        assertThat(chips).filteredOn(chip -> chip.name().startsWith("Fencing by watchdog, way 3 – only if"))
+        assertThat(chips).filteredOn(chip -> chip.name().startsWith("Fencing by watchdog, level 3 – only if"))
                 .allSatisfy(chip -> assertThat(chip.shapes()).anyMatch(shape -> shape instanceof Shape.Glyph glyph && glyph.icon() == Icon.WARNING)).isNotEmpty();
     }
 

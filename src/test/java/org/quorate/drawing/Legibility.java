@@ -62,7 +62,7 @@ final class Legibility {
                 lines.add(thin);
                 line(thin, "line through");
             }
-            case Shape.Brackets _, Shape.Glyph _, Shape.Polygon _ -> {
+            case Shape.Brackets _, Shape.Glyph _, Shape.Polygon _, Shape.Card _, Shape.Polyline _ -> {
             }
         }
     }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,6 +31,7 @@ import org.quorate.simulate.Placement;
 import org.quorate.template.Template;
 import org.quorate.template.Templates;
 
+@Tag("slow")
 class LegibilityTest {
 
     private static final TextMeasure FONTS = new BundledFonts();
@@ -196,7 +198,7 @@ class LegibilityTest {
     void theMarkOfAFindingStandsOnNoPatch(Severity severity) {
         Rect square = new Rect(0, 0, 18, 18);
         Pen pen = new Pen(View.at(1), FONTS, square);
-        Badge.draw(Map.entry(severity, 3), pen);
+        Badge.draw(Map.entry(severity, 3), false, pen);
         assertThat(pen.shapes()).filteredOn(shape -> shape instanceof Shape.Fill && shape.ink() == Token.HOST).singleElement()
                 .matches(shape -> ((Shape.Fill) shape).rect().union(square.grown(-3)).equals(square.grown(-3)));
     }

@@ -51,7 +51,8 @@ class LinkWaysTest {
     void aLinkCrossesNoBoxButThoseAroundItsEnds(String sample) {
         Drawing drawing = drawing(sample);
         List<LinkSet> sets = new ArrayList<>();
-        Stream.of(Overlay.POWER, Overlay.FENCING, Overlay.SERVICES).forEach(overlay -> sets.add(new LinkSet(Set.of(), overlay.kinds())));
+        Stream.of(Overlay.POWER, Overlay.NETWORK, Overlay.FENCING, Overlay.SERVICES)
+                .forEach(overlay -> sets.add(new LinkSet(Set.of(), overlay.kinds())));
         drawing.scene().topology().all(Host.class).forEach(host -> sets.add(LinkSet.of(Set.of(host.id()))));
         assertThat(Stream.of(1.0, 0.65, 0.5, 0.36).map(View::at).flatMap(view -> sets.stream()
                 .flatMap(set -> drawing.lines(view, set).stream())
@@ -134,7 +135,8 @@ class LinkWaysTest {
 
     @Test
     void aLinkBetweenSitesIsNotDrawnLikeTheirBorders() {
-        assertThat(drawing("stretched-two-site").links(View.at(0.46), LinkSet.NONE).stream().flatMap(group -> group.shapes().stream()))
+        assertThat(drawing("stretched-two-site").links(View.at(0.46), LinkSet.NONE).stream().filter(group -> group.id().isElement())
+                .flatMap(group -> group.shapes().stream()))
                 .isNotEmpty().allMatch(shape -> shape instanceof Shape.Line line && !line.dash().equals(Shape.Dash.SOLID));
     }
 }

@@ -60,6 +60,14 @@ class PaletteTest {
         assertThat(Palette.LIGHT.line(line)).isEqualTo(line);
     }
 
+    @ParameterizedTest
+    @EnumSource(Palette.class)
+    void fencingIsNotRedAndFeedBIsNotPurple(Palette palette) {
+        assertThat(List.of(palette.color(Token.FENCE), palette.color(Token.FENCING))).allMatch(slate -> slate.red() < slate.green());
+        assertThat(palette.color(Token.POWER_B)).matches(feed -> feed.green() > feed.blue());
+        assertThat(palette.color(Token.REMOTE)).matches(remote -> remote.green() < remote.blue());
+    }
+
     @Test
     void printHasWhitePlaces() {
         assertThat(Palette.PRINT.color(Token.RACK)).isEqualTo(new Rgb(0xFFFFFF));

@@ -84,7 +84,7 @@ class StandingsTest {
         List<Outcome> outcomes = play("host:node3");
         long fenced = time(outcomes.getLast(), TimelineStep.Kind.FENCING);
         assertThat(says(at(outcomes, 0), "host:node3")).isEqualTo("DEAD failed");
-        assertThat(says(at(outcomes, fenced - 1), "host:node3")).isEqualTo("DEAD waits for fencing");
+        assertThat(says(at(outcomes, fenced - 1), "host:node3")).isEqualTo("DEAD fencing pending");
         assertThat(says(at(outcomes, fenced), "host:node3")).startsWith("FENCED fenced by fence").contains(" at 0:");
         assertThat(says(at(outcomes, fenced), "host:node1")).isEqualTo("as it was");
     }
@@ -108,7 +108,7 @@ class StandingsTest {
         long up = outcome.timeline().getLast().typical();
         assertThat(at(outcomes, plan).of(machine.id())).hasValueSatisfying(standing -> assertThat(standing.state()).isEqualTo(Standing.State.STARTING));
         assertThat(at(outcomes, up).of(machine.id())).contains(new Standing(Standing.State.MOVED, "on " + moved.to().orElseThrow()));
-        assertThat(at(outcomes, up).arrivals().get(box("host:" + moved.to().orElseThrow()).id())).extracting(Standings.Arrival::name).contains(moved.instance());
+        assertThat(at(outcomes, up).arrivals().get(box("host:" + moved.to().orElseThrow()).id())).extracting(Standings.Arrival::name).contains(moved.instance().replace("vm-", ""));
         assertThat(at(outcomes, up).moves()).extracting(Standings.Move::name).contains(moved.instance());
     }
 
@@ -123,7 +123,7 @@ class StandingsTest {
         Standings waiting = at(outcomes, time(outcome, TimelineStep.Kind.FENCING) - 1);
         assertThat(says(waiting, inside.instance())).isEqualTo("DEAD down with " + guest);
         assertThat(waiting.of(arrangement.show(facts.resources().find(moved.instance()).orElseThrow().id()).orElseThrow().id()))
-                .contains(new Standing(Standing.State.DEAD, "down with node3"));
+                .contains(new Standing(Standing.State.DEAD, "down with node3", "down"));
     }
 
     @Test
@@ -132,7 +132,7 @@ class StandingsTest {
         Standings settled = at(outcomes, 1_000_000);
         assertThat(says(settled, "db-3")).isEqualTo("MOVED with guest3");
         assertThat(outcomes.getLast().fate("vm-guest3").flatMap(Outcome.Fate::to)).contains("node3");
-        assertThat(settled.arrivals().get(box("host:node3").id())).extracting(Standings.Arrival::name).containsExactly("vm-guest3", "db-3");
+        assertThat(settled.arrivals().get(box("host:node3").id())).extracting(Standings.Arrival::name).containsExactly("guest3");
         assertThat(settled.arrivals()).as("nothing comes to a machine that is not there any more").containsOnlyKeys(box("host:node3").id());
     }
 
@@ -188,7 +188,7 @@ class StandingsTest {
         Drawing asked = new Drawing(new Scene(design, facts, arrangement, List.of()), FONTS, prospect);
         Group would = asked.group(box("host:node2"), View.at(zoom));
         List<Shape> plain = drawn(Standings.NONE, "host:node2", zoom).shapes();
-        assertThat(would.name()).startsWith("cluster node node2, would be: fenced by ");
+        assertThat(would.name()).startsWith("cluster node node2, predicted: fenced by ");
         assertThat(plain).as("nothing fades, and only texts under tags are left out").containsAll(would.shapes().subList(0, would.shapes().size() - 4));
         assertThat(would.shapes().subList(would.shapes().size() - 4, would.shapes().size())).allSatisfy(shape ->
                 assertThat(shape).isInstanceOfSatisfying(Shape.Line.class, line -> assertThat(line.dash().isSolid()).isFalse()));
@@ -209,7 +209,7 @@ class StandingsTest {
         List<Group> tags = Stream.of("rack-b", "host:node2", "pdu-b1", "backup-2").map(StandingsTest::box).flatMap(box -> drawing.marks(box, view)).toList();
         assertThat(tags).isNotEmpty().filteredOn(tag -> tag.shapes().stream().anyMatch(Shape.Frame.class::isInstance) && tag.shapes().stream().anyMatch(Shape.Text.class::isInstance))
                 .allSatisfy(tag -> assertThat(tag.bounds().height() * zoom).isGreaterThanOrEqualTo(9.5 * 1.4));
-        assertThat(says(at(play("rack-b"), 1_000_000), "backup-2")).isEqualTo("LOST lost");
+        assertThat(says(at(play("rack-b"), 1_000_000), "backup-2")).isEqualTo("LOST stopped");
         assertThat(drawing.marks(box("backup-2"), View.at(1))).as("short words have room").anySatisfy(tag -> assertThat(tag.shapes()).anyMatch(Shape.Text.class::isInstance));
     }
 
@@ -264,8 +264,8 @@ class StandingsTest {
     void aNodeBeyondACutLivesUntilItIsFenced() throws UnclearEventException {
         List<Outcome> outcomes = play("split:node1+node2/node3");
         long fenced = time(outcomes.getLast(), TimelineStep.Kind.FENCING);
-        assertThat(says(at(outcomes, 0), "host:node1")).isEqualTo("CUT_OFF cut off from node3");
-        assertThat(says(at(outcomes, fenced - 1), "host:node3")).isEqualTo("CUT_OFF cut off, not fenced yet");
+        assertThat(says(at(outcomes, 0), "host:node1")).isEqualTo("CUT_OFF cannot reach node3");
+        assertThat(says(at(outcomes, fenced - 1), "host:node3")).isEqualTo("CUT_OFF unreachable, not fenced yet");
         assertThat(at(outcomes, fenced - 1).states().values()).extracting(Standing::words).contains("may still run").doesNotContain("down with node3");
         assertThat(says(at(outcomes, fenced), "host:node3")).startsWith("FENCED");
     }
@@ -319,6 +319,17 @@ class StandingsTest {
     }
 
     @Test
+    void anUnknownSizeGoesWithTheGuest() throws UnclearEventException {
+        Standings settled = at(play("rack-a"), 1_000_000);
+        Design unsized = Edit.put("", Components.with(design.topology().named(VirtualMachine.class, "guest2").orElseThrow(), "memory",
+                Optional.empty())).apply(design);
+        Scene scene = new Scene(unsized, Facts.of(unsized.topology()), arrangement, List.of());
+        Drawing drawing = new Drawing(scene, FONTS, new Prospect(settled, Optional.empty()));
+        assertThat(texts(Stream.of("host:node2", "host:node1").map(host -> drawing.group(box(host), View.at(1)))))
+                .contains("8+? / 64 GiB", "0 / 64 GiB");
+    }
+
+    @Test
     void memoryGoesWithTheGuest() throws UnclearEventException {
         Standings settled = at(play("rack-a"), 1_000_000);
         assertThat(texts(Stream.of(drawn(settled, "host:node2", 1)))).contains("16 / 64 GiB");
@@ -340,7 +351,7 @@ class StandingsTest {
     @Test
     void theSignOfAStateLeavesAFenceDeviceItsName() throws UnclearEventException {
         assertThat(texts(settled("rack-a", 0.36).groups().stream().filter(group -> group.name().startsWith("fence device"))))
-                .contains("node1", "remote1", "pdu-a1");
+                .contains("…node1", "…pdu-a1").hasSize(13).doesNotHaveDuplicates();
     }
 
     @Test

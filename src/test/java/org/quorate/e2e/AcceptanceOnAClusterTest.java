@@ -58,10 +58,10 @@ class AcceptanceOnAClusterTest {
                          "config": "/etc/libvirt/qemu/guest1.xml"}]}
             """;
     private static final List<String> NODES = List.of("node1", "node2", "node3", "remote1", "guest1");
-    private static final Pattern FENCED = Pattern.compile("(\\S+) is fenced by (\\S+) with (\\S+?)( \\(level \\d+\\))?(, since .*)?\\.");
+    private static final Pattern FENCED = Pattern.compile("(\\S+) is fenced by (\\S+) with (\\S+?)( \\(level \\d+\\))?(, because .*)?\\.");
     private static final Pattern STATE_FILE = Pattern.compile("Make (\\S+) fail on (\\S+): remove its state file\\.");
-    private static final Pattern FENCED_BY_HAND = Pattern.compile("(\\S+) is fenced, and the command ends without an error\\.");
-    private static final Pattern RUNS = Pattern.compile("(\\S+) runs on (\\S+?)[,.]");
+    private static final Pattern FENCED_BY_HAND = Pattern.compile("(\\S+) is fenced, and the command succeeds\\.");
+    private static final Pattern RUNS = Pattern.compile("(\\S+) is running on (\\S+?)[,.]");
     private static final Pattern STOPPED = Pattern.compile("(\\S+) stays stopped: .*");
     private static final Pattern POWER = Pattern.compile(
             "\"action\": \"(?:reboot|off)\", \"host\": \"([^\"]+)\", \"by\": \"(\\S+) on ([^\"]+)\", \"t\": ([0-9.]+)");
@@ -156,7 +156,7 @@ class AcceptanceOnAClusterTest {
         } else if (STATE_FILE.matcher(deed.text()).matches()) {
             STATE_FILE.matcher(deed.text()).results().forEach(web -> run(web.group(2), "rm", "/run/Dummy-" + web.group(1) + ".state"));
         } else {
-            assertThat(deed.text()).isEqualTo("Unplug the network of the device that fence-node1 talks to.");
+            assertThat(deed.text()).isEqualTo("Unplug the network cable of the hardware that fence device fence-node1 connects to.");
             List.of("node2", "node3").forEach(each -> cluster.write(each, "/run/realcluster/unreachable", "10.84.0.111"));
         }
     }
@@ -209,18 +209,18 @@ class AcceptanceOnAClusterTest {
         if (STOPPED.matcher(text).matches()) {
             return ClusterStatus.running(status).containsKey(text.split(" ")[0]) ? Optional.empty() : Optional.of(asked);
         }
-        if (text.equals("Every node is online, every resource runs, and there are no failed actions.")) {
+        if (text.equals("Every node is online, every resource is running, and there are no failed actions.")) {
             String said = run("node1", "pcs", "status", "--full").output();
             return said.contains("OFFLINE") || said.contains("Stopped") || said.contains("Failed") ? Optional.empty() : Optional.of(begin);
         }
-        if (text.equals("3 votes are expected, and 2 make quorum.")) {
+        if (text.equals("3 votes are expected, and quorum requires 2.")) {
             assertThat(run("node1", "corosync-quorumtool", "-s").output()).containsPattern("Expected votes: +3\n")
                     .containsPattern("Quorum: +2 ");
             return Optional.of(begin);
         }
         List<MatchResult> runs = RUNS.matcher(text).results().toList();
         assertThat(runs).as("a way to see whether this is so: " + text).isNotEmpty();
-        List<Double> started = runs.stream().map(each -> (each.group(1).equals("guest1") ? "vm1" : each.group(1)) + " on " + each.group(2))
+        List<Double> started = runs.stream().map(each -> each.group(1) + " on " + each.group(2))
                 .flatMap(start -> Optional.ofNullable(starts.get(start)).stream()).filter(at -> at >= Math.floor(begin)).toList();
         return started.size() == runs.size() ? started.stream().max(Double::compare) : Optional.empty();
     }

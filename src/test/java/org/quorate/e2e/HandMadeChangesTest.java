@@ -103,9 +103,9 @@ class HandMadeChangesTest {
         byHand(cluster, HARMLESS + SWITCHED + "pcs stonith level remove 1 node1");
 
         assertDone(script(cluster), "+ fencing level 1 of node1", "1 to add, 0 to change, 0 to remove.",
-                "= web: target-role=Stopped was switched by hand and stays", "= node2: standby=on was switched by hand and stays",
-                "= constraint cli-ban-abc-on-node1, made by 'pcs resource move' or 'ban', stays",
-                "= cluster: maintenance-mode=true was switched by hand and stays", "Everything ");
+                "= web: target-role=Stopped was set manually and is kept", "= node2: standby=on was set manually and is kept",
+                "= constraint cli-ban-abc-on-node1, created by 'pcs resource move' or 'ban', is kept",
+                "= cluster: maintenance-mode=true was set manually and is kept", "Everything ");
 
         byHand(cluster, "pcs property config | grep 'maintenance-mode.*true'\n" + SWITCHED_BACK);
     }
@@ -117,13 +117,13 @@ class HandMadeChangesTest {
         Outcome refused = script(cluster);
 
         assertThat(refused.exit()).as(refused.said()).isEqualTo(1);
-        assertThat(refused.error()).contains("There is no terminal to ask: --yes=", "Stopped. Nothing has been changed.");
+        assertThat(refused.error()).contains("There is no terminal to ask for approval: use --yes=", "Stopped. Nothing has been changed.");
         assertThat(refused.output()).contains("~ stop timeout: 600s -> 120s", "~ fake: mine -> designed", "- state: /run/db",
                 "~ monitor every 10s timeout: 77s -> not set", "- resource mine", "- constraint location-web-node1-50",
                 "- no-quorum-policy: freeze", "~ cluster-delay: 90s -> 60s", "~ members: b a -> a b c", "+ resource c",
                 "~ agent: ocf:heartbeat:Dummy -> ocf:pacemaker:Dummy", "Restart    db ");
         String code = refused.output().replaceAll("(?s).*Code of this plan: (\\w+).*", "$1");
-        assertDone(script(cluster, "--yes=" + code), "Waiting until what is removed has stopped: mine", "Everything runs.");
+        assertDone(script(cluster, "--yes=" + code), "Waiting until the resources to be removed have stopped: mine", "Everything runs.");
         assertDone(script(cluster, "--plan"), "Nothing to do");
     }
 }

@@ -129,7 +129,7 @@ class ImportOverSshTest {
 
     @Test
     void aUserOutsideHaclientIsToldHow() throws Exception {
-        assertThat(ask("outsider").told()).anyMatch(problem -> problem.message().contains("add the user to the group haclient"));
+        assertThat(ask("outsider").told()).anyMatch(problem -> problem.message().contains("Add the user to the haclient group"));
     }
 
     @Test
@@ -139,6 +139,6 @@ class ImportOverSshTest {
 
     @Test
     void aCallThatBreaksOffGivesNothing() {
-        assertThatThrownBy(() -> ask("hasty")).hasMessageContaining("The call broke off");
+        assertThatThrownBy(() -> ask("hasty")).hasMessageContaining("The ssh session ended early");
     }
 }

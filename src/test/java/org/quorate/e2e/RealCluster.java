@@ -93,7 +93,7 @@ final class RealCluster implements AutoCloseable {
         tool("", "kill", host);
     }
 
-    /// Puts a CIB in the place of the present one, and waits until the cluster has settled.
+    /// Puts a CIB in the place of the present one, and waits until the cluster is stable.
     void push(String cib) {
         try {
             Outcome outcome = tool("", "push", Files.writeString(folder.resolve("cib.xml"), cib).toString());

@@ -104,7 +104,7 @@ class RealClusterTest {
             Outcome built = script(cluster);
 
             assertDone(built);
-            assertThat(built.output()).contains("Joining: remote1 guest1 (pcsd brings the key)", "= resource spare does not run", "Everything else runs.", " --back '/root/live-");
+            assertThat(built.output()).contains("Joining: remote1 guest1 (pcsd distributes the key)", "= resource spare is not running", "Everything else runs.", " --back '/root/live-");
             assertRunsAsPredicted(design, cluster);
 
             Outcome again = script(cluster);
@@ -124,12 +124,12 @@ class RealClusterTest {
         Outcome refused = script(cluster);
 
         assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.output()).contains("monitor every 10s timeout: 77s -> not set", "= web: target-role=Stopped was switched by hand and stays",
+        assertThat(refused.output()).contains("monitor every 10s timeout: 77s -> not set", "= web: target-role=Stopped was set manually and is kept",
                 "live   pcs cluster config update totem token= ");
         String code = refused.output().replaceAll("(?s).*Code of this plan: (\\w+).*", "$1");
         Outcome applied = script(cluster, "--yes=" + code);
         assertDone(applied);
-        assertThat(applied.output()).containsSubsequence("totem token= ", "Everything else runs.", "Not all of the design is in place:");
+        assertThat(applied.output()).containsSubsequence("totem token= ", "Everything else runs.", "The design is not fully applied:");
         assertDone(cluster.run("node1", Map.of(), "pcs", "resource", "enable", "web"));
     }
 

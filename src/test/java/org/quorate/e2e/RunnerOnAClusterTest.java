@@ -103,7 +103,7 @@ class RunnerOnAClusterTest {
         restartDaemon(cluster, "mkdir -p /etc/pacemaker; base64 -d /root/key >/etc/pacemaker/authkey");
         Outcome joined = run(cluster, withRemote(tiny(), 2), FROM_CIB, "--keys-in-place --replace");
         assertEnded(joined, 0, "Everything runs.");
-        assertThat(joined.said()).doesNotContain("not checked", "has failed");
+        assertThat(joined.said()).doesNotContain("not checked", "failed on");
     }
 
     private static void restartDaemon(RealCluster cluster, String preparation) {

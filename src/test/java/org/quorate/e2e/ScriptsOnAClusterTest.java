@@ -40,8 +40,8 @@ class ScriptsOnAClusterTest {
              "remotes": [{"name": "remote1", "addr": "10.81.0.31", "bmc": "10.81.0.131"}],
              "guests": [{"name": "guest1", "addr": "10.81.0.51", "vm": "vm1", "domain": "vm1", "config": "/etc/libvirt/qemu/vm1.xml"}]}
             """;
-    private static final Pattern WAY_BACK = Pattern.compile("The way back.*: (bash .* --back '.*')");
-    private static final String YES = "goes on: =>yes";
+    private static final Pattern WAY_BACK = Pattern.compile("To roll back.*: (bash .* --back '.*')");
+    private static final String YES = "to continue: =>yes";
     private static final String DELETE_LATE = "for name in late later; do pcs resource delete $name || true; done";
     private static final int CTRL_C = 130;
 
@@ -51,7 +51,7 @@ class ScriptsOnAClusterTest {
     private RealCluster cluster;
     private String wayBack = "";
 
-    /// pcs has no words for an empty value, so the guest's machine stands in the script as XML.
+    /// pcs does not support an empty value, so the guest's machine stands in the script as XML.
     private static Designs tiny() {
         return Designs.cluster().named("tiny").nodes(2).addresses("node1", "10.81.0.11").addresses("node2", "10.81.0.12")
                 .fence("fence", "fence_ipmilan", "remote1").param("fence", "ip", "10.81.0.131").param("fence", "username", "admin")
@@ -108,10 +108,10 @@ class ScriptsOnAClusterTest {
         Outcome outcome = script(YES, "Sending 'corosync authkey=>^C");
 
         if (cluster.run("node1", Map.of(), "test", "-e", "/etc/corosync/corosync.conf").exit() == 0) {
-            assertStopped(outcome, CTRL_C, "Begin again with: pcs cluster destroy --all");
+            assertStopped(outcome, CTRL_C, "Start again with: pcs cluster destroy --all");
             assertDone("pcs cluster destroy --all");
         } else {
-            assertStopped(outcome, CTRL_C, "These hosts are no cluster yet. Run this again.");
+            assertStopped(outcome, CTRL_C, "These hosts are not a cluster yet. Run the script again.");
         }
     }
 
@@ -120,12 +120,12 @@ class ScriptsOnAClusterTest {
     @Order(2)
     void whileTheClusterIsFormed() {
         assertStopped(script(YES, "=>!until pgrep -f '[c]luster enable'; do :; done", "=>^C"), CTRL_C,
-                "Begin again with: pcs cluster destroy --all");
-        assertStopped(script(), 1, "If its forming was interrupted, begin again with: pcs cluster destroy --all");
+                "Start again with: pcs cluster destroy --all");
+        assertStopped(script(), 1, "If the setup was interrupted, start again with: pcs cluster destroy --all");
         assertDone("pcs cluster destroy --all");
 
         Outcome starting = script(YES, "Waiting for node=>^C");
-        assertStopped(starting, CTRL_C, "Only its start was cut short");
+        assertStopped(starting, CTRL_C, "The cluster did not finish starting");
         assertThat(starting.output()).doesNotContain("Traceback");
         assertDone("systemctl is-enabled pacemaker; pcs cluster destroy --all");
     }
@@ -133,9 +133,10 @@ class ScriptsOnAClusterTest {
     @Test
     @Order(3)
     void byALostConnectionWhileNodesJoin() {
-        assertStopped(script(YES, "remote1 has joined=>HUP"), 129, "remote1 has joined and is kept empty.");
+        assertStopped(script(YES, "remote1 has joined=>HUP"), 129, "remote1 has joined. It runs no resources until the final push.");
 
-        assertDone("grep -F 'Stopped while nodes joined. Those that have joined are kept empty; run this again to go on.' tiny-*/log");
+        assertDone(
+                "grep -F 'Stopped while nodes were joining. Joined nodes run no resources yet; run the script again' tiny-*/log");
     }
 
     @Test
@@ -144,7 +145,7 @@ class ScriptsOnAClusterTest {
         cluster.pcsd("stop", "guest1");
 
         assertStopped(script(YES), 1, "Joining: guest1 ", "pcsd of guest1 does not answer at 10.81.0.51, port 2224.",
-                "run this again to go on");
+                "run the script again to continue");
 
         cluster.pcsd("start", "guest1");
     }
@@ -152,10 +153,10 @@ class ScriptsOnAClusterTest {
     @Test
     @Order(5)
     void whileItSettles() {
-        Outcome outcome = script(YES, "Waiting until the cluster has settled=>^C");
+        Outcome outcome = script(YES, "Waiting until the cluster is stable=>^C");
 
-        assertStopped(outcome, CTRL_C, "Stopped after the new configuration was put in place.",
-                "after the way back, they come again with --keys-in-place.");
+        assertStopped(outcome, CTRL_C, "Stopped after the new configuration was applied.",
+                "After a rollback, add them again with --keys-in-place.");
         wayBack = wayBack(outcome);
     }
 
@@ -189,8 +190,8 @@ class ScriptsOnAClusterTest {
         write(tiny().resource("late", "ocf:pacemaker:Dummy").resource("later", "ocf:pacemaker:Dummy").design());
 
         assertStopped(interruptedAt(process, 5), CTRL_C,
-                "Stopped while the configuration was put in place: all of it is there, or nothing. --plan tells.",
-                "The way back, which shows its plan first: ");
+                "Stopped while the configuration was being applied: it is applied completely or not at all. Check with --plan.",
+                "To roll back (shows a plan first): ");
 
         Outcome plan = cluster.run("node1", ENVIRONMENT, "bash", "/root/build.bash", "--plan");
         assertThat(plan.exit()).as(plan.said()).isIn(0, 3);
@@ -214,8 +215,8 @@ class ScriptsOnAClusterTest {
     void bySomebodyElsesChange() {
         write(larger().design());
 
-        assertStopped(script("goes on: =>!pcs resource update web op stop interval=0s timeout=700s", "=>yes"), 1,
-                "Changed by somebody else in the meantime: resource web.", "Stopped. Nothing has been changed.");
+        assertStopped(script("to continue: =>!pcs resource update web op stop interval=0s timeout=700s", "=>yes"), 1,
+                "Changed outside this script since the plan: resource web.", "Stopped. Nothing has been changed.");
 
         assertDone("pcs resource config web | grep 700s; pcs resource op remove web stop");
     }
@@ -263,7 +264,7 @@ class ScriptsOnAClusterTest {
 
         Outcome verified = cluster.run("node1", ENVIRONMENT, "bash", "/root/build.bash", "--phase", "verify");
 
-        assertThat(verified.said()).contains("! resource web does not run", "Nothing has been changed.");
+        assertThat(verified.said()).contains("! resource web is not running", "Nothing has been changed.");
     }
 
     /// The configuration is still the one of the plan, but a node takes resources again.
@@ -276,9 +277,10 @@ class ScriptsOnAClusterTest {
         assertDone("pcs resource clear web; " + standby + "--update on; crm_resource --wait; bash build.bash --replace");
         write(designs.location("late", "node2", "INFINITY").design());
 
-        Outcome outcome = script("goes on: =>!" + standby + "--delete; while " + standby + "--query; do :; done", "=>yes");
+        Outcome outcome = script("to continue: =>!" + standby + "--delete; while " + standby + "--query; do :; done", "=>yes");
 
-        assertStopped(outcome, 1, "node1 -> node2 )  later", "Since the plan was made, Pacemaker would also do this:", "Move late",
+        assertStopped(outcome, 1, "node1 -> node2 )  later", "The cluster has changed since the plan. Pacemaker would now also do this:",
+                "Move late",
                 "Nothing has been changed.");
         assertDone("! pcs cluster cib | grep loc-late-node2");
     }
@@ -289,7 +291,7 @@ class ScriptsOnAClusterTest {
         write(larger().design());
         assertDone("pcs resource unmanage late");
 
-        assertStopped(script(), 1, "the cluster cannot stop what this plan removes: late.", "Nothing has been changed.");
+        assertStopped(script(), 1, "for removal, because they are unmanaged: late.", "Nothing has been changed.");
 
         assertDone("pcs resource manage late");
     }
@@ -297,11 +299,11 @@ class ScriptsOnAClusterTest {
     @Test
     @Order(15)
     void whileWhatIsRemovedStops() {
-        assertStopped(script("goes on: =>remove", "what is removed has stopped=>^C"), CTRL_C, "run this again to finish");
+        assertStopped(script("to continue: =>remove", "to be removed have stopped=>^C"), CTRL_C, "Run the script again to finish");
         assertThat(cluster.run("node1", ENVIRONMENT, "bash", "/root/build.bash", "--phase", "verify").said())
-                .contains("An earlier run has not come to its end");
+                .contains("An earlier run did not finish");
 
-        Outcome finished = script("goes on: =>remove");
+        Outcome finished = script("to continue: =>remove");
 
         assertStopped(finished, 0, "- resource late", "Everything runs.");
         assertDone(wayBack(finished) + " --plan | grep '> Start *late'");
@@ -314,7 +316,7 @@ class ScriptsOnAClusterTest {
         assertDone("bash build.bash");
         write(larger().design());
 
-        assertStopped(script("goes on: =>remove", "what is removed has stopped=>!crm_resource -r web --meta -p priority -v 7"), 1,
-                "Changed by somebody else in the meantime: resource web.", "run this again to finish");
+        assertStopped(script("to continue: =>remove", "to be removed have stopped=>!crm_resource -r web --meta -p priority -v 7"), 1,
+                "Changed outside this script since the plan: resource web.", "Run the script again to finish");
     }
 }

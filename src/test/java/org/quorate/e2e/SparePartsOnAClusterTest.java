@@ -54,7 +54,7 @@ class SparePartsOnAClusterTest {
             awaitLinks(cluster, false);
             String membership = membership(cluster);
 
-            for (Stage stage : stages(tests, "One of corosync's links fails, and later another")) {
+            for (Stage stage : stages(tests, "Two Corosync links fail, one at a time")) {
                 play(cluster, stage);
                 awaitLinks(cluster, stage.events().getFirst() instanceof Event.Fail);
                 isAsBefore(cluster, stage, membership);
@@ -84,7 +84,7 @@ class SparePartsOnAClusterTest {
 
     /// A message that goes round shows that the ring works, and is not merely waiting for its token.
     private static void isAsBefore(RealCluster cluster, Stage stage, String membership) {
-        assertThat(stage.lines()).extracting(Line::text).containsExactly("Quorum holds; nothing stops, and nothing moves.");
+        assertThat(stage.lines()).extracting(Line::text).containsExactly("Quorum is kept. No resource stops or moves.");
         String word = "w" + System.nanoTime();
         say(cluster, "node1", "crm_attribute --name word --update " + word);
         cluster.until("node2 hears node1", () -> say(cluster, "node2", "crm_attribute --name word --query"), said -> said.contains(word));

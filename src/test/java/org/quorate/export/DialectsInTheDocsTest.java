@@ -30,7 +30,7 @@ import org.quorate.model.TicketConstraint;
 /// The table of what each dialect can say comes from the exporters. `-Dgolden.update=true` writes it anew.
 class DialectsInTheDocsTest {
 
-    private static final Path PAGE = Path.of("docs/exports.md");
+    private static final Path PAGE = Path.of("docs/export-formats.md");
     private static final String HEAD =
             "| part of a design | pcs | CIB | crmsh | Ansible | corosync.conf |\n| --- | --- | --- | --- | --- | --- |\n";
     private static final List<String> FORMATS = List.of("pcs", "cib", "crmsh", "ansible", "corosync");

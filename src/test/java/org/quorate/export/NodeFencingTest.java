@@ -55,7 +55,7 @@ class NodeFencingTest {
         Design design = design();
         List<ElementId> far = List.of(id(design, "far"));
         assertThat(warnings(export(format, design, far))).first().asString()
-                .startsWith("The fencing of far is not in this text: bmc, pdu, fl-far-1 and fl-far-2.");
+                .startsWith("This export omits the fencing of far: bmc, pdu, fl-far-1 and fl-far-2.");
         assertThat(warnings(export(format, design, Needs.of(design.topology(), far)))).noneMatch(warning -> warning.contains("fenc"));
         assertThat(warnings(export(format, design, List.of(id(design, "bare"))))).first().asString().startsWith("bare has no fence device");
     }

@@ -10,6 +10,6 @@ class SeverityTest {
     void countsFindingsInWords() {
         assertThat(Severity.ERROR.counted(1)).isEqualTo("1 error");
         assertThat(Severity.WARNING.counted(0)).isEqualTo("0 warnings");
-        assertThat(Severity.INFO.counted(3)).isEqualTo("3 notes");
+        assertThat(Severity.INFO.counted(3)).isEqualTo("3 info");
     }
 }

@@ -88,11 +88,11 @@ class CorosyncReconcilingTest {
     @Test
     void saysWhereTheyDiffer() throws UnusableFileException {
         assertThat(messages(SAME.replace("name: beta", "name: beta.example"))).containsExactly(
-                "Node 2 is called beta in the CIB and beta.example in corosync.conf; it is taken as beta.");
+                "Node 2 is named beta in the CIB but beta.example in corosync.conf. The design uses beta.");
         assertThat(messages(SAME.replace("nodeid: 2", "nodeid: 9"))).containsExactly(
-                "Node beta has the id 2 in the CIB and 9 in corosync.conf; corosync's counts.");
+                "Node beta has ID 2 in the CIB but 9 in corosync.conf. The design uses the ID from corosync.conf.");
         assertThat(messages(SAME.replace("name: beta", "name: gamma").replace("nodeid: 2", "nodeid: 3"))).containsExactly(
-                "Node gamma is in corosync.conf and not in the CIB.", "Node beta is in the CIB and not in corosync.conf.");
+                "Node gamma is in corosync.conf but not in the CIB.", "Node beta is in the CIB but not in corosync.conf.");
         assertThat(messages(SAME.replaceAll("(?s)nodelist.*?\n}\n", ""))).isEmpty();
         assertThat(messages(SAME)).isEmpty();
     }
@@ -101,7 +101,7 @@ class CorosyncReconcilingTest {
     void aNodeThatOnlyTheCibHasIsLeftOutWithAWord() throws UnusableFileException {
         String file = SAME.replace("name: beta", "name: gamma").replace("nodeid: 2", "nodeid: 3");
         assertThat(export(read(CIB, file).design()).leftOut()).extracting(LeftOut::message).containsExactly(
-                "Node beta is left out: the imported corosync.conf does not have it, and it has no address.");
+                "Node beta: it is not in the imported corosync.conf and has no address.");
     }
 
     @Test

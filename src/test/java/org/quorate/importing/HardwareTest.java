@@ -176,7 +176,7 @@ class HardwareTest {
     void hardwareOfNoNodeIsNamed() throws Exception {
         write("other", "proc/meminfo", "MemTotal:  2097152 kB\n");
 
-        assertThat(imported().problems()).anyMatch(problem -> problem.message().startsWith("The hardware of other is left out"));
+        assertThat(imported().problems()).anyMatch(problem -> problem.message().startsWith("The hardware of other is not imported"));
     }
 
     @Test

@@ -26,10 +26,10 @@ import org.quorate.finding.UnusableFileException;
 class HostileCibTest {
 
     private static final String RESOURCES = "<cib><configuration><resources>%s</resources></configuration></cib>";
-    private static final String NEITHER = "it is no form of a cluster that Quorate knows: a CIB, a corosync.conf, 'pcs config', 'crm configure show', pcs commands.";
-    private static final String TOO_OLD = "it is a CIB of Pacemaker 0.6 or Heartbeat 2; upgrade it with 'cibadmin --upgrade --force' of Pacemaker 1.1 and import the result.";
-    private static final String DOCUMENT_TYPE = " a document type declaration stands here; a CIB has none, and entities are not read.";
-    private static final String BEGINS = "; a CIB begins with <cib> or <configuration>, as 'cibadmin --query' writes it.";
+    private static final String NEITHER = "The file format is not recognised. Expected a CIB, a corosync.conf, 'pcs config', 'crm configure show' or pcs commands.";
+    private static final String TOO_OLD = "This CIB is from Pacemaker 0.6 or Heartbeat 2. Upgrade it with 'cibadmin --upgrade --force' on Pacemaker 1.1, and import the result.";
+    private static final String DOCUMENT_TYPE = " A CIB cannot have a document type declaration (DOCTYPE). Remove it and any entities.";
+    private static final String BEGINS = "; expected <cib> or <configuration>. Import the output of 'cibadmin --query'.";
     private static final String UNFINISHED = " XML document structures must start and end within the same entity.";
 
     static Stream<Arguments> texts() {
@@ -111,10 +111,10 @@ class HostileCibTest {
                 Arguments.of("other case at the end",
                         "<cib></CIB>",
                         "Line 1, column 8: The element type \"cib\" must be terminated by the matching end-tag \"</cib>\"."),
-                Arguments.of("other case at the beginning", "<CIB/>", "Line 1: it begins with <CIB>" + BEGINS),
+                Arguments.of("other case at the beginning", "<CIB/>", "Line 1: The root element is <CIB>" + BEGINS),
                 Arguments.of("a document type in the middle",
                         "<cib><!DOCTYPE cib></cib>",
-                        "Line 1, column 15: a document type declaration stands within an element; a CIB has none."),
+                        "Line 1, column 15: An element contains a document type declaration (DOCTYPE), which is not valid in a CIB."),
                 Arguments.of("a document type alone", "<!DOCTYPE cib>", "Line 1, column 15:" + DOCUMENT_TYPE),
                 Arguments.of("a document type with parameter entities",
                         "<!DOCTYPE cib [<!ENTITY % x SYSTEM \"http://127.0.0.1:1/x.dtd\"> %x;]><cib/>",
@@ -134,50 +134,50 @@ class HostileCibTest {
                         "Line 1, column 45:" + DOCUMENT_TYPE),
                 Arguments.of("XInclude",
                         "<cib xmlns:xi=\"http://www.w3.org/2001/XInclude\"><xi:include href=\"file:///etc/passwd\" parse=\"text\"/></cib>",
-                        "Line 1, column 49: element cib uses an XML namespace, which no CIB does."),
+                        "Line 1, column 49: Element cib uses an XML namespace, which is not valid in a CIB."),
                 Arguments.of("a schema location",
                         "<cib xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\" xsi:noNamespaceSchemaLocation=\"file:///etc/passwd\"/>",
-                        "Line 1, column 112: element cib uses an XML namespace, which no CIB does."),
+                        "Line 1, column 112: Element cib uses an XML namespace, which is not valid in a CIB."),
                 Arguments.of("a namespace on an inner element",
                         RESOURCES.formatted("<primitive xmlns=\"urn:x\" id=\"p\"/>"),
-                        "Line 1, column 65: element primitive uses an XML namespace, which no CIB does."),
+                        "Line 1, column 65: Element primitive uses an XML namespace, which is not valid in a CIB."),
                 Arguments.of("an attribute with an unbound prefix",
                         "<cib x:a=\"1\"/>",
-                        "Line 1, column 15: a name with a prefix, which no CIB has: cib, x:a, x."),
+                        "Line 1, column 15: Namespace prefixes are not valid in a CIB: cib, x:a, x."),
                 Arguments.of("the prefix xml",
                         "<cib xml:lang=\"en\"/>",
-                        "Line 1, column 21: attribute lang uses an XML namespace, which no CIB does."),
+                        "Line 1, column 21: Attribute lang uses an XML namespace, which is not valid in a CIB."),
                 Arguments.of("two colons in a name",
                         "<cib a:b:c=\"1\"/>",
                         "Line 1, column 9: Attribute name \"a:b\" associated with an element type \"cib\" must be followed by the ' = ' character."),
                 Arguments.of("a stylesheet as a root",
                         "<xsl:stylesheet xmlns:xsl=\"http://www.w3.org/1999/XSL/Transform\"/>",
-                        "Line 1, column 67: element stylesheet uses an XML namespace, which no CIB does."),
-                Arguments.of("SOAP", "<Envelope><Body/></Envelope>", "Line 1: it begins with <Envelope>" + BEGINS),
+                        "Line 1, column 67: Element stylesheet uses an XML namespace, which is not valid in a CIB."),
+                Arguments.of("SOAP", "<Envelope><Body/></Envelope>", "Line 1: The root element is <Envelope>" + BEGINS),
                 Arguments.of("a resource as the root",
                         "<primitive id=\"p\" class=\"ocf\" provider=\"x\" type=\"y\"/>",
-                        "Line 1: it begins with <primitive>" + BEGINS),
-                Arguments.of("the status as the root", "<status/>", "Line 1: it begins with <status>" + BEGINS),
+                        "Line 1: The root element is <primitive>" + BEGINS),
+                Arguments.of("the status as the root", "<status/>", "Line 1: The root element is <status>" + BEGINS),
                 Arguments.of("the output of crm_mon",
                         "<pacemaker-result api-version=\"2.29\" request=\"crm_mon\"/>",
-                        "Line 1: it begins with <pacemaker-result>" + BEGINS),
-                Arguments.of("a patch", "<diff format=\"2\"/>", "Line 1: it begins with <diff>" + BEGINS),
+                        "Line 1: The root element is <pacemaker-result>" + BEGINS),
+                Arguments.of("a patch", "<diff format=\"2\"/>", "Line 1: The root element is <diff>" + BEGINS),
                 Arguments.of("a name of a root that is a script",
                         "<a$(reboot)/>",
                         "Line 1, column 3: Element type \"a\" must be followed by either attribute specifications, \">\" or \"/>\"."),
                 Arguments.of("65 levels in a resource",
                         "<cib><configuration>"+"<group id=\"g\">".repeat(70)+"</group>".repeat(70)+"</configuration></cib>",
-                        "Line 1, column 903: elements are nested more than 64 deep."),
+                        "Line 1, column 903: Elements are nested more than 64 deep."),
                 Arguments.of("rules 70 deep",
                         "<cib><configuration><constraints><rsc_location id=\"l\" rsc=\"r\">"+"<rule id=\"r\">".repeat(70)+"</rule>".repeat(70)+"</rsc_location></constraints></configuration></cib>",
-                        "Line 1, column 856: elements are nested more than 64 deep."),
+                        "Line 1, column 856: Elements are nested more than 64 deep."),
                 Arguments.of("a name of 5000 letters",
                         "<"+"c".repeat(5000)+"/>",
-                        "Line 1, column 5002: a name is longer than 1,000 characters."),
+                        "Line 1, column 5002: A name is longer than 1,000 characters."),
                 Arguments.of("an attribute's name of 2 million letters",
                         "<cib "+"a".repeat(2_000_000)+"=\"1\"/>",
-                        "Line 1, column 6: a name is longer than 1,000 characters."),
-                Arguments.of("201 attributes", attributes(201), "Line 1, column 1503: element cib has more than 200 attributes."),
+                        "Line 1, column 6: A name is longer than 1,000 characters."),
+                Arguments.of("201 attributes", attributes(201), "Line 1, column 1503: Element cib has more than 200 attributes."),
                 Arguments.of("a schema of 0.6", "<cib validate-with=\"pacemaker-0.6\"/>", TOO_OLD),
                 Arguments.of("the document type of Heartbeat", "<cib ignore_dtd=\"true\"><configuration/></cib>", TOO_OLD),
                 Arguments.of("old pairs deep inside",
@@ -185,7 +185,7 @@ class HostileCibTest {
                         TOO_OLD),
                 Arguments.of("YAML with a tag", "--- !<cib>\na: b\n", NEITHER),
                 Arguments.of("JSON", "{\"cib\": {}}", NEITHER),
-                Arguments.of("half a line of crmsh", "primitive p", "Line 1: This is not understood: primitive p."),
+                Arguments.of("half a line of crmsh", "primitive p", "Line 1: Cannot parse this text: primitive p."),
                 Arguments.of("an ini file", "[totem]\nversion=2\n", NEITHER),
                 Arguments.of("a shell script", "#!/bin/sh\necho <cib>\n", NEITHER),
                 Arguments.of("base64", "PGNpYi8+Cg==", NEITHER),
@@ -210,7 +210,7 @@ class HostileCibTest {
     }
 
     static Stream<Arguments> bytes() {
-        String notUtf8 = "Line 1: Here is a byte that is not UTF-8; save the file in UTF-8, for instance with iconv -f WINDOWS-1252 -t UTF-8.";
+        String notUtf8 = "Line 1: This byte is not valid UTF-8. Save the file as UTF-8, for example with iconv -f WINDOWS-1252 -t UTF-8.";
         return Stream.of(Arguments.of("UTF-32", encoded("<cib/>", Charset.forName("UTF-32BE")), NEITHER),
                 Arguments.of("EBCDIC", encoded("<cib/>", Charset.forName("IBM1047")), NEITHER),
                 Arguments.of("an overlong slash", new byte[] {'<', (byte) 0xc0, (byte) 0xaf}, notUtf8),
@@ -224,8 +224,8 @@ class HostileCibTest {
                 Arguments.of("a zip archive", new byte[] {'P', 'K', 3, 4, 20, 0}, NEITHER),
                 Arguments.of("NUL alone", new byte[] {0}, NEITHER),
                 Arguments.of("NUL after <", new byte[] {'<', 'c', 0, 'b', '/', '>'}, "Line 1, column 3: Element type \"c\" must be followed by either attribute specifications, \">\" or \"/>\"."),
-                Arguments.of("nothing", new byte[0], "it is empty; a CIB or a corosync.conf is expected."),
-                Arguments.of("a byte order mark alone", new byte[] {(byte) 0xef, (byte) 0xbb, (byte) 0xbf}, "it is empty; a CIB or a corosync.conf is expected."));
+                Arguments.of("nothing", new byte[0], "The file is empty. Specify a CIB or a corosync.conf."),
+                Arguments.of("a byte order mark alone", new byte[] {(byte) 0xef, (byte) 0xbb, (byte) 0xbf}, "The file is empty. Specify a CIB or a corosync.conf."));
     }
 
     private static byte[] encoded(String text, Charset charset) {
@@ -264,6 +264,6 @@ class HostileCibTest {
     void idsThatStandTwiceStayAsTheyAre() throws Exception {
         String twice = "<primitive id=\"a\" class=\"ocf\" provider=\"x\" type=\"y\"><meta_attributes id=\"a-meta_attributes\"/></primitive>";
         Imported imported = Importer.read(List.of(new NamedText("cib.xml", RESOURCES.formatted(twice + "<group id=\"g\">" + twice + "</group>"))), false);
-        assertThat(imported.problems()).extracting(FileProblem::toString).containsExactly("Kept as it is, not shown: 1 <group>.");
+        assertThat(imported.problems()).extracting(FileProblem::toString).containsExactly("Preserved but not shown: 1 <group>.");
     }
 }

@@ -26,37 +26,37 @@ class HostileInputTest {
 
     static Stream<Arguments> refused() {
         return Stream.of(
-                Arguments.of("nothing", "", "it is empty; a CIB or a corosync.conf is expected."),
-                Arguments.of("white space", " \n\t\n", "it is empty; a CIB or a corosync.conf is expected."),
-                Arguments.of("a picture", "\u0089PNG\r\n\u001a\n\u0000", "it is no form of a cluster that Quorate knows: a CIB, a corosync.conf, 'pcs config', 'crm configure show', pcs commands."),
+                Arguments.of("nothing", "", "The file is empty. Specify a CIB or a corosync.conf."),
+                Arguments.of("white space", " \n\t\n", "The file is empty. Specify a CIB or a corosync.conf."),
+                Arguments.of("a picture", "\u0089PNG\r\n\u001a\n\u0000", "The file format is not recognised. Expected a CIB, a corosync.conf, 'pcs config', 'crm configure show' or pcs commands."),
                 Arguments.of("pcs status", "Cluster name: shop\nCluster Summary:\n  * Current DC: n1\n",
-                        "it is a cluster's status, which has no parameters and no constraints; bring what 'cibadmin --query' prints."),
-                Arguments.of("a design", "quorate: 1\n", "it is no form of a cluster that Quorate knows: a CIB, a corosync.conf, 'pcs config', 'crm configure show', pcs commands."),
-                Arguments.of("a web page", "<html><body/></html>", "Line 1: it begins with <html>; a CIB begins with <cib> or <configuration>, as 'cibadmin --query' writes it."),
+                        "This is cluster status output, which has no parameters or constraints. Import the output of 'cibadmin --query' instead."),
+                Arguments.of("a design", "quorate: 1\n", "The file format is not recognised. Expected a CIB, a corosync.conf, 'pcs config', 'crm configure show' or pcs commands."),
+                Arguments.of("a web page", "<html><body/></html>", "Line 1: The root element is <html>; expected <cib> or <configuration>. Import the output of 'cibadmin --query'."),
                 Arguments.of("half a file", "<cib>\n  <configuration>\n    <nodes", "Line 3, column 11: XML document structures must start and end within the same entity."),
                 Arguments.of("not closed", "<cib><configuration></cib>", "Line 1, column 23: The element type \"configuration\" must be terminated by the matching end-tag \"</configuration>\"."),
                 Arguments.of("junk after the end", "<cib/>junk", "Line 1, column 7: Content is not allowed in trailing section."),
                 Arguments.of("two roots", "<cib/><cib/>", "Line 1, column 8: The markup in the document following the root element must be well-formed."),
-                Arguments.of("an attribute twice", "<cib a=\"1\" a=\"2\"/>", "Line 1, column 19: attribute a stands twice in element cib."),
+                Arguments.of("an attribute twice", "<cib a=\"1\" a=\"2\"/>", "Line 1, column 19: Attribute a appears twice in element cib."),
                 Arguments.of("no quotes", "<cib a=1/>", "Line 1, column 8: Open quote is expected for attribute \"a\" associated with an  element type  \"cib\"."),
                 Arguments.of("a control character", "<cib a=\"\u0001\"/>", "Line 1, column 9: An invalid XML character (Unicode: 0x1) was found in the value of attribute \"a\" and element is \"cib\"."),
                 Arguments.of("a control character, escaped", "<cib a=\"&#1;\"/>", "Line 1, column 13: Character reference \"&#1\" is an invalid XML character."),
                 Arguments.of("an unknown entity", "<cib a=\"&nbsp;\"/>", "Line 1, column 15: The entity \"nbsp\" was referenced, but not declared."),
-                Arguments.of("an entity bomb", BOMB, "Line 1, column 81: a document type declaration stands here; a CIB has none, and entities are not read."),
-                Arguments.of("an external document type", EXTERNAL, "Line 1, column 43: a document type declaration stands here; a CIB has none, and entities are not read."),
-                Arguments.of("an entity from a file", FILE_ENTITY, "Line 1, column 58: a document type declaration stands here; a CIB has none, and entities are not read."),
-                Arguments.of("a namespace", "<cib xmlns=\"urn:x\"/>", "Line 1, column 21: element cib uses an XML namespace, which no CIB does."),
-                Arguments.of("a prefix", "<cib><x:y xmlns:x=\"urn:x\"/></cib>", "Line 1, column 28: element y uses an XML namespace, which no CIB does."),
-                Arguments.of("an unbound prefix", "<cib><x:y/></cib>", "Line 1, column 12: a name with a prefix, which no CIB has: x, x:y."),
-                Arguments.of("too deep", "<cib>" + "<a>".repeat(100_000), "Line 1, column 198: elements are nested more than 64 deep."),
-                Arguments.of("too deep in the status", "<cib><status>" + "<a>".repeat(100_000), "Line 1, column 206: elements are nested more than 64 deep."),
-                Arguments.of("a huge value", "<cib a=\"" + "x".repeat((1 << 20) + 1) + "\"/>", "Line 1, column 1048589: attribute a of cib is longer than 1 MiB."),
-                Arguments.of("a huge file", "<cib>" + " ".repeat(64 << 20) + "</cib>", "it is larger than 64 MiB; a CIB of that size is not read."),
-                Arguments.of("an old schema", "<cib validate-with=\"transitional-0.6\"/>", "it is a CIB of Pacemaker 0.6 or Heartbeat 2; upgrade it with 'cibadmin --upgrade --force' of Pacemaker 1.1 and import the result."),
+                Arguments.of("an entity bomb", BOMB, "Line 1, column 81: A CIB cannot have a document type declaration (DOCTYPE). Remove it and any entities."),
+                Arguments.of("an external document type", EXTERNAL, "Line 1, column 43: A CIB cannot have a document type declaration (DOCTYPE). Remove it and any entities."),
+                Arguments.of("an entity from a file", FILE_ENTITY, "Line 1, column 58: A CIB cannot have a document type declaration (DOCTYPE). Remove it and any entities."),
+                Arguments.of("a namespace", "<cib xmlns=\"urn:x\"/>", "Line 1, column 21: Element cib uses an XML namespace, which is not valid in a CIB."),
+                Arguments.of("a prefix", "<cib><x:y xmlns:x=\"urn:x\"/></cib>", "Line 1, column 28: Element y uses an XML namespace, which is not valid in a CIB."),
+                Arguments.of("an unbound prefix", "<cib><x:y/></cib>", "Line 1, column 12: Namespace prefixes are not valid in a CIB: x, x:y."),
+                Arguments.of("too deep", "<cib>" + "<a>".repeat(100_000), "Line 1, column 198: Elements are nested more than 64 deep."),
+                Arguments.of("too deep in the status", "<cib><status>" + "<a>".repeat(100_000), "Line 1, column 206: Elements are nested more than 64 deep."),
+                Arguments.of("a huge value", "<cib a=\"" + "x".repeat((1 << 20) + 1) + "\"/>", "Line 1, column 1048589: Attribute a of cib is longer than 1 MiB."),
+                Arguments.of("a huge file", "<cib>" + " ".repeat(64 << 20) + "</cib>", "The file is larger than 64 MiB, the limit for a CIB."),
+                Arguments.of("an old schema", "<cib validate-with=\"transitional-0.6\"/>", "This CIB is from Pacemaker 0.6 or Heartbeat 2. Upgrade it with 'cibadmin --upgrade --force' on Pacemaker 1.1, and import the result."),
                 Arguments.of("the old form of sets", "<cib><configuration><crm_config><cluster_property_set id=\"a\"><attributes><nvpair id=\"b\" name=\"c\" value=\"d\"/></attributes></cluster_property_set></crm_config></configuration></cib>",
-                        "it is a CIB of Pacemaker 0.6 or Heartbeat 2; upgrade it with 'cibadmin --upgrade --force' of Pacemaker 1.1 and import the result."),
-                Arguments.of("many attributes", "<cib " + attributes(20_000) + "/>", "Line 1, column 1505: element cib has more than 200 attributes."),
-                Arguments.of("XML 1.1", "<?xml version=\"1.1\"?><cib a=\"&#1;\"/>", "Line 1, column 22: the file says that it is XML 1.1; a CIB is XML 1.0."));
+                        "This CIB is from Pacemaker 0.6 or Heartbeat 2. Upgrade it with 'cibadmin --upgrade --force' on Pacemaker 1.1, and import the result."),
+                Arguments.of("many attributes", "<cib " + attributes(20_000) + "/>", "Line 1, column 1505: Element cib has more than 200 attributes."),
+                Arguments.of("XML 1.1", "<?xml version=\"1.1\"?><cib a=\"&#1;\"/>", "Line 1, column 22: The file declares XML 1.1; a CIB must be XML 1.0."));
     }
 
     private static String attributes(int count) {
@@ -109,7 +109,7 @@ class HostileInputTest {
         assertThat(imported.design().topology().all(Primitive.class)).extracting(Element::id).extracting(Object::toString)
                 .containsExactly("resource.a", "resource.a-2", "resource.t");
         assertThat(imported.problems()).extracting(FileProblem::toString).containsExactly(
-                "Kept as it is, not shown: 2 <primitive>, 3 <clone>, 1 location constraint, 1 order constraint, 1 <fencing-level>, 2 <node>.");
+                "Preserved but not shown: 2 <primitive>, 3 <clone>, 1 location constraint, 1 ordering constraint, 1 <fencing-level>, 2 <node>.");
         String text = new CibExporter().export(imported.design(), ExportOptions.DEFAULT).text();
         assertThat(read(text).design().topology().elements().size()).isEqualTo(imported.design().topology().elements().size());
     }
@@ -130,7 +130,7 @@ class HostileInputTest {
         assertThat(new CibExporter().export(imported.design(), ExportOptions.DEFAULT).text()).doesNotContain("hunter2")
                 .contains("QUORATE-SECRET(t-passwd)", "QUORATE-SECRET(in-DB_Password)", "QUORATE-SECRET(f-password)");
         assertThat(imported.problems()).extracting(FileProblem::toString).contains(
-                "Secrets are replaced by names: t-passwd, in-DB_Password, f-password, f-snmp_priv_passwd, f-community, f-secret_key.");
+                "Secrets are replaced by placeholders: t-passwd, in-DB_Password, f-password, f-snmp_priv_passwd, f-community, f-secret_key.");
     }
 
     @Test
@@ -140,8 +140,8 @@ class HostileInputTest {
                 <bundle id="b"><podman image="i" options="-e MODE=fast --env DB_PASSWORD=hunter2 -e'API_TOKEN=x' --env-file=PASSWORD=none"/></bundle>
                 </resources></configuration></cib>""");
         assertThat(imported.problems()).extracting(FileProblem::toString).containsExactly(
-                "The options of bundle b give DB_PASSWORD to its container in the open, and it stays so: put it into a file and name that with --env-file.",
-                "The options of bundle b give API_TOKEN to its container in the open, and it stays so: put it into a file and name that with --env-file.");
+                "The options of bundle b pass DB_PASSWORD to the container in plain text, and it stays in the design. Move it to a file and use --env-file.",
+                "The options of bundle b pass API_TOKEN to the container in plain text, and it stays in the design. Move it to a file and use --env-file.");
     }
 
     private static Imported read(String text) throws UnusableFileException {

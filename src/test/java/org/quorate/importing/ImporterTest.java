@@ -94,15 +94,15 @@ class ImporterTest {
         assertThat(nodes.getFirst().nodeId()).contains("1");
         assertThat(imported.design().topology().all(QuorumDevice.class)).hasSize(1);
         assertThat(imported.problems()).extracting(FileProblem::toString).contains(
-                "Node gamma is in corosync.conf and not in the CIB.", "Node beta is in the CIB and not in corosync.conf.");
+                "Node gamma is in corosync.conf but not in the CIB.", "Node beta is in the CIB but not in corosync.conf.");
     }
 
     @Test
     void saysWhereNodeIdsAndNamesDiffer() throws Exception {
         Imported imported = read(CIB, CONF.replace("nodeid: 1", "nodeid: 9").replace("name: gamma", "name: beta.example").replace("nodeid: 3", "nodeid: 2"));
         assertThat(imported.problems()).extracting(FileProblem::toString).contains(
-                "Node alpha has the id 1 in the CIB and 9 in corosync.conf; corosync's counts.",
-                "Node 2 is called beta in the CIB and beta.example in corosync.conf; it is taken as beta.");
+                "Node alpha has ID 1 in the CIB but 9 in corosync.conf. The design uses the ID from corosync.conf.",
+                "Node 2 is named beta in the CIB but beta.example in corosync.conf. The design uses beta.");
         assertThat(imported.design().topology().all(ClusterNode.class)).extracting(ClusterNode::name).containsExactly("alpha", "beta");
     }
 
@@ -122,27 +122,27 @@ class ImporterTest {
         assertThat(imported.design().topology().find(vm1.machine(), VirtualMachine.class)).isPresent();
         assertThat(imported.design().topology().all(Unmodelled.class)).extracting(Element::name).containsExactly("guest1", "guest2", "guest3", "guest4");
         assertThat(imported.problems()).extracting(FileProblem::toString).containsExactly(
-                "The section <status> is no part of the design: it says how the cluster is at present.",
-                "Kept as it is, not shown: 4 connections that Pacemaker itself makes to guest nodes.");
+                "The <status> section is not part of the design: it describes the current cluster status.",
+                "Preserved but not shown: 4 implicit guest node connections.");
     }
 
     @Test
     void replacesSecretsByNames() throws Exception {
         Imported imported = read(CIB);
         assertThat(imported.design().toString()).doesNotContain("hunter2");
-        assertThat(imported.problems()).extracting(FileProblem::toString).contains("Secrets are replaced by names: fence-alpha-password.");
+        assertThat(imported.problems()).extracting(FileProblem::toString).contains("Secrets are replaced by placeholders: fence-alpha-password.");
         Imported open = Importer.read(List.of(new NamedText("cib.xml", CIB)), true);
         assertThat(open.design().topology().named(Primitive.class, "fence-alpha").orElseThrow().parameter("password")).contains("hunter2");
     }
 
     @Test
     void recognisesFilesByContent() {
-        assertThatThrownBy(() -> read("")).hasMessage("file: it is empty; a CIB or a corosync.conf is expected.");
+        assertThatThrownBy(() -> read("")).hasMessage("file: The file is empty. Specify a CIB or a corosync.conf.");
         assertThatThrownBy(() -> read("title: lab\nnodes: []\n")).hasMessage(
-                "file: it is no form of a cluster that Quorate knows: a CIB, a corosync.conf, 'pcs config', 'crm configure show', pcs commands.");
-        assertThatThrownBy(() -> read("uidgid {\n    uid: 5\n}\n")).hasMessageContaining("no form of a cluster");
-        assertThatThrownBy(() -> read(CIB, CIB)).hasMessage("file: it is a second CIB; one CIB and one corosync.conf make a design.");
-        assertThatThrownBy(() -> read(CONF, CONF)).hasMessage("file: it is a second corosync.conf; one CIB and one corosync.conf make a design.");
+                "file: The file format is not recognised. Expected a CIB, a corosync.conf, 'pcs config', 'crm configure show' or pcs commands.");
+        assertThatThrownBy(() -> read("uidgid {\n    uid: 5\n}\n")).hasMessageContaining("format is not recognised");
+        assertThatThrownBy(() -> read(CIB, CIB)).hasMessage("file: This is a second CIB. Import only one CIB and one corosync.conf per design.");
+        assertThatThrownBy(() -> read(CONF, CONF)).hasMessage("file: This is a second corosync.conf. Import only one CIB and one corosync.conf per design.");
         assertThatThrownBy(() -> read("totem {\n    version: 2 {\n}\n")).isInstanceOf(UnusableFileException.class);
     }
 

@@ -162,10 +162,10 @@ class ListingTest {
                 """);
 
         assertThatThrownBy(() -> Importer.read(List.of(listing), false))
-                .hasMessage("shop.txt: Line 3: This is not understood: Colour: red.");
+                .hasMessage("shop.txt: Line 3: Cannot parse this text: Colour: red.");
         Imported partly = Importer.read(List.of(listing), false, true);
         assertThat(partly.design().topology().all(Primitive.class)).extracting(Primitive::name).containsExactly("a");
-        assertThat(partly.problems()).extracting(FileProblem::toString).contains("Line 3: This is not understood: Colour: red.");
+        assertThat(partly.problems()).extracting(FileProblem::toString).contains("Line 3: Cannot parse this text: Colour: red.");
     }
 
     @ParameterizedTest
@@ -173,7 +173,7 @@ class ListingTest {
             "Colocation Constraints:\n  Resource Sets:\n    set a (id:\n"})
     void whatIsCutOffIsNotUnderstood(String text) {
         assertThatThrownBy(() -> Importer.read(List.of(new NamedText("cut", text)), false)).isInstanceOf(UnusableFileException.class)
-                .hasMessageContaining("This is not understood: ");
+                .hasMessageContaining("Cannot parse this text: ");
     }
 
     @Test
@@ -298,7 +298,7 @@ class ListingTest {
         Design design = Designs.cluster().nodes(2).property("batch-limit", "3").fence("f", "fence_ipmilan").resource("old").design();
         Imported part = Importer.read(List.of(new NamedText("part", "Resource: new (class=ocf provider=heartbeat type=Dummy)\n")), false);
 
-        assertThat(Importer.into(design, part).changes()).containsExactly("Resource new is new.", "Resource old is gone.");
+        assertThat(Importer.into(design, part).changes()).containsExactly("Resource new is new.", "Resource old was removed.");
     }
 
     @Test
@@ -367,7 +367,7 @@ class ListingTest {
     @Test
     void aLineThatIsNotUnderstoodKeepsItsPasswordToItself() {
         assertThatThrownBy(() -> Importer.read(List.of(new NamedText("crm", "node a\nprimitve f params passwd=\"open sesame\"\n")), false))
-                .hasMessage("crm: Line 2: This is not understood: primitve f params passwd=(secret).");
+                .hasMessage("crm: Line 2: Cannot parse this text: primitve f params passwd=(secret).");
     }
 
     @ParameterizedTest
@@ -385,6 +385,6 @@ class ListingTest {
         NamedText play = new NamedText("play", "ha_cluster_hacluster_password: '{{ pw }}'\nha_cluster_resource_primitives: '{{ all }}'\n");
 
         assertThatThrownBy(() -> Importer.read(List.of(play), false))
-                .hasMessageStartingWith("play: Line 2: ha_cluster_resource_primitives is a template of Ansible;");
+                .hasMessageStartingWith("play: Line 2: ha_cluster_resource_primitives is an Ansible template");
     }
 }

@@ -173,6 +173,6 @@ class PcsCommandsTest {
     void whatIsNotKnownStopsNothingAndHidesNoFailure() throws Exception {
         Design design = Partial.read("pcs cluster setup shop n1 n2\n" + FIRST).design();
 
-        assertThat(Play.on(design).then("crash:a").fate("a").orElseThrow().why()).isEqualTo("it is started again");
+        assertThat(Play.on(design).then("crash:a").fate("a").orElseThrow().why()).isEqualTo("Pacemaker restarts the failed resource");
     }
 }

@@ -55,7 +55,7 @@ class PcsStatusTest {
         assertThat(design.topology().all(Resource.class).map(Resource::name)).containsExactlyInAnyOrder("ms", "db");
         assertThat(design.topology().cluster().unknown()).contains(ClusterPart.RESOURCES);
         assertThat(Partial.findings(design)).isEmpty();
-        assertThatThrownBy(() -> Partial.read(OLD + " odd\n")).hasMessage("text: Line 15: This is not understood: odd.");
+        assertThatThrownBy(() -> Partial.read(OLD + " odd\n")).hasMessage("text: Line 15: Cannot parse this text: odd.");
     }
 
     @Test

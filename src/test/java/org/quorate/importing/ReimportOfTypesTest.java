@@ -66,7 +66,7 @@ class ReimportOfTypesTest {
         Imported imported = read(CIB);
         assertThat(imported.design().toString()).doesNotContain("hunter");
         assertThat(imported.problems()).extracting(Object::toString)
-                .contains("Secrets are replaced by names: t-password, f-passwd, a-recipient-api_token.");
+                .contains("Secrets are replaced by placeholders: t-password, f-passwd, a-recipient-api_token.");
     }
 
     @Test

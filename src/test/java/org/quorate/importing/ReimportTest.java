@@ -169,7 +169,7 @@ class ReimportTest {
         String conf = CONF.replace("name: beta", "name: gamma").replace("priority: 5", "priority: 7");
         Merged merged = Importer.into(design, read(cib, conf));
         assertThat(merged.changes()).containsExactlyInAnyOrder("Machine gamma is new.", "Node gamma is new.", "Resource web changed: agent.",
-                "Constraint web-alpha changed: place.", "Node beta is gone.", "The cluster changed: corosync, properties.");
+                "Constraint web-alpha changed: place.", "Node beta was removed.", "Cluster settings changed: corosync, properties.");
         Topology after = merged.design().topology();
         assertThat(after.named(Host.class, "alpha").orElseThrow().place()).contains(ElementId.of("rack1"));
         assertThat(after.named(Host.class, "beta")).isPresent();

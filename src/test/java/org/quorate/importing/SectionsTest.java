@@ -40,8 +40,8 @@ class SectionsTest {
         String resources = "<resources><primitive id='a' class='ocf' provider='pacemaker' type='Dummy'/></resources>";
         Answer answer = Answer.typing(resources, "export", "-", "--format", "pcs");
 
-        assertThat(answer.err()).contains("error: The design does not know the cluster's nodes, ");
-        assertThat(answer.out()).contains("The design does not know the cluster's nodes, ");
+        assertThat(answer.err()).contains("error: The design lacks these parts of the cluster: nodes, ");
+        assertThat(answer.out()).contains("The design lacks these parts of the cluster: nodes, ");
     }
 
     @Test
@@ -58,7 +58,7 @@ class SectionsTest {
         assertThat(DesignText.write(design, Comments.NONE)).contains("quorate: 2");
         assertThat(Importer.into(design, Partial.read("<tags/>")).design().topology().cluster().unknown())
                 .contains(ClusterPart.NODES).doesNotContain(ClusterPart.TAGS, ClusterPart.RESOURCES);
-        assertThat(Importer.into(design, Partial.read("<resources/>")).changes()).containsExactly("Resource ip is gone.");
+        assertThat(Importer.into(design, Partial.read("<resources/>")).changes()).containsExactly("Resource ip was removed.");
     }
 
     @ParameterizedTest

@@ -63,9 +63,9 @@ class SurveyTest {
         Imported imported = read("true", new NamedText("a/sbd", "SBD_DELAY_START=no\nSBD_OPTS=\"-n a\"\n", "a"),
                 new NamedText("b/sbd", "SBD_DELAY_START=yes\nSBD_OPTS=\"-n b\"\n", "b"));
 
-        assertThat(imported.problems()).extracting(FileProblem::message).contains("The settings of sbd differ on b.");
+        assertThat(imported.problems()).extracting(FileProblem::message).contains("The SBD settings differ on b.");
         assertThat(read("true", new NamedText("sbd1", "SBD_DELAY_START=no\n"), new NamedText("sbd2", "SBD_DELAY_START=yes\n")).problems())
-                .extracting(FileProblem::message).contains("The settings of sbd differ on sbd2.");
+                .extracting(FileProblem::message).contains("The SBD settings differ on sbd2.");
     }
 
     @Test
@@ -94,7 +94,7 @@ class SurveyTest {
     @Test
     void aloneItIsNoCluster() {
         assertThatThrownBy(() -> Importer.read(List.of(new NamedText("sbd", "SBD_DEVICE=/dev/sdb\n")), false))
-                .hasMessage("sbd: it goes with a CIB or a corosync.conf, and there is none.");
+                .hasMessage("sbd: This file cannot be imported on its own. Add a CIB or a corosync.conf.");
     }
 
     @Test
@@ -102,7 +102,8 @@ class SurveyTest {
         Imported imported = read("true", new NamedText("sbd", "SBD_OPTS=\"-v -n a\"\n"));
 
         assertThat(imported.design().topology().cluster().sbd().map(Sbd::options)).contains(Map.of("SBD_OPTS", "-v"));
-        assertThat(imported.problems()).extracting(FileProblem::message).anyMatch(text -> text.startsWith("-n a of SBD_OPTS is left out"));
+        assertThat(imported.problems()).extracting(FileProblem::message)
+                .anyMatch(text -> text.startsWith("-n a in SBD_OPTS is not imported"));
     }
 
     @Test
@@ -127,7 +128,7 @@ class SurveyTest {
         assertThat(read("false", conf, new NamedText("a/etc/hosts", "127.0.1.1 a.example a\n"),
                 new NamedText("b/etc/hosts", "127.0.1.1 b\n"))
                 .problems()).extracting(FileProblem::message).filteredOn(message -> message.contains("loopback")).singleElement().asString()
-                .startsWith("/etc/hosts gives the loopback address 127.0.1.1 for a,");
+                .startsWith("/etc/hosts has the loopback address 127.0.1.1 for a,");
     }
 
     @Test

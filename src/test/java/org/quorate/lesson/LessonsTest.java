@@ -27,6 +27,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Settings;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.Rules;
 
 /// The lessons that come with the program, and what is said of lessons with mistakes.
 class LessonsTest {
@@ -36,7 +37,7 @@ class LessonsTest {
 
     private static String example() {
         try {
-            String page = Files.readString(Path.of("docs/lessons.md"));
+            String page = Files.readString(Path.of("docs/lesson-format.md"));
             return page.substring(page.indexOf("```yaml\n") + "```yaml\n".length(), page.indexOf("```\n", page.indexOf("```yaml\n")));
         } catch (IOException missing) {
             throw new UncheckedIOException(missing);
@@ -73,21 +74,21 @@ class LessonsTest {
         Proof proof = Proof.of(folder(TEMPLATE));
         assertThat(proof.isProven()).as(proof.toString()).isTrue();
         assertThat(proof.steps()).extracting(Proof.Line::text).last().asString()
-                .contains("Which nodes are fenced? -> node1: both of its supplies hang");
+                .contains("Which nodes are fenced? -> node1: both of its power supplies");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-            "gone: [DOM-09]     | gone: [DOM-99]     | 17 | gone is \"DOM-99\"; the id of a rule",
+            "gone: [DOM-09]     | gone: [DOM-99]     | 17 | a rule id (see",
             "play: A PDU fails  | play: A PDU fials  | 15 | no scenario A PDU fials. Did you mean A PDU fails?",
-            "answer: fenced     | answer: fencd      | 15 | answer is \"fencd\"; one of quorate, votes",
-            "{answer}: both     | {anwser}: both     | 15 | {anwser} is no fact",
-            "hints:             | hint:              | 18 | hint is no key of a lesson. Did you mean hints?",
+            "answer: fenced     | answer: fencd      | 15 | answer is \"fencd\"; expected one of quorate, votes",
+            "{answer}: both     | {anwser}: both     | 15 | placeholder {anwser} does not exist",
+            "hints:             | hint:              | 18 | hint is not a valid key for a lesson. Did you mean hints?",
             "guests: 2          | guest: 2           | 6  | guest",
-            "\"host:node1\"     | nod1               | 8  | Nothing in the design is called nod1",
-            "change: \"host:node1\" | change: node1   | 8  | things in the design are called node1",
-            "outlet: 9          | outlets: 9         | 7  | With its faults, the start is no design",
-            "three-node-remotes | three-nodes        | 5  | A template is expected",
+            "\"host:node1\"     | nod1               | 8  | nod1 does not exist in the design",
+            "change: \"host:node1\" | change: node1   | 8  | objects in the design are named node1",
+            "outlet: 9          | outlets: 9         | 7  | make the starting design invalid",
+            "three-node-remotes | three-nodes        | 5  | start needs an existing template",
     })
     void whatIsWrongHasAPlace(String right, String wrong, int line, String message) {
         assertThatThrownBy(() -> Proof.of(folder(TEMPLATE.replace(right.strip(), wrong.strip()))))
@@ -115,14 +116,14 @@ class LessonsTest {
         texts.put("start.yaml", texts.get("solution.yaml"));
         Proof proof = Proof.of(new LessonFolder("mine", "mine", texts));
         assertThat(proof.problems()).extracting(FileProblem::message)
-                .containsExactly("The start solves the lesson already: no goal is open.");
+                .containsExactly("The starting design already meets all goals. Add a fault or a goal.");
     }
 
     @Test
     void aLessonWithoutGoalsOfItsOwnIsSaid() throws UnusableFileException {
         Proof proof =
                 Proof.of(folder(TEMPLATE.replace("goals: {gone: [DOM-09]}", "goals: {clean: info}").replace("{quorate: true}", "{}")));
-        assertThat(proof.problems()).extracting(FileProblem::message).singleElement().asString().startsWith("No open goal brings points");
+        assertThat(proof.problems()).extracting(FileProblem::message).singleElement().asString().startsWith("No goal earns points");
     }
 
     @Test
@@ -137,7 +138,7 @@ class LessonsTest {
         LocationConstraint locked = solution.topology().named(LocationConstraint.class, "render-on-remote-nodes").orElseThrow();
         Score score = new Judge(shop.lesson(), shop.start()).score(Edit.remove("", List.of(locked.id())).apply(solution));
         assertThat(score.isSolved()).isFalse();
-        assertThat(score.missed()).extracting(Goal::text).contains("what is locked is as it was");
+        assertThat(score.missed()).extracting(Goal::text).contains(Judge.UNTOUCHED);
     }
 
     /// The start of a lesson with another text in the place of one.
@@ -154,15 +155,14 @@ class LessonsTest {
         Score score = changed(Lessons.all().get(6), "[{source: feed-b}]", supplies);
         assertThat(score.isSolved()).isFalse();
         assertThat(score.points()).isZero();
-        assertThat(score.missed()).extracting(Goal::actual).contains(Optional.of("not known where: node2"));
+        assertThat(score.missed()).extracting(Goal::actual).contains(Optional.of("no power source is specified for node2"));
     }
 
     @Test
     void whereMistakesAreSoughtOnlyNewOnesAreNamed() throws UnusableFileException {
         LessonFolder votes = Lessons.all().get(1);
         Score score = changed(votes, "    - name: node4\n      place: hall\n", "    - name: node4\n");
-        assertThat(score.goals().getFirst().actual())
-                .hasValueSatisfying(actual -> assertThat(actual).contains("DOM-02 When site hall fails"));
+        assertThat(score.goals().getFirst().actual()).hasValueSatisfying(actual -> assertThat(actual).contains("DOM-02", "hall"));
         LessonFolder racks = Lessons.all().get(7);
         assertThat(new Judge(racks.lesson(), racks.start()).score(racks.start()).goals().getFirst().actual().orElse(""))
                 .doesNotContain("DOM-01");
@@ -176,20 +176,21 @@ class LessonsTest {
         LessonFolder drafted = new LessonFolder("mine", "mine", texts);
         assertThat(drafted.lesson().goals().gone()).contains("FEN-03");
         assertThat(Proof.of(drafted).isProven()).isTrue();
-        assertThatThrownBy(() -> Draft.of(waits.solution(), waits.solution())).hasMessageContaining("tells the two designs apart");
+        assertThatThrownBy(() -> Draft.of(waits.solution(), waits.solution())).hasMessageContaining("No goals found");
     }
 
     @Test
     void aFaultThatBecomesAnotherErrorBringsNothing() throws UnusableFileException {
         Score score = changed(Lessons.all().get(3), "stonith-enabled: \"true\"", "stonith-enabled: \"false\"");
         assertThat(score.points()).isZero();
-        assertThat(score.missed()).extracting(Goal::explained).anyMatch(goal -> goal.startsWith("FEN-03 is gone (Every cluster node"));
+        assertThat(score.missed()).extracting(Goal::explained)
+                .contains("FEN-03 is fixed (%s)".formatted(Rules.standard().page("FEN-03").orElseThrow().title()));
     }
 
     @Test
     void equalDelaysDoNotEndTheRace() throws UnusableFileException {
         Score score = changed(Lessons.all().get(4), "        lanplus: 1\n", "        lanplus: 1\n        pcmk_delay_base: 15s\n");
-        assertThat(score.missed()).extracting(Goal::text).contains("FEN-28 is gone");
+        assertThat(score.missed()).extracting(Goal::text).contains("FEN-28 is fixed");
     }
 
     @Test
@@ -212,15 +213,15 @@ class LessonsTest {
         String lesson = TEMPLATE.replace("  - {ask:",
                 "  - {ask: Guess, play: A PDU fails, answer: quorate, then: \"Without {fenced}.\"}\n  - {ask:");
         assertThat(Proof.of(folder(lesson)).problems()).extracting(FileProblem::line, FileProblem::message)
-                .containsExactly(tuple(15, "{fenced} is the answer to a later question. Tell it there."));
+                .containsExactly(tuple(15, "{fenced} reveals the answer to a later question. Move it to that question."));
     }
 
     @Test
     void mistakesAreCountedAndNamedOnceTheyAreMended() throws IOException, UnusableFileException {
         LessonFolder review = Lessons.named("13").orElseThrow();
         List<Checklist.Item> items = Checklist.of(review.lesson(), changed(review, "shop04", "shop4"));
-        assertThat(items.getFirst().text()).isEqualTo("1 of 10 mistakes mended");
-        assertThat(items.get(1).text()).isEqualTo("no longer so: fence-shop4 names shop04, which is no node");
+        assertThat(items.getFirst().text()).isEqualTo("1 of 10 mistakes fixed");
+        assertThat(items.get(1).text()).startsWith("fixed: ").contains("fence-shop4", "shop04");
         assertThat(items.get(2).text()).isEqualTo("the design has no error");
         assertThat(items.toString()).doesNotContain("QUO-", "NET-");
     }
@@ -234,7 +235,7 @@ class LessonsTest {
             design = RoleChange.toRemoteNode(design, Facts.of(design.topology()), ElementId.of(host)).orElseThrow().edit().apply(design);
         }
         assertThat(new Judge(large.lesson(), start).score(design).missed()).extracting(Goal::text).containsOnly("the design has no error",
-                "QUO-20 is gone", "RES-05 is gone", "64 guest nodes", "node01 crashes: db44 runs on guest44",
+                "QUO-20 is fixed", "RES-05 is fixed", "64 guest nodes", "node01 crashes: db44 runs on guest44",
                 "Rack A loses its power: db44 runs on guest44");
     }
 
@@ -244,23 +245,56 @@ class LessonsTest {
         assertThat(Proof.of(folder(lesson.replace("answer: fenced", "answer: runs shop1"))).steps().getLast().text()).contains("-> node2:");
         assertThat(Proof.of(folder(lesson.replace("answer: fenced", "answer: runs shop"))).problems())
                 .extracting(FileProblem::line, FileProblem::message)
-                .contains(tuple(15, "The question is about where shop runs, and the start has no such resource."));
+                .contains(tuple(15, "The question refers to resource shop, which does not exist in the starting design."));
     }
 
     @Test
     void noGoalIsMetForTheWrongReason() throws IOException, UnusableFileException {
         assertThat(changed(Lessons.named("3").orElseThrow(), "token: 30000", "token: 10s").missed()).extracting(Goal::text)
-                .contains("node1 crashes: web runs", "node1 crashes: all is done within 60 s");
+                .contains("node1 crashes: web runs", "node1 crashes: the cluster is stable within 60 s");
         LessonFolder race = Lessons.named("5").orElseThrow();
         assertThat(new Judge(race.lesson(), race.start()).score(race.attempt("trap-wrong-device.yaml")).missed()).extracting(Goal::actual)
-                .contains(Optional.of("another node has it: a delay protects the target of its device"));
+                .contains(Optional.of("another node has the head start; a delay protects the target of the fence device"));
     }
 
     @Test
     void aMistakeThatWasTouchedSaysWhyItIsStillOne() throws IOException, UnusableFileException {
         LessonFolder review = Lessons.named("13").orElseThrow();
         assertThat(Checklist.of(review.lesson(), changed(review, "consensus: 4000", "consensus: 6000")).get(1).instead())
-                .contains("consensus is 6000 ms, below 1.2 times");
+                .contains("NET-08", "6000");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Read a cluster                   | 01
+            Count the votes                  | 02
+            Minute by minute                 | 03
+            The service that waits for ever  | 04
+            Two nodes, two triggers          | 05
+            The arbiter in the ring          | 06
+            The controller that went dark    | 07
+            The rack with the majority       | 08
+            Three roles of a virtual machine | 09
+            A vote inside of a host          | 10
+            No vote, but a fence             | 11
+            144 nodes                        | 12
+            Ten mistakes                     | 13
+            """)
+    void aReleasedTitleStillSelectsItsLesson(String title, String number) throws IOException, UnusableFileException {
+        assertThat(Lessons.named(title).orElseThrow().name()).startsWith(number + "-");
+    }
+
+    @Test
+    void aSolutionWithTheReleasedNamesStillCounts() throws IOException, UnusableFileException {
+        LessonFolder lesson = Lessons.named("6").orElseThrow();
+        String released = lesson.texts().get(LessonFolder.SOLUTION).replace("qnetd-1", "arbiter").replace("a quorum device", "an arbiter");
+        Design design = new LessonFolder("mine", "mine", Map.of(LessonFolder.LESSON, lesson.texts().get(LessonFolder.LESSON),
+                LessonFolder.SOLUTION, released)).solution();
+
+        Score score = new Judge(lesson.lesson(), lesson.start()).score(design);
+
+        assertThat(score.isSolved()).isTrue();
+        assertThat(Origin.other(lesson.start(), design, score)).isEmpty();
     }
 
     @Test
@@ -272,6 +306,6 @@ class LessonsTest {
     @Test
     void aLessonWithoutATaskIsSaid() throws UnusableFileException {
         assertThat(Proof.of(folder(TEMPLATE.replace("- solve:", "- read:"))).problems()).extracting(FileProblem::message).singleElement()
-                .asString().startsWith("The last step is no task");
+                .asString().startsWith("The last step is not a task");
     }
 }

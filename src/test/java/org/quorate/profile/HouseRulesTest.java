@@ -17,10 +17,11 @@ import org.quorate.finding.FileProblem;
 import org.quorate.finding.Finding;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.model.Elements;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Rules;
 
-/// The profile that docs/house-rules.md shows does what the page says.
+/// The profile that docs/custom-rules.md shows does what the page says.
 class HouseRulesTest {
 
     private static final Rules STANDARD = Rules.standard();
@@ -32,7 +33,7 @@ class HouseRulesTest {
 
     @BeforeAll
     static void takeItFromThePage() throws IOException {
-        String page = Files.readString(Path.of("docs/house-rules.md"));
+        String page = Files.readString(Path.of("docs/custom-rules.md"));
         int begin = page.indexOf("```yaml\n") + "```yaml\n".length();
         profile = Files.writeString(folder.resolve("team.yaml"), page.substring(begin, page.indexOf("```", begin)));
     }
@@ -46,8 +47,11 @@ class HouseRulesTest {
                 .check(design(text));
     }
 
+    /// Returns the name, or the address, of each object that breaks the rule.
     private static List<String> found(String rule, String text) throws UnusableFileException, IOException {
-        return check(text).findings().stream().filter(finding -> finding.rule().equals(rule)).map(Finding::message).toList();
+        Elements elements = design(text).topology().elements();
+        return check(text).findings().stream().filter(finding -> finding.rule().equals(rule)).map(Finding::target)
+                .map(target -> target.value().orElseGet(() -> target.object().flatMap(elements::find).orElseThrow().name())).toList();
     }
 
     @Test
@@ -58,7 +62,7 @@ class HouseRulesTest {
                     - {primitive: still, agent: "ocf:heartbeat:VirtualDomain"}
                     - {primitive: moving, agent: "ocf:heartbeat:VirtualDomain", meta: {allow-migrate: "yes"}}
                     - {primitive: other, agent: "ocf:heartbeat:Dummy"}
-                """)).containsExactly("still breaks the rule: Every virtual machine can move live.");
+                """)).containsExactly("still");
     }
 
     @Test
@@ -81,8 +85,7 @@ class HouseRulesTest {
                   nodes: [{node: a, machine: a, addresses: [11.0.0.1]}, {node: b, addresses: [b.example.com]}]
                   resources:
                     - {primitive: ip, agent: "ocf:heartbeat:IPaddr2", parameters: {ip: 203.0.113.5, netmask: 255.255.255.0}}
-                """)).extracting(message -> message.substring(0, message.indexOf(' '))).containsExactly("192.0.2.7", "11.0.0.1",
-                "203.0.113.5");
+                """)).containsExactly("192.0.2.7", "11.0.0.1", "203.0.113.5");
     }
 
     private static final String RACKS = """
@@ -97,13 +100,13 @@ class HouseRulesTest {
     void eachRackHasAtMostOneVoteOfThree() throws UnusableFileException, IOException {
         assertThat(found("SHOP-3", RACKS.formatted("r3"))).isEmpty();
         assertThat(found("SHOP-3", RACKS.formatted("r2")))
-                .containsExactly("rack r2 breaks the rule: A rack has at most one of three votes.");
+                .containsExactly("r2");
     }
 
     @Test
     void whereNoRackIsKnownNobodyIsJudged() throws UnusableFileException, IOException {
         assertThat(check("cluster: {nodes: [{node: a}]}").unjudged()).filteredOn(each -> each.rule().equals("SHOP-3"))
-                .extracting(CheckResult.Unjudged::reason).containsExactly("Which racks there are is not known.");
+                .singleElement().satisfies(skipped -> assertThat(skipped.reason()).contains("racks"));
     }
 
     @Test
@@ -113,7 +116,7 @@ class HouseRulesTest {
                   resources:
                     - {primitive: db-shop, agent: "ocf:heartbeat:pgsql"}
                     - {primitive: shop, agent: "ocf:heartbeat:mariadb"}
-                """)).containsExactly("shop breaks the rule: Names of databases begin with db-.");
+                """)).containsExactly("shop");
     }
 
     @Test
@@ -126,8 +129,9 @@ class HouseRulesTest {
         CheckResult result =
                 new Profiles(STANDARD, Optional.of(rules), folder.resolve("none")).checker(design, Optional.empty()).check(design);
 
-        assertThat(result.findings()).filteredOn(finding -> finding.rule().equals("SHOP-1")).extracting(Finding::because).containsExactly(
-                List.of("attributes.owner is not set; it has to be set."), List.of("name is x2; it has to be n*."));
+        assertThat(result.findings()).filteredOn(finding -> finding.rule().equals("SHOP-1")).extracting(Finding::because).satisfiesExactly(
+                facts -> assertThat(facts).singleElement().asString().contains("attributes.owner"),
+                facts -> assertThat(facts).singleElement().asString().contains("x2", "n*"));
     }
 
     @Test
@@ -144,13 +148,13 @@ class HouseRulesTest {
 
         assertThat(unusable.file()).isEqualTo(wrong.toString());
         assertThat(unusable.problems()).extracting(FileProblem::toString).containsExactly(
-                "Line 1, column 14: There is no rule NET-077. Did you mean NET-07?",
-                "Line 3, column 56: metta.x is no fact of resources;"
-                        + " they have name, kind, agent, meta.NAME, parameters.NAME, operations.NAME."
+                "Line 1, column 14: Rule NET-077 does not exist. Did you mean NET-07?",
+                "Line 3, column 56: Unknown key metta.x for resources."
+                        + " Valid keys: name, kind, agent, meta.NAME, parameters.NAME, operations.NAME."
                         + " Did you mean meta.x?",
-                "Line 4, column 12: FEN-99 belongs to Quorate's own rules; another word is to stand before the hyphen.",
-                "Line 4, column 35: for is \"rack\"; one of resources, nodes, hosts, racks, sites, addresses, cluster is expected.",
-                "Line 4, column 59: atmost is no key of a condition. Did you mean atMost?");
+                "Line 4, column 12: The prefix of FEN-99 is reserved for built-in rules. Use a different prefix.",
+                "Line 4, column 35: for is \"rack\"; expected one of resources, nodes, hosts, racks, sites, addresses, cluster.",
+                "Line 4, column 59: atmost is not a valid key for a condition. Did you mean atMost?");
     }
 
     @Test

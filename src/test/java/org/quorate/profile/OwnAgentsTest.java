@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.cli.Answer;
+import org.quorate.cli.SimulateAnswer;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.rules.Rules;
 
@@ -36,11 +37,11 @@ class OwnAgentsTest {
         String design = Files.writeString(folder.resolve("shop.yaml"), DESIGN).toString();
         Files.writeString(folder.resolve("team.yaml"), "severities: {NET-05: off}");
         assertThat(Answer.to("check", design).places("FEN-03")).isEmpty();
-        assertThat(Answer.to("simulate", design, "--fail", "node2").lines("unfenced")).isEmpty();
+        assertThat(SimulateAnswer.to(design, "--fail", "node2").unfenced()).isEmpty();
 
         Files.writeString(folder.resolve("team.yaml"), "quorate: 3\nagents:\n  fence_shop: cuts power chassis; targets machines\n");
         assertThat(Answer.to("check", design).places("FEN-03")).hasSize(2);
-        assertThat(Answer.to("simulate", design, "--fail", "node2").lines("unfenced")).hasSize(1);
+        assertThat(SimulateAnswer.to(design, "--fail", "node2").unfenced()).hasSize(1);
     }
 
     @Test
@@ -50,7 +51,7 @@ class OwnAgentsTest {
                 Files.writeString(folder.resolve("other.yaml"), "quorate: 3\nagents:\n  fence_shop: cuts power chassis; targets machines\n")
                         .toString();
 
-        assertThat(Answer.to("simulate", design, "--fail", "node2", "--profile", other).lines("unfenced")).hasSize(1);
+        assertThat(SimulateAnswer.to(design, "--fail", "node2", "--profile", other).unfenced()).hasSize(1);
         assertThat(Answer.to("sweep", design, "--profile", folder.resolve("absent.yaml").toString()).code()).isEqualTo(2);
     }
 

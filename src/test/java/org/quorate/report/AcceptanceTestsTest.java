@@ -41,7 +41,7 @@ class AcceptanceTestsTest {
     @Test
     void eachStepOfAScenarioIsPlayed() {
         AcceptanceTest test = test(tests(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of())),
-                "A node is on standby when another dies");
+                "A node fails while another is in standby");
         assertThat(deeds(test)).containsExactly("pcs node standby node2", "node1# echo c > /proc/sysrq-trigger");
         assertThat(lines(test.stages().getFirst())).containsExactly("guest3 migrates live to node1.");
         assertThat(lines(test.stages().getLast())).startsWith("node1 is fenced by node2 with fence-node1 (level 1).");
@@ -53,18 +53,18 @@ class AcceptanceTestsTest {
                 List.of(List.of("shutdown:node1"), List.of("return:node1"), List.of("node1"), List.of("return:node1")),
                 Scenario.Expectation.NONE)));
         assertThat(deeds(test(tests(design), "Update"))).startsWith("pcs cluster stop node1", "pcs cluster start node1").last().asString()
-                .startsWith("Wait until node1 has started again");
+                .startsWith("Wait until node1 has rebooted");
     }
 
     @Test
     void harmlessOnesComeFirstAndNothingIsTestedTwice() {
         List<String> titles = tests(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of())).stream()
                 .map(AcceptanceTest::title).toList();
-        assertThat(titles).startsWith("The cluster is at rest", "Every node can be fenced", "A power feed fails")
+        assertThat(titles).startsWith("The cluster is stable", "Every node can be fenced", "A power feed fails")
                 .endsWith("A cluster switch fails, then the other")
-                .contains("A service dies", "A node dies and comes back", "A cluster node is cut off from the others",
-                        "The first way to fence a node fails", "A remote node dies")
-                .doesNotContain("A cluster node dies");
+                .contains("A service crashes", "A node fails and rejoins", "A cluster node is isolated from the others",
+                        "The first fencing level of a node fails", "A remote node fails")
+                .doesNotContain("A cluster node fails");
     }
 
     @Test
@@ -74,7 +74,7 @@ class AcceptanceTestsTest {
         assertThat(lines(test(tests, "A cluster switch fails, then the other").stages().getLast()))
                 .contains("node01 to node16 are fenced.");
         assertThat(lines(test(tests, "Every node can be fenced").stages().getFirst()))
-                .containsExactly("node01 to node16, one after the other: each is fenced, and the command ends without an error.");
+                .containsExactly("node01 to node16, one at a time: each node is fenced, and the command succeeds.");
     }
 
     @Test
@@ -82,7 +82,7 @@ class AcceptanceTestsTest {
         Designs confined = Designs.cluster().nodes(3).fenceEach().remote("remote1").operation("remote1", "monitor", "10s")
                 .fence("fence-remote1", "fence_ipmilan", "remote1").param("fence-remote1", "ip", "10.0.9.61")
                 .resource("db", "ocf:pacemaker:Dummy").confine("db", "remote1");
-        List<Line> lines = test(tests(confined.design()), "A remote node dies").stages().getFirst().lines();
+        List<Line> lines = test(tests(confined.design()), "A remote node fails").stages().getFirst().lines();
         Line fenced = lines.stream().filter(line -> line.text().startsWith("remote1 is fenced")).findFirst().orElseThrow();
 
         assertThat(lines).filteredOn(line -> line.text().startsWith("db stays stopped")).singleElement()
@@ -92,10 +92,10 @@ class AcceptanceTestsTest {
     @Test
     void anAddressHasNoProcesses() {
         Designs address = Designs.cluster().nodes(3).fenceEach().resource("ip", "ocf:heartbeat:IPaddr2").param("ip", "ip", "10.0.0.9");
-        assertThat(deeds(test(tests(address.design()), "A service dies"))).singleElement().asString()
+        assertThat(deeds(test(tests(address.design()), "A service crashes"))).singleElement().asString()
                 .endsWith("# ip -o address show to 10.0.0.9 | awk '{print $4, \"dev\", $2}' | xargs ip address del");
         Designs both = address.resource("db", "ocf:heartbeat:pgsql");
-        assertThat(deeds(test(tests(both.design()), "A service dies"))).singleElement().asString().contains("postmaster.pid");
+        assertThat(deeds(test(tests(both.design()), "A service crashes"))).singleElement().asString().contains("postmaster.pid");
     }
 
     @Test
@@ -110,15 +110,15 @@ class AcceptanceTestsTest {
     void whoeverIsLeftPassesTheTest() {
         Designs random = Designs.cluster().hosts(2).fenceEach().param("fence-node1", "pcmk_delay_max", "15s")
                 .param("fence-node2", "pcmk_delay_max", "15s").resource("db", "ocf:heartbeat:pgsql");
-        assertThat(lines(test(tests(random.design()), "A cluster node is cut off from the others").stages().getFirst()))
-                .containsExactly("Either node1 or node2 is fenced; which one is chance.", "What ran there runs on the side that is left.");
+        assertThat(lines(test(tests(random.design()), "A cluster node is isolated from the others").stages().getFirst()))
+                .containsExactly("Either node1 or node2 is fenced. Both results pass.", "The services run in the surviving partition.");
     }
 
     @Test
     void servicesAreKilledByTheirPidFile() {
         Designs designs =
                 Designs.cluster().nodes(3).fenceEach().resource("ip", "ocf:heartbeat:IPaddr2").resource("db", "ocf:heartbeat:pgsql");
-        assertThat(deeds(test(tests(designs.design()), "A service dies"))).singleElement().asString()
+        assertThat(deeds(test(tests(designs.design()), "A service crashes"))).singleElement().asString()
                 .endsWith("# pkill -KILL -F /var/lib/pgsql/data/postmaster.pid");
     }
 
@@ -145,7 +145,7 @@ class AcceptanceTestsTest {
         Designs two = Designs.cluster().nodes(2).fenceEach().qdevice("ffsplit").qdeviceNet("host", "arbiter");
         AcceptanceTest test = test(tests(two.design()), "The quorum device fails");
         assertThat(deeds(test)).containsExactly("arbiter# systemctl stop corosync-qnetd");
-        assertThat(lines(test.stages().getFirst())).containsExactly("Quorum holds; nothing stops, and nothing moves.");
+        assertThat(lines(test.stages().getFirst())).containsExactly("Quorum is kept. No resource stops or moves.");
     }
 
     @Test
@@ -154,19 +154,19 @@ class AcceptanceTestsTest {
                 .addresses("node2", "2001:db8::2", "2001:db8:1::2").corosync(corosync -> corosync
                         .withLinks(List.of(new Corosync.Link(1, Optional.empty(), Map.of("mcastport", "5500")))));
         List<AcceptanceTest> tests = tests(six.design());
-        assertThat(deeds(test(tests, "One of corosync's links fails, and later another"))).containsSubsequence(
+        assertThat(deeds(test(tests, "Two Corosync links fail, one at a time"))).containsSubsequence(
                 "Only if corosync-cfgtool -s shows all links of the node as connected:",
                 "node1# ip6tables -I INPUT ! -i lo -p udp --dport 5405 -j DROP",
                 "node1# ip6tables -D INPUT ! -i lo -p udp --dport 5405 -j DROP",
                 "node1# ip6tables -I INPUT ! -i lo -p udp --dport 5500 -j DROP");
-        assertThat(deeds(test(tests, "A cluster node is cut off from the others"))).allMatch(deed -> deed.contains("--dport 5405:5500"));
+        assertThat(deeds(test(tests, "A cluster node is isolated from the others"))).allMatch(deed -> deed.contains("--dport 5405:5500"));
     }
 
     @Test
     void theNodeThatDiesRunsSomethingAndWhatIsStoppedIsNotAskedFor() {
         List<AcceptanceTest> tests = tests(Designs.cluster().nodes(3).fenceEach().resource("web").location("web", "node2", "100")
                 .resource("old").meta("old", "target-role", "Stopped").design());
-        assertThat(deeds(test(tests, "A cluster node dies"))).containsExactly("node2# echo c > /proc/sysrq-trigger");
-        assertThat(lines(tests.getFirst().stages().getFirst())).anyMatch(line -> line.contains("every resource but old runs"));
+        assertThat(deeds(test(tests, "A cluster node fails"))).containsExactly("node2# echo c > /proc/sysrq-trigger");
+        assertThat(lines(tests.getFirst().stages().getFirst())).anyMatch(line -> line.contains("every resource except old is running"));
     }
 }

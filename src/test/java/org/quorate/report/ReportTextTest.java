@@ -25,6 +25,7 @@ import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.diff.Comparison;
 import org.quorate.finding.Finding;
+import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
@@ -69,19 +70,41 @@ class ReportTextTest {
         return html.replaceAll("(?s)<style>.*?</style>|<svg.*?</svg>", "").replaceAll("<[^>]*>", "").replaceAll("\\s+", " ");
     }
 
+    private static Finding finding(Design design, String rule) {
+        return new Checker(Rules.standard()).check(design).findings().stream().filter(each -> each.rule().equals(rule)).findFirst()
+                .orElseThrow();
+    }
+
+    /// Returns a finding's message as [#text] returns it.
+    private static String message(Design design, String rule) {
+        return text(Html.escaped(finding(design, rule).message()));
+    }
+
+    private static String harm(Design design, String rule) {
+        return text(Html.escaped(Wording.harm(finding(design, rule), Rules.standard())));
+    }
+
     @Test
     void aCleanDesignIsReadyOnceItsRisksAreDecided() {
         assertThat(text(report(template("three-node-remotes-guests"))))
-                .contains("Ready for acceptance tests, once 6 risks are decided", "Site hall-1everything; quorum is lost",
-                        "What it survives", "Acceptance tests",
-                        "virsh destroy guest1", "node1 is fenced by node2 with fence-node1", "Taken over",
-                        "they resolve node1 (10.0.0.11)", "No node loses its fencing meanwhile", "Allow backup-1 and backup-2 on")
-                .doesNotContain("Correct, in this order", "What it does today");
+                .contains("Ready for acceptance tests, once 6 risks are decided", "Site hall-1the cluster has no quorum and",
+                        "Tolerated failures", "Acceptance tests",
+                        "virsh destroy guest1", "node1 is fenced by node2 with fence-node1", "Handed over",
+                        "must resolve node1 (10.0.0.11)", "All nodes can be fenced throughout", "allow backup-1 and backup-2 on")
+                .doesNotContain("Required fixes, in order", "Impact of unfixed errors");
+    }
+
+    @Test
+    void theVerdictLeadsWithServicesAndAHarmlessFailureNamesTheLostRedundancy() {
+        assertThat(text(report(template("three-node-remotes-guests")))).containsSubsequence("single failures leave services down",
+                "Worst failure: if site hall-1 fails", "Slowest automatic failover: if ", "down for about ", "180 s is met",
+                "The design has no errors", "Rack rack-a or host remote1backup-1 stays stopped", "Tolerated failures",
+                "on one power supply and have lost fencing level 2");
     }
 
     @Test
     void aRecoveryThatTakesLongerThanAskedForIsToBeDecided() {
-        assertThat(text(report(template("stretched-two-site")))).contains("once 1 risk is decided", "180 s are asked for");
+        assertThat(text(report(template("stretched-two-site")))).contains("once 1 risk is decided", "Failover within 180 s is not met");
     }
 
     @Test
@@ -89,11 +112,11 @@ class ReportTextTest {
         Path folder = Path.of("samples", "review-me");
         Design design = Importer.read(List.of(named(folder.resolve("cib.xml")), named(folder.resolve("corosync.conf"))), false).design();
         assertThat(text(report(design)))
-                .contains("Not ready: 10 corrections first", "10 corrections settle all 13 findings",
-                        "Hence also: No enabled fence device covers",
-                        "apache cannot run on any node", "shop4 cannot be fenced", "192.0.2.31 twice", "postgresocf:heartbeat:pgsql",
+                .contains("Not ready: 10 fixes required", "10 fixes resolve all 13 findings",
+                        "Related: " + message(design, "FEN-03"),
+                        "apache cannot run on any node", "shop4 cannot be fenced", "192.0.2.31 duplicate", "postgresocf:heartbeat:pgsql",
                         "This review does not accept the design")
-                .doesNotContain("No address occurs twice", "Acceptance tests come with it", "Decide before signing");
+                .doesNotContain("The same address appears", "Expected result", "Risks to decide");
     }
 
     @Test
@@ -103,11 +126,12 @@ class ReportTextTest {
         Design mended = Designs.cluster().nodes(3).links(2).fenceEach().resource("web").design();
 
         assertThat(text(ReportText.html(review(mended).since(found, new Checker(Rules.standard())))))
-                .contains("As found, the cluster does not start apache", "the VM can run on two nodes",
-                        "In general: Colocation with the VM", "or runs nowhere",
-                        "With its faults (")
+                .contains("As found, the cluster does not start apache", harm(found, "REM-01"), harm(found, "REM-19"),
+                        "Because of its findings (")
                 .doesNotContain("REM-19: apache-with-vm");
-        assertThat(text(report(found))).contains("In doubt: the predictions may not take");
+        Finding unexplained = new Finding("REM-19", Severity.ERROR, "m", List.of(), List.of(), List.of());
+        assertThat(Wording.harm(unexplained, Rules.standard())).matches("In general: .+");
+        assertThat(text(report(found))).contains("The predictions may be wrong");
     }
 
     private static NamedText named(Path file) throws IOException {
@@ -143,7 +167,7 @@ class ReportTextTest {
         Design after = Edit.remove("", List.of(ElementId.of("fence-node1"))).apply(before);
         Checker checker = new Checker(Rules.standard());
         assertThat(text(ReportText.html(review(after).since(before, checker)))).contains("Changed since revision 1", "fence-node1");
-        assertThat(text(ReportText.html(review(before).since(before, checker)))).contains("Nothing in meaning.");
+        assertThat(text(ReportText.html(review(before).since(before, checker)))).contains("The configuration is unchanged.");
         assertThat(text(report(before))).doesNotContain("Changed since");
     }
 
@@ -153,7 +177,7 @@ class ReportTextTest {
             String text = new PDFTextStripper().getText(pdf);
             assertThat(pdf.getNumberOfPages()).isBetween(5, 10);
             assertThat(text).contains("Page 2 of " + pdf.getNumberOfPages(), "once 6 risks are decided");
-            assertThat(text.split("What must happen", -1)).as("tests stand on several pages").hasSizeGreaterThan(3);
+            assertThat(text.split("Expected result", -1)).as("tests stand on several pages").hasSizeGreaterThan(3);
             assertThat(pdf.getPages()).as("the drawing has a page across")
                     .anyMatch(page -> page.getMediaBox().getWidth() > page.getMediaBox().getHeight());
         }
@@ -162,7 +186,7 @@ class ReportTextTest {
     @Test
     void aPdfTellsWhichLettersItLacks() {
         Design design = Design.EMPTY.withInfo(new Info("数据-Ω", "", "", "", Optional.empty(), Optional.empty()));
-        assertThat(ReportText.missing(design, Path.of("x.PDF"))).hasValueSatisfying(text -> assertThat(text).contains("数据;"));
+        assertThat(ReportText.missing(design, Path.of("x.PDF"))).hasValueSatisfying(text -> assertThat(text).contains(": 数据."));
         assertThat(ReportText.missing(design, Path.of("x.html"))).isEmpty();
     }
 
@@ -173,7 +197,7 @@ class ReportTextTest {
     @Test
     void withoutACibNothingIsReady() throws IOException, UnusableFileException {
         assertThat(text(report(imported(Files.readString(Path.of("src/test/resources/cases/n3.conf"))))))
-                .contains("Not ready: too little is known").doesNotContain("Ready for", "What it survives", "Design accepted");
+                .contains("Not ready: cluster data is missing").doesNotContain("Ready for", "Tolerated failures", "Design accepted");
     }
 
     @Test
@@ -181,8 +205,8 @@ class ReportTextTest {
         Design design = Designs.cluster().nodes(3).fence("f", "fence_ipmilan", "node1").resource("web").property("stonith-enabled", "false")
                 .property("maintenance-mode", "true").property("no-quorum-policy", "ignore").design();
 
-        assertThat(text(report(design)).split("Last, since the cluster then acts", -1)).hasSize(2)
-                .satisfies(parts -> assertThat(parts[1].split("What it does today", -1)[0]).contains("FEN-01", "maintenance")
+        assertThat(text(report(design)).split("Fix last: ", -1)).hasSize(2)
+                .satisfies(parts -> assertThat(parts[1].split("Impact of unfixed errors", -1)[0]).contains("FEN-01", "maintenance")
                         .doesNotContain("QUO-22"));
     }
 
@@ -194,14 +218,14 @@ class ReportTextTest {
                 Designs.cluster().nodes(3).resource("web").param("web", "password", "hunter3").property("batch-limit", "47").design();
 
         assertThat(text(ReportText.html(review(after).since(before, new Checker(Rules.standard())))))
-                .contains("The changes, value by value", "batch-limit3147").doesNotContain("hunter");
+                .contains("Changed settings", "batch-limit3147").doesNotContain("hunter");
     }
 
     @Test
     void anImportedDesignSaysWhereItBeganAndNoNoteIsLost() throws IOException, UnusableFileException {
         Review review = review(Importer.read(Source.read("src/test/resources/forms/archives/crm_report.tar.bz2").files(), false).design());
 
-        assertThat(text(ReportText.html(review))).contains("CIB epoch 26", "once they are applied", "Worth knowing")
+        assertThat(text(ReportText.html(review))).contains("CIB epoch 26", "only after you apply them", "Info findings")
                 .contains(review.result().findings().stream().map(Finding::rule).toList());
     }
 
@@ -210,7 +234,8 @@ class ReportTextTest {
         Review review = review(template("scale-out-16-64-64"));
 
         assertThat(text(ReportText.html(review))).contains("fence-node01 to fence-node04", "Reviewed by ___",
-                "for 516 s; 300 s are asked for", "With concurrent-fencing=true it takes 186 s", "concurrent-fencing is not known");
+                "Failover within 300 s is not met: failover takes about 515 s",
+                "With concurrent-fencing=true, failover takes about 185 s", "Assumed concurrent-fencing=false");
         try (PDDocument pdf = Loader.loadPDF(ReportText.pdf(review))) {
             assertThat(pdf.getNumberOfPages()).isLessThanOrEqualTo(10);
         }
@@ -225,7 +250,7 @@ class ReportTextTest {
         assertThat(text(
                 ReportText.html(review(design).since(found, found, List.of("case.tgz"), new Checker(Rules.standard())))))
                 .contains("once the changes are applied", "As found in case.tgz, the cluster has 1 error",
-                        "network cards of node2 and node3 are not known", "192.0.2.11198.51.100.11");
+                        "network interfaces of node2 and node3 are unknown", "192.0.2.11198.51.100.11");
     }
 
     @Test
@@ -235,9 +260,9 @@ class ReportTextTest {
         Design told = alone.withTopology(alone.topology().withElements(alone.topology().elements().with(host.withPorts(List.of()))));
         assertThat(text(
                 ReportText.html(review(told).since(told, alone, List.of("case.tgz"), new Checker(Rules.standard())))))
-                .contains("once the machines are put right", "0 errors and 4 warnings. The design takes for granted",
-                        "corosync uses 198.51.100.11 on node1",
-                        "holds while the quorum device answers. In doubt");
+                .contains("once the hosts are reconfigured", "0 errors and 4 warnings. The design assumes",
+                        message(alone, "NET-16"),
+                        "assume that the quorum device is reachable. The predictions may be wrong");
     }
 
     private static Design sosreport() throws IOException, UnusableFileException {
@@ -251,20 +276,20 @@ class ReportTextTest {
         Design accepted = design.withSettings(Settings.DEFAULT.withWaivers(List.of(new Settings.Waiver("FEN-38", Optional.empty(), "so"))));
         assertThat(text(ReportText
                 .html(review(accepted).since(accepted, design, List.of("case.tgz"), new Checker(Rules.standard())))))
-                .contains("the cluster has 0 errors and 4 warnings. The design changes nothing of it. 3 warnings are left")
+                .contains("the cluster has 0 errors and 4 warnings. The design does not change the cluster.", "The design has 3 warnings")
                 .doesNotContain("changes are applied", "Apply the changes");
     }
 
     @Test
     void whatAnArchiveLeavesOpenIsNotTakenForGood() throws IOException, UnusableFileException {
-        assertThat(text(report(sosreport()))).contains("That node1 to node3 can be fenced is taken for granted",
-                "The power of node1, if its management controller dies with it",
-                "The power of one of node2 and node3, if its management controller dies with it", "A host that fails here is",
-                "one cluster node may fail while the quorum device answers, and none without it", "The cluster has no services",
-                "only if: node1 is a virtual machine", "Not drawn: corosync's link 1",
+        assertThat(text(report(sosreport()))).contains("Fencing of node1 to node3 is assumed to work",
+                "Power of node1, if its BMC also loses power",
+                "Power of one of node2 and node3, if its BMC also loses power", "Here a host failure is a crash of one node's VM",
+                "one cluster node may fail while the quorum device is reachable, and none without it", "The cluster has no services",
+                "only if: node1 is a virtual machine", "Not shown: Corosync link 1",
                 "The platform of node1 is x86_64, rhel 9.4, Pacemaker 2.1.7",
                 "for the fence devices: /etc/cluster/ipmi-pw and /root/.ssh/id_rsa", "Certificates");
-        assertThat(text(report(template("three-node-remotes-guests")))).doesNotContain("taken for granted until", "keeps its power");
+        assertThat(text(report(template("three-node-remotes-guests")))).doesNotContain("is assumed to work", "keeps its power");
     }
 
     @Test
@@ -284,13 +309,13 @@ class ReportTextTest {
     @Test
     void aTieBreakerSaysWhichHalfGoesOn() {
         assertThat(text(report(Designs.cluster().nodes(4).fenceEach().quorum("auto_tie_breaker", "1").design())))
-                .contains("enough for the side that has node1", "node1 and 1 more").doesNotContain("any 2 cluster nodes");
+                .contains("the partition that contains node1 keeps quorum", "node1 and 1 more").doesNotContain("any 2 cluster nodes");
     }
 
     @Test
     void withoutCorosyncConfNothingIsSimplyReady() throws IOException, UnusableFileException {
         assertThat(text(report(imported(Files.readString(Path.of("src/test/resources/cases/sbd-disk.xml"))))))
-                .contains("once corosync.conf is reviewed", "if corosync.conf is as usual");
+                .contains("once corosync.conf is reviewed", "assuming default settings in corosync.conf");
     }
 
     @Test
@@ -301,17 +326,20 @@ class ReportTextTest {
                 found.topology()
                         .withElements(found.topology().elements().with(node.withAddresses(List.of("192.0.2.12", "198.51.100.99")))));
         assertThat(text(ReportText.html(review(moved).since(found, new Checker(Rules.standard())))))
-                .contains("see that node2 answers at 198.51.100.99", "That stop ends with starting the cluster",
-                        "the whole cluster has to be stopped",
+                .contains("check that node2 is reachable at 198.51.100.99", "Start the cluster again",
+                        "you must stop the whole cluster",
                         "--allow-unsafe")
-                .doesNotContain("answers at 192.0.2.12");
+                .doesNotContain("reachable at 192.0.2.12");
     }
 
     @Test
     void anAddressThatTheNodeItselfDoesNotListIsToBeCorrected() throws IOException, UnusableFileException {
         assertThat(review(sosreport()).corrections()).map(cause -> cause.finding()).filteredOn(finding -> finding.rule().equals("NET-16"))
-                .singleElement().satisfies(finding -> assertThat(finding.because().getFirst())
-                        .contains("the node's own list (ip address), have only 192.0.2.11"));
+                .singleElement().satisfies(finding -> {
+                    assertThat(finding.caseId()).contains("no-port");
+                    assertThat(finding.target().value()).contains("198.51.100.11");
+                    assertThat(finding.because().getFirst()).contains("192.0.2.11");
+                });
     }
 
     private static final String PAIR = """
@@ -324,10 +352,11 @@ class ReportTextTest {
 
     @Test
     void ofARunningPairNobodyKnowsWhichNodeRunsTheService() throws UnusableFileException {
-        assertThat(text(report(imported(PAIR.formatted("b"))))).contains("Any one of 2 hostsat worst: one node is fenced; what ran there",
-                "until it is repaired, one of a and b cannot be fenced", "A delay decides: b is fenced",
-                "begin with the node that runs least",
-                "holds the passwords of ilo-a and ilo-b").doesNotContain("hunter2");
+        assertThat(text(report(imported(PAIR.formatted("b")))))
+                .containsPattern("Any one of 2 hostsat worst \\([ab]\\): web is down for about \\d+ s").contains(
+                        "Until the repair, one of a and b cannot be fenced", "Because of the fencing delay, b is fenced",
+                        "start with the node that runs the fewest",
+                        "contains the passwords of ilo-a and ilo-b").doesNotContain("hunter2");
     }
 
     @Test
@@ -348,12 +377,12 @@ class ReportTextTest {
                 property no-quorum-policy=%s
                 """;
         assertThat(text(ReportText.html(review(imported(cluster.formatted("stop"))).since(imported(cluster.formatted("ignore")),
-                new Checker(Rules.standard()))))).contains("When two things fail at once", "If host a + host b", "Error QUO-22");
+                new Checker(Rules.standard()))))).contains("Some double failures have a new impact", "If host a + host b", "Error QUO-22");
     }
 
     @Test
     void theAuthorsNotesFollowTheVerdict() {
-        assertThat(text(report(template("two-node-qdevice")))).contains("Notes Either node can fail");
+        assertThat(text(report(template("two-node-qdevice")))).contains("Notes The cluster survives");
     }
 
     @Test
@@ -366,7 +395,7 @@ class ReportTextTest {
     @Test
     void newTargetsOfAFenceDeviceAreCheckedByHand() throws UnusableFileException {
         assertThat(text(ReportText.html(review(imported(PAIR.formatted("b"))).since(imported(PAIR.formatted("c")),
-                new Checker(Rules.standard()))))).contains("changed targets of ilo-b", "apply any changes first");
+                new Checker(Rules.standard()))))).contains("changed targets of ilo-b", "Apply pending changes first");
     }
 
     @Test
@@ -377,8 +406,8 @@ class ReportTextTest {
         Review changed = fresh.since(imported(sticky + "location cli-prefer-web web inf: " + other + "\n"), new Checker(Rules.standard()));
 
         assertThat(changed.whatIf().running().placement()).as("as in window and command").isEqualTo(fresh.whatIf().running().placement());
-        assertThat(text(ReportText.html(changed))).contains("the cluster has web on " + other + ". From there the order is")
-                .containsSubsequence("Look where the services run", "1" + other + "–");
+        assertThat(text(ReportText.html(changed))).contains("the cluster runs web on " + other + ". For that placement, the order is")
+                .containsSubsequence("Check the cluster status before you start", "1" + other + "–");
     }
 
     @Test
@@ -386,7 +415,9 @@ class ReportTextTest {
         Design cluster = imported("node 1: a\nnode 2: b\nnode 3: c\nprimitive poison stonith:external/sbd\n");
         Design told = DesignText.parse("told.yaml", DesignText.print(cluster, Comments.NONE)
                 .replace("\ncluster:\n", "\ncluster:\n  sbd: {header: {msgwait: 120}}\n")).design();
-        assertThat(text(report(told))).contains("Unless SBD_DELAY_START is set,").doesNotContain("SBD_DELAY_START is no");
+        Design withoutDelay = DesignText.parse("told.yaml", DesignText.print(cluster, Comments.NONE)
+                .replace("\ncluster:\n", "\ncluster:\n  sbd: {header: {msgwait: 120}, options: {SBD_DELAY_START: \"no\"}}\n")).design();
+        assertThat(text(report(told))).contains(message(told, "FEN-60")).doesNotContain(message(withoutDelay, "FEN-60"));
     }
 
     @Test
@@ -398,9 +429,9 @@ class ReportTextTest {
         Optional<Observed> status = Status.of(Importer.status(List.of(new NamedText("cib.xml", cib))));
         assertThat(text(ReportText.html(Review.of(changed, "", status, new Checker(Rules.standard())).since(found, found,
                 List.of("cib.xml"), new Checker(Rules.standard())))))
-                .contains("where the status in the CIB has them, Pacemaker will move db; stop web.");
+                .contains("placed as in the CIB status, Pacemaker will move db; stop web.");
         assertThat(text(ReportText.html(Review.of(found, "", status, new Checker(Rules.standard())))))
-                .contains("Going by its files, the cluster has db on n1");
+                .contains("According to its files, the cluster runs db on n1");
     }
 
     @Test
@@ -411,7 +442,7 @@ class ReportTextTest {
                 node 3: c
                 primitive f stonith:fence_vmware_rest params ip=192.0.2.1 username=u password_script=/p pcmk_host_list="a b c"
                 primitive web ocf:pacemaker:Dummy
-                """)))).containsSubsequence("nothing says that they run on different hypervisors", "is one node's virtual machine");
+                """)))).containsSubsequence("the design does not specify their hypervisors", "a crash of one node's VM");
         assertThat(text(report(imported(PAIR.formatted("b"))))).doesNotContain("different hypervisors");
     }
 
@@ -423,7 +454,7 @@ class ReportTextTest {
                 node 3: c
                 primitive poison stonith:external/sbd
                 primitive web ocf:pacemaker:Dummy
-                """)))).containsPattern("at rest again within \\d+ s. That rests on guesses [^.]*msgwait: 10s");
+                """)))).containsPattern("is down for about \\d+ s.*The predictions use assumed values [^.]*msgwait: 10s");
     }
 
     private static final String PINGED = PAIR.formatted("b") + """
@@ -435,16 +466,16 @@ class ReportTextTest {
     @Test
     void theOnlyPingedAddressIsARiskAndOneOfTwoIsNot() throws UnusableFileException {
         assertThat(text(report(imported(PINGED.formatted("192.0.2.254")))))
-                .contains("The address 192.0.2.254, which the resource gw asksweb: every node", "and 1 pinged address.");
+                .contains("Ping target 192.0.2.254 of gwno node passes", "Pacemaker stops web", "and 1 ping target.");
         assertThat(text(report(imported(PINGED.formatted("192.0.2.253 192.0.2.254")))))
-                .contains("The cluster pings 192.0.2.253 and 192.0.2.254. No service").doesNotContain("counts as cut off");
+                .contains("The cluster pings 192.0.2.253 and 192.0.2.254. No service").doesNotContain("no node passes");
     }
 
     @Test
     void heuristicsAreNamedWithWhomTheyAsk() throws IOException, UnusableFileException {
         assertThat(text(report(sosreport()))).contains("the heuristic exec_ping (a ping of 192.0.2.1)",
-                "fence-delay switches nothing off: it lets its way go on only if its ping of 192.0.2.1 succeeds",
-                "9 parts of the design and each node's cluster links");
+                "fence-delay does not power off a node. Its fencing level continues only if its ping of 192.0.2.1 succeeds",
+                "9 components of the design and each node's Corosync links");
     }
 
     private static Design withDevice(Design design, UnaryOperator<QuorumDevice> change) {
@@ -464,7 +495,7 @@ class ReportTextTest {
         Design found = sosreport();
         Design changed = withDevice(found, device -> device.withOptions(Map.of("votes", "1", "sync_timeout", "25000")));
         assertThat(text(ReportText.html(review(changed).since(found, new Checker(Rules.standard())))))
-                .contains("It restarts corosync-qdevice on all nodes");
+                .contains("pcs restarts corosync-qdevice on all nodes");
     }
 
     @Test
@@ -480,8 +511,11 @@ class ReportTextTest {
                 new NamedText("corosync.conf", corosync.replaceAll(".*two_node.*", ""))), false).design();
         Design after = Importer.read(List.of(new NamedText("crm.txt", cluster.formatted("pcmk_delay_max=15")),
                 new NamedText("corosync.conf", corosync)), false).design();
+        Design undelayed =
+                Importer.read(List.of(new NamedText("crm.txt", cluster.formatted("")), new NamedText("corosync.conf", corosync)), false)
+                        .design();
         assertThat(text(ReportText.html(review(after).since(before, new Checker(Rules.standard())))))
-                .contains("resource fWithout this: node1 and node2 may fence each other");
+                .contains("resource fWithout this change: " + message(undelayed, "FEN-28").replaceFirst("\\.$", ""));
     }
 
     @Test
@@ -502,18 +536,18 @@ class ReportTextTest {
                 order first Mandatory: db web
                 colocation apart -500: web db
                 primitive vip ocf:heartbeat:IPaddr2 params ip=192.0.2.80
-                """)))).contains("vip192.0.2.80", "By constraints: start db, then start web; web apart from db if possible.");
+                """)))).contains("vip192.0.2.80", "constraints: start db, then start web; web not with db if possible.");
     }
 
     @Test
     void theUpdateSaysWhereThingsGo() {
-        assertThat(text(report(template("two-node-qdevice")))).containsPattern("Update the nodes one by one.* to \\w+; interrupted");
+        assertThat(text(report(template("two-node-qdevice")))).containsPattern("Rolling upgrade.* to \\w+; interrupted");
     }
 
     @Test
     void theLegendHasOnlyWhatIsDrawn() throws UnusableFileException {
         assertThat(report(imported(PAIR.formatted("b"))))
-                .contains(">fence device<", ">as designed and freshly started; the running cluster may differ<", ">management controller<")
+                .contains(">fence device<", ">as designed, after a fresh start; the running cluster may differ<", ">BMC (IPMI)<")
                 .doesNotContain(">remote node<", ">power feed<");
     }
 
@@ -528,7 +562,8 @@ class ReportTextTest {
         String suse = PAIR.formatted("b").replace("ocf:pacemaker:Dummy", "systemd:nfs-server")
                 + "property dc-version=2.1.5+20221208.a3f44794f-150500.6.5.8-2.1.5+20221208.a3f44794f\n";
         assertThat(text(ReportText.html(review(imported(suse + "property batch-limit=9\n")).since(imported(suse),
-                new Checker(Rules.standard()))))).contains("systemctl stop nfs-server", "It needs pcs on the node", "by Pacemaker 2.1.5.");
+                new Checker(Rules.standard())))))
+                .contains("systemctl stop nfs-server", "The script needs pcs on the node", "by Pacemaker 2.1.5.");
     }
 
     @Test
@@ -540,14 +575,14 @@ class ReportTextTest {
         assertThat(Comparison.of(before, after, new Checker(Rules.standard())).script(Optional.empty()).leftOut().toString())
                 .contains("sbd device setup device=/dev/disk/by-id/b", "setup device=/dev/disk/by-id/c")
                 .doesNotContain("setup device=/dev/disk/by-id/a");
-        assertThat(text(report(template("two-node-qdevice")))).contains("later way to fence (fence-pdu-a1");
+        assertThat(text(report(template("two-node-qdevice")))).contains("fallback fence device (fence-pdu-a1");
     }
 
     @Test
     void theRaceOfTwoNodesIsTestedWhoeverWins() throws UnusableFileException {
         for (String node : List.of("a", "b")) {
             assertThat(text(report(imported(PAIR.formatted("b") + "location there web 10: " + node + "\n"))))
-                    .contains("A cluster node dies", "A cluster node is cut off from the others");
+                    .contains("A cluster node fails", "A cluster node is isolated from the others");
         }
     }
 
@@ -559,8 +594,8 @@ class ReportTextTest {
                 primitive f stonith:fence_virsh params ip=192.0.2.1 username=u identity_file=/root/key pcmk_host_list="a b"
                 primitive fs Filesystem params device="nas:/www" directory=/www fstype=nfs op monitor interval=20s
                 primitive old ocf:pacemaker:Dummy meta target-role=Stopped
-                """)))).contains("until it is repaired, a and b cannot be fenced", "The storage behind nas:/www is not in the design",
-                "The cluster would not start old", "chance; it may be neither");
+                """)))).contains("Until the repair, a and b cannot be fenced", "The storage behind nas:/www is not in the design",
+                "The cluster does not start old", "both nodes may be fenced");
     }
 
     @Test
@@ -577,32 +612,34 @@ class ReportTextTest {
         Design mended = Importer.read(List.of(new NamedText("crm", cluster.formatted("node1 node2", "true")), corosync), false).design();
 
         assertThat(text(report(Importer.read(List.of(new NamedText("crm", cluster.formatted("node1 node2", "false")), corosync), false)
-                .design()))).contains("neither stops nor moves batch").doesNotContain("No resource-stickiness");
-        assertThat(text(report(found))).contains("It may run all the same").doesNotContain("cannot run on any node");
+                .design()))).contains("unmanaged resources manually: batch").doesNotContain("No resource-stickiness");
+        assertThat(text(report(found))).contains("They may be running anyway").doesNotContain("cannot run on any node");
         assertThat(text(ReportText.html(review(mended).since(found, new Checker(Rules.standard())))))
-                .contains("the cluster leaves batch alone", "corosync has a single link");
+                .contains("the cluster does not manage batch", "Corosync has a single link");
     }
 
     @Test
     void aServiceThatNothingHoldsIsNamed() throws UnusableFileException {
         assertThat(text(report(imported(PAIR.formatted("b"))))).contains("No resource-stickiness is set for web.",
-                "The loss of a cluster link is in no table", "cannot be tried: the design has no networks");
+                "Corosync link failures were not simulated", "because the design has no networks");
     }
 
     @Test
     void aNodeThatIsIdleTodayMayRunServicesTomorrow() {
-        assertThat(text(report(template("two-node-qdevice")))).contains("Host node1one node is fenced; if services run there by then");
+        assertThat(text(report(template("two-node-qdevice"))))
+                .contains("Host node1no service is interrupted1 node is fenced. Services that have moved there");
     }
 
     @Test
     void theRoomThatIsLeftFollowsTheFailuresThatItSpeaksOf() {
-        assertThat(text(report(template("three-node-remotes-guests")))).containsSubsequence("Whichever of them fails", "is in no table");
+        assertThat(text(report(template("three-node-remotes-guests")))).containsSubsequence("Tolerated failures",
+                "Capacity: after any tolerated failure");
     }
 
     @Test
     void theLossOfALinkIsAmongTheFailures() throws IOException, UnusableFileException {
-        assertThat(text(report(sosreport()))).contains("One cluster link of one node, while its others worknothing stops",
-                "The loss of a whole network is in no table; quorate sweep --all tries");
+        assertThat(text(report(sosreport()))).contains("One Corosync link of one nodeno service is interrupted",
+                "The failure of a whole network was not simulated. To simulate it");
     }
 
     @Test
@@ -611,6 +648,6 @@ class ReportTextTest {
         String pair = PAIR.formatted("node2").replace(": a", ": node1").replace(": b", ": node2").replace("list=a", "list=node1");
         assertThat(text(report(Importer.read(List.of(new NamedText("crm.txt", pair),
                 new NamedText("corosync.conf", corosync.replaceAll(".*ring1_addr.*", ""))), false).design())))
-                .contains("The cluster link of one nodeone node is fenced");
+                .containsPattern("The Corosync link of one node[^.]*1 node is fenced");
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.LocalDate;
 import java.util.List;
@@ -44,8 +45,8 @@ class CheckerTest {
     void whatIsOffIsMuted() {
         CheckResult result = checker.check(with(new Settings(List.of(), Map.of("QUO-04", "off"))).design());
         assertThat(result.findings()).extracting(Finding::rule).doesNotContain("QUO-04");
-        assertThat(result.muted()).extracting(each -> each.finding().rule(), CheckResult.Muted::reason)
-                .containsExactly(org.assertj.core.groups.Tuple.tuple("QUO-04", "The rule is switched off for this design."));
+        assertThat(result.muted()).extracting(each -> each.finding().rule(), CheckResult.Muted::waiver)
+                .containsExactly(tuple("QUO-04", Optional.empty()));
     }
 
     @Test
@@ -54,7 +55,7 @@ class CheckerTest {
         Settings settings = new Settings(List.of(new Settings.Waiver("NOD-01", Optional.of(Designs.id("b")), "moves next week")), Map.of());
         CheckResult result = checker.check(twice.settings(settings).design());
         assertThat(result.findings()).filteredOn(finding -> finding.rule().equals("NOD-01"))
-                .extracting(Finding::message).containsExactly("2 cluster nodes have the name a.");
+                .extracting(Finding::subjects).containsExactly(List.of(Designs.id("a"), Designs.id("A")));
         assertThat(result.muted()).extracting(CheckResult.Muted::reason).containsExactly("moves next week");
     }
 
@@ -62,9 +63,9 @@ class CheckerTest {
     void aWaiverForOneOfSeveralHidesThatOneAlone() {
         Settings settings = new Settings(List.of(new Settings.Waiver("RES-24", Optional.of(Designs.id("B")), "It cannot be asked.")), Map.of());
         CheckResult result = checker.check(Designs.cluster().nodes(2).resource("A").resource("B").resource("C").settings(settings).design());
-        assertThat(result.findings()).filteredOn(finding -> finding.rule().equals("RES-24")).extracting(Finding::message)
-                .containsExactly("A and C are never monitored.");
-        assertThat(result.muted()).extracting(muted -> muted.finding().message()).containsExactly("B is never monitored.");
+        assertThat(result.findings()).filteredOn(finding -> finding.rule().equals("RES-24")).extracting(Finding::subjects)
+                .containsExactly(List.of(Designs.id("A"), Designs.id("C")));
+        assertThat(result.muted()).extracting(muted -> muted.finding().subjects()).containsExactly(List.of(Designs.id("B")));
     }
 
     @Test
@@ -76,7 +77,7 @@ class CheckerTest {
         assertThat(on(LocalDate.of(2030, 2, 28)).check(design).muted()).extracting(CheckResult.Muted::waiver).containsExactly(Optional.of(waiver));
         assertThat(on(LocalDate.of(2030, 3, 1)).check(design).findings()).filteredOn(finding -> finding.rule().equals("QUO-04"))
                 .singleElement().satisfies(finding -> assertThat(finding.because())
-                        .contains("Its waiver ended on 2030-03-01 (accepted by A. Miller): A third node comes."));
+                        .anyMatch(fact -> fact.contains("2030-03-01") && fact.contains(waiver.by()) && fact.contains(waiver.reason())));
     }
 
     @Test
@@ -85,7 +86,9 @@ class CheckerTest {
         CheckResult result = strict.check(with(new Settings(List.of(), Map.of("QUO-04", "info"))).design());
 
         assertThat(result.findings()).filteredOn(finding -> finding.rule().equals("QUO-04")).extracting(Finding::severity).containsExactly(Severity.INFO);
-        assertThat(result.muted()).extracting(CheckResult.Muted::reason).containsOnly("The rule is switched off by the profile.");
+        assertThat(result.muted()).extracting(muted -> muted.finding().rule()).containsOnly("FEN-02");
+        String byDesign = checker.check(with(new Settings(List.of(), Map.of("FEN-02", "off"))).design()).muted().getFirst().reason();
+        assertThat(result.muted().getFirst().reason()).as("the reason names the profile").isNotEqualTo(byDesign);
     }
 
     private static Checker on(LocalDate day) {

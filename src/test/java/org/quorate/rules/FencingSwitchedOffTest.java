@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.model.Design;
 
 /// Where nobody is fenced, no finding says that somebody is.
+@Tag("wording")
 class FencingSwitchedOffTest {
 
     private static final Checker CHECKER = new Checker(Rules.standard());

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.cli.Answer;
 import org.quorate.designfile.DesignText;
@@ -118,9 +119,10 @@ class MergedFindingsTest {
     }
 
     @Test
+    @Tag("wording")
     void aLostBundleReplicaIsOneLine() {
         assertThat(Answer.to("simulate", "src/test/resources/cib-examples/04-bundles.xml", "--fail", "node1").out().lines()
-                .filter(line -> line.startsWith("  lost"))).singleElement().asString().contains("b-http", "httpd:2");
+                .filter(line -> line.contains("indefinite"))).singleElement().asString().contains("b-http", "httpd:2");
     }
 
     @Test

@@ -41,15 +41,15 @@ final class RemedyLaw {
     private static final String HOW = "DOM-02|DOM-10|FEN-2[3-8]|FEN-51";
 
     /// what a fault keeps from being seen: by its rule, the rules that judge once it is gone
-    private static final Map<String, String> HIDDEN = Map.ofEntries(Map.entry("DOM-05", "DOM-06"),
+    private static final Map<String, String> HIDDEN = Map.ofEntries(
             Map.entry("FEN-01", "FEN-.*|DOM-02|QUO-24"), Map.entry("FEN-03", HOW), Map.entry("FEN-04", HOW), Map.entry("FEN-09", HOW),
             Map.entry("FEN-17", HOW), Map.entry("FEN-19", "REM-22|RES-28"), Map.entry("FEN-22", HOW),
             Map.entry("NET-15", "NET-0[78]"), Map.entry("REM-07", "RES-28"), Map.entry("RES-05", "REM-22"), Map.entry("RES-22", "RES-24"),
             Map.entry("RES-29", "RES-24"), Map.entry("RES-40", "RES-30"));
 
-    /// faults that make failures look harmless: nobody is fenced, a remote node is none, a machine runs several times, or what ties a
-    /// service to a node is not in force
-    private static final Set<String> HARMLESS = Set.of("FEN-01", "REM-01", "REM-07", "REM-08", "REM-09", "RES-05");
+    /// faults that make failures look harmless: storage has no users, nobody is fenced, a remote node is none, a machine runs several
+    /// times, or what ties a service to a node is not in force
+    private static final Set<String> HARMLESS = Set.of("DOM-12", "FEN-01", "REM-01", "REM-07", "REM-08", "REM-09", "RES-05");
 
     /// How a design stands.
     private static final class Standing {
@@ -135,7 +135,7 @@ final class RemedyLaw {
 
     private static List<String> broken(Finding finding, Standing before, Standing after, Optional<CrmSimulate> tool) {
         List<String> broken = new ArrayList<>();
-        if (after.findings.stream().anyMatch(left -> left.key().equals(finding.key()))) {
+        if (after.findings.stream().anyMatch(left -> left.id().equals(finding.id()))) {
             broken.add("the finding stays");
         }
         String hidden = HIDDEN.getOrDefault(finding.rule(), "");
@@ -169,7 +169,7 @@ final class RemedyLaw {
 
     /// A service that nothing ties to its file system only seems to outlive the loss of that.
     private static boolean losesItsFiles(Finding finding, Standing before, SweepResult.Failure failure) {
-        return finding.rule().equals("RES-38") && Prerequisite.all(before.facts.topology())
+        return finding.rule().equals("RES-38") && Prerequisite.all(before.facts)
                 .anyMatch(need -> finding.subjects().contains(need.user().id()) && failure.lost().contains(need.bringer().name()));
     }
 

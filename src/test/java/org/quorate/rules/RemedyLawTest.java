@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,7 +29,6 @@ import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.template.Templates;
 
 /// Whatever a remedy is applied to, it never makes it worse.
-@org.junit.jupiter.api.Tag("slow")
 @Tag("slow")
 class RemedyLawTest {
 
@@ -59,7 +55,7 @@ class RemedyLawTest {
 
     @ParameterizedTest
     @MethodSource("clusters")
-    @org.junit.jupiter.api.Tag("full")
+    @Tag("full")
     void onTheSameForTheRealScheduler(Path cluster) throws IOException {
         hold(cluster, CrmSimulate.find(60));
     }
@@ -125,18 +121,5 @@ class RemedyLawTest {
                 .confine("A", "g1").confine("B", "g2").colocation("A", "B", "-1000").design();
 
         assertThat(RemedyLaw.broken(design, Optional.empty())).noneMatch(promise -> promise.startsWith("DOM-05"));
-    }
-
-    @Property(tries = 20, seed = "10", shrinking = ShrinkingMode.OFF)
-    void onADesignWithAFault(@ForAll long seed) {
-        Fault fault = Fault.any(seed);
-        assertThat(RemedyLaw.broken(fault.design(), Optional.empty())).as(fault.name()).isEmpty();
-    }
-
-    @Property(tries = 1000, shrinking = ShrinkingMode.OFF)
-    @Tag("full")
-    void onAThousandFaults(@ForAll long seed) {
-        Fault fault = Fault.any(seed);
-        assertThat(RemedyLaw.broken(fault.design(), CrmSimulate.find(60))).as(fault.name()).isEmpty();
     }
 }

@@ -19,8 +19,8 @@ class RuleDocsTest {
     private static final String HEAD = """
             # Design rules
 
-            There are %d rules. %d of them judge designs; the exporters keep the others. Each links to its page, which says why, what
-            to do, and when to ignore it. `./quorate explain FEN-24` prints the same page.
+            Quorate has %d rules. %d of them check designs; the exporters enforce the others. Each rule links to a page that explains
+            the impact, the fix, and when to accept the finding. `./quorate explain FEN-24` prints the same page.
             """;
 
     @Test
@@ -37,7 +37,7 @@ class RuleDocsTest {
     private static String index(Rules rules) {
         StringBuilder text = new StringBuilder(HEAD.formatted(rules.ids().size(), rules.checks().size()));
         concerns().forEach((concern, title) -> {
-            text.append("\n## %s\n\n| Rule | Severity | What it asks for |\n| --- | --- | --- |\n".formatted(title));
+            text.append("\n## %s\n\n| Rule | Severity | Summary |\n| --- | --- | --- |\n".formatted(title));
             rules.pages().stream().filter(page -> page.id().startsWith(concern)).sorted(Comparator.comparing(RulePage::id))
                     .map(RuleDocsTest::row).forEach(text::append);
         });
@@ -55,11 +55,11 @@ class RuleDocsTest {
         concerns.put("FEN", "Fencing");
         concerns.put("REM", "Remote and guest nodes");
         concerns.put("NOD", "Cluster nodes");
-        concerns.put("NET", "Corosync's network");
+        concerns.put("NET", "Corosync network");
         concerns.put("RES", "Resources and constraints");
         concerns.put("CAP", "Capacity");
         concerns.put("DOM", "Failure domains");
-        concerns.put("OPS", "Operation");
+        concerns.put("OPS", "Operations");
         concerns.put("EXP", "Exports");
         return concerns;
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.Designs;
+import org.quorate.Stated;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
@@ -47,6 +48,11 @@ public final class RuleVerdict {
         return new RuleVerdict(rule, design);
     }
 
+    /// For a standard rule, by its id.
+    public static RuleVerdict of(String id, Design design) {
+        return new RuleVerdict(Rules.standard().checks().stream().filter(rule -> rule.id().equals(id)).findFirst().orElseThrow(), design);
+    }
+
     /// A rule that judges although no node is known finds only what it finds with them, where it may say more of it.
     private void holdWithoutNodes() {
         Topology topology = design.topology();
@@ -55,9 +61,9 @@ public final class RuleVerdict {
         }
         Design without = RequiredInputsTest.withoutNodes(design);
         if (rule.inputs().lacking(rule.id(),  Facts.of(without.topology())).isEmpty()) {
-            assertThat(problems(without)).as("%s without nodes", rule.id()).extracting(Problem::message)
-                    .allMatch(less -> problems.stream().map(Problem::message)
-                            .anyMatch(more -> more.equals(less) || more.startsWith(less.replaceFirst("\\.$", ", "))));
+            assertThat(problems(without)).as("%s without nodes", rule.id()).allMatch(less -> problems.stream()
+                    .anyMatch(more -> more.subjects().containsAll(less.subjects()) && more.target().equals(less.target())
+                            && more.caseId().equals(less.caseId())));
         }
     }
 
@@ -74,10 +80,8 @@ public final class RuleVerdict {
         return this;
     }
 
-    /// These messages, in this order, and no others.
-    public RuleVerdict finds(String... messages) {
-        assertThat(problems).extracting(Problem::message).containsExactly(messages);
-        return this;
+    public Problem first() {
+        return problems.getFirst();
     }
 
     public void findsNothing() {
@@ -90,9 +94,21 @@ public final class RuleVerdict {
         return this;
     }
 
-    /// What the first problem follows from.
-    public RuleVerdict because(String... facts) {
-        assertThat(problems.getFirst().because()).containsExactly(facts);
+    /// Names and numbers in the facts that the first problem follows from.
+    public RuleVerdict cites(String... values) {
+        Stated.assertIn(String.join("\n", problems.getFirst().because()), values);
+        return this;
+    }
+
+    /// The number of facts that the first problem follows from.
+    public RuleVerdict hasReasons(int count) {
+        assertThat(problems.getFirst().because()).hasSize(count);
+        return this;
+    }
+
+    /// These fixes of all problems, in this order, and no others.
+    public RuleVerdict offers(ExpectedFix... expected) {
+        ExpectedFix.verify(design, problems.stream().flatMap(problem -> problem.fixes().stream()).toList(), expected);
         return this;
     }
 
@@ -118,8 +134,12 @@ public final class RuleVerdict {
         return this;
     }
 
-    /// The rule cannot judge, for this reason.
-    public void lacks(String reason) {
-        assertThat(rule.missing(Facts.of(design.topology()))).contains(reason);
+    /// The rule is skipped for lack of this data.
+    ///
+    /// @param values names that its reason must contain
+    public void lacks(MissingData data, String... values) {
+        Facts facts = Facts.of(design.topology());
+        assertThat(rule.missing(facts)).hasValueSatisfying(reason -> Stated.assertIn(reason, values));
+        assertThat(rule.missingData(facts)).isEqualTo(data);
     }
 }

@@ -55,14 +55,14 @@ class StatusStartTest {
 
     @Test
     void whatTheStatusDoesNotPlaceIsNamed() throws IOException, UnusableFileException {
-        String seen = "the services where the CIB's status has them";
+        String seen = "services placed as in the CIB status";
         assertThat(Status.beginning(seen(UnaryOperator.identity()), Info.EMPTY)).contains(seen);
         assertThat(Status.beginning(seen(cib -> cib.replace("</resources>",
                 "<primitive id='mail' class='ocf' provider='pacemaker' type='Dummy'/></resources>")), Info.EMPTY))
-                .contains(seen + ", but mail by estimate");
+                .contains(seen + " (estimated for mail)");
         assertThat(Status.beginning(seen(cib -> cib.replace("<constraints/>",
                 "<constraints><rsc_location id='no' rsc='web' node='n3' score='-INFINITY'/></constraints>")), Info.EMPTY))
-                .contains(seen + ", but web by estimate");
+                .contains(seen + " (estimated for web)");
     }
 
     @Test
@@ -71,6 +71,6 @@ class StatusStartTest {
                 "<clone id='webs'><meta_attributes id='m'><nvpair id='n' name='clone-max' value='1'/></meta_attributes><primitive id='web'")
                 .replace("</primitive>", "</primitive></clone>"));
 
-        assertThat(Status.beginning(facts, Info.EMPTY)).contains("the services where the CIB's status has them");
+        assertThat(Status.beginning(facts, Info.EMPTY)).contains("services placed as in the CIB status");
     }
 }

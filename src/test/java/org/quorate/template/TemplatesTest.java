@@ -65,8 +65,8 @@ class TemplatesTest {
     @Test
     void whatIsImpossibleIsSaid() {
         Template template = Templates.named("scale-out-16-64-64").orElseThrow();
-        assertThatThrownBy(() -> template.create(Map.of("nodes", 99))).hasMessage("nodes is 99; a number from 4 to 32 is possible");
+        assertThatThrownBy(() -> template.create(Map.of("nodes", 99))).hasMessage("nodes is 99; expected a number from 4 to 32.");
         assertThatThrownBy(() -> template.create(Map.of("nodes", 5))).hasMessageContaining("even number");
-        assertThatThrownBy(() -> template.create(Map.of("hosts", 5))).hasMessage("the template has no parameter 'hosts'; it has nodes, racks, guests");
+        assertThatThrownBy(() -> template.create(Map.of("hosts", 5))).hasMessage("The template has no parameter 'hosts'. Use one of: nodes, racks, guests.");
     }
 }

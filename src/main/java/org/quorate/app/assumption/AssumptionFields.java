@@ -42,10 +42,10 @@ public final class AssumptionFields extends VBox {
         words.getStyleClass().add("assumption-words");
         VBox row = new VBox(words);
         Assumption.named(gap.option()).ifPresent(known -> {
-            Hyperlink tell = new Hyperlink("Tell it");
+            Hyperlink tell = new Hyperlink("Change this assumption…");
             tell.setId("tell-" + known.option());
             tell.setMinWidth(USE_PREF_SIZE);
-            tell.setAccessibleText("Tell " + known.option());
+            tell.setAccessibleText("Set " + known.option());
             tell.setOnAction(_ -> {
                 words.getChildren().remove(tell);
                 TextField field = field(known, row);
@@ -63,7 +63,7 @@ public final class AssumptionFields extends VBox {
         value.setAccessibleText(assumption.option() + ": " + assumption.text());
         HBox.setHgrow(value, Priority.ALWAYS);
         value.setOnAction(_ -> tell(assumption, value.getText(), row));
-        HBox line = new HBox(value, Buttons.of("Tell", () -> tell(assumption, value.getText(), row)));
+        HBox line = new HBox(value, Buttons.of("Set", () -> tell(assumption, value.getText(), row)));
         line.getStyleClass().add("field-line");
         row.getChildren().add(line);
         return value;
@@ -73,7 +73,7 @@ public final class AssumptionFields extends VBox {
         row.getChildren().removeIf(node -> node.getStyleClass().contains("field-error"));
         try {
             if (value.isBlank() && assumption != Assumption.SBD_DEVICE) {
-                throw new IllegalArgumentException("Type what is so.");
+                throw new IllegalArgumentException("Enter a value.");
             }
             commit.accept(assumption.of(value));
         } catch (IllegalArgumentException unfit) {

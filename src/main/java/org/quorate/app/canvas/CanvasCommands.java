@@ -5,20 +5,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
 import org.quorate.app.canvas.gesture.Alignment;
 import org.quorate.app.canvas.gesture.Spots;
 import org.quorate.app.canvas.state.CanvasModel;
-import org.quorate.drawing.Overlay;
+import org.quorate.app.kind.Kind;
+import org.quorate.app.kind.Kinds;
 import org.quorate.app.palette.PaletteLook;
 import org.quorate.compose.Connected;
 import org.quorate.compose.Copying;
 import org.quorate.compose.Gathering;
 import org.quorate.compose.Offer;
+import org.quorate.drawing.Overlay;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -108,8 +110,9 @@ final class CanvasCommands {
     }
 
     private void selectSameKind() {
-        Optional<Class<?>> kind = model.selection().primary().flatMap(model::element).map(Element::getClass);
-        model.selection().set(model.selectable().stream().filter(id -> model.element(id).map(Element::getClass).equals(kind)).toList());
+        Function<Element, Kind> kindOf = element -> Kinds.of(element, model.session().facts());
+        Optional<Kind> kind = model.selection().primary().flatMap(model::element).map(kindOf);
+        model.selection().set(model.selectable().stream().filter(id -> model.element(id).map(kindOf).equals(kind)).toList());
     }
 
     private void commit(Offer offer) {

@@ -12,6 +12,7 @@ import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.control.Popups;
+import org.quorate.app.fencing.FencingCommand;
 import org.quorate.compose.ContextActions;
 import org.quorate.compose.RoleChange;
 import org.quorate.model.ElementId;
@@ -21,6 +22,7 @@ final class CanvasMenu {
 
     private static final List<List<Command>> SECTIONS = List.of(
             List.of(Command.RENAME, Command.CONNECT, Command.FOLD, Command.LOCK, Command.RELEASE_LINE),
+            List.of(Command.MAKE_CLONE, Command.MAKE_PROMOTABLE, Command.MAKE_SINGLE),
             List.of(Command.COLOCATE_SELECTED, Command.ORDER_SELECTED, Command.TAG_SELECTED),
             List.of(Command.CUT, Command.COPY, Command.PASTE, Command.DUPLICATE, Command.DELETE),
             List.of(Command.SELECT_ALL, Command.SELECT_SAME_KIND, Command.SELECT_CONNECTED, Command.FIT, Command.FIT_SELECTION));
@@ -40,6 +42,9 @@ final class CanvasMenu {
     void show(double screenX, double screenY) {
         actions.refresh();
         menu.getItems().setAll(deeds());
+        actions.find(Command.FENCE_ALL).filter(action -> action.enabledProperty().get() && view.model().selection().elements().stream()
+                .anyMatch(element -> FencingCommand.concerns(element, view.model().session().facts())))
+                .ifPresent(action -> menu.getItems().add(item(action)));
         for (List<Command> section : SECTIONS) {
             List<MenuItem> items = section.stream().flatMap(command -> actions.find(command).stream())
                     .filter(action -> action.enabledProperty().get()).map(CanvasMenu::item).toList();
@@ -65,11 +70,11 @@ final class CanvasMenu {
         }
         actions.find(Command.FAIL_SELECTION).filter(action -> action.enabledProperty().get()).ifPresent(action -> {
             MenuItem fail = item(action);
-            fail.setText("Fail it, and see what follows");
+            fail.setText("Simulate failure");
             items.add(fail);
         });
         RoleChange.toRemoteNode(view.model().session().design(), view.model().session().facts(), only.get()).ifPresent(offer -> {
-            MenuItem item = new MenuItem("Make it a remote node instead");
+            MenuItem item = new MenuItem("Convert to remote node");
             item.setId("deed-remote-instead");
             item.setOnAction(_ -> view.model().session().commit(offer.edit()));
             items.add(item);

@@ -34,10 +34,10 @@ import org.quorate.app.canvas.state.Viewport;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
-import org.quorate.app.shell.CanvasSlot;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.theme.Theme;
 import org.quorate.app.theme.Themes;
+import org.quorate.app.view.DesignView;
 import org.quorate.compose.Offer;
 import org.quorate.compose.PaletteItem;
 import org.quorate.drawing.BundledFonts;
@@ -48,6 +48,8 @@ import org.quorate.drawing.Palette;
 import org.quorate.drawing.Scene;
 import org.quorate.drawing.TextMeasure;
 import org.quorate.drawing.TitleBlock;
+import org.quorate.export.svg.HardwarePicture;
+import org.quorate.export.svg.ViewPicture;
 import org.quorate.finding.Finding;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
@@ -56,7 +58,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
 
 /// The canvas: the design's drawing, with signs of interaction above it, brought up to date in the pulse after something changed.
-public final class CanvasView extends Region implements CanvasSlot {
+public final class CanvasView extends Region implements DesignView {
 
     private final CanvasModel model;
     private Consumer<Runnable> duplicating = Runnable::run;
@@ -66,7 +68,7 @@ public final class CanvasView extends Region implements CanvasSlot {
     private final EmptyCanvasHint beginning = new EmptyCanvasHint();
     private final LegendCard legend;
     private final Minimap minimap;
-    private final HoverCard card;
+    private final HoverHint hint;
     private final DrawingPainter drawingPainter;
     private final OverlayPainter overlayPainter;
     private final PointerInput pointer;
@@ -113,7 +115,7 @@ public final class CanvasView extends Region implements CanvasSlot {
         locks = new Locks(model);
         legend = new LegendCard(model);
         minimap = new Minimap(model);
-        card = new HoverCard(model);
+        hint = new HoverHint(model);
         choices = new Choices(this, session);
         rename = new InlineRename(this, model);
         pointer = new PointerInput(this, model, choices, rename::begin);
@@ -121,11 +123,11 @@ public final class CanvasView extends Region implements CanvasSlot {
         setOpaqueInsets(Insets.EMPTY);
         getStylesheets().add(Objects.requireNonNull(CanvasView.class.getResource("canvas.css")).toExternalForm());
         setId("canvas");
-        setAccessibleText("Drawing of the design");
+        setAccessibleText("Diagram of the design");
         setFocusTraversable(true);
         getChildren().add(canvas);
         getChildren().addAll(overlayPainter.nodes());
-        getChildren().addAll(beginning, locks, signs, legend, minimap, card, rename.field(), rename.reason());
+        getChildren().addAll(beginning, locks, signs, legend, minimap, hint, rename.field(), rename.reason());
         new KeyInput(this, model, pointer, new LinkSearch(this, choices)::reopen);
         new PictureSource(model, tasks.background(), tasks.foreground());
         model.listen(() -> {
@@ -173,6 +175,7 @@ public final class CanvasView extends Region implements CanvasSlot {
     }
 
     /// Marks what was found.
+    @Override
     public void showFindings(List<Finding> found) {
         findings = List.copyOf(found);
         if (model.probe().isEmpty()) {
@@ -188,6 +191,7 @@ public final class CanvasView extends Region implements CanvasSlot {
     }
 
     /// Gives pointer and keys to a probe, or takes them back; called again when things stand otherwise.
+    @Override
     public void probe(Optional<Probe> probe) {
         model.probe(probe);
         setCursor(probe.isPresent() ? Cursor.CROSSHAIR : Cursor.DEFAULT);
@@ -196,6 +200,7 @@ public final class CanvasView extends Region implements CanvasSlot {
 
     /// Draws anew what the probe says.
     public void reprobe() {
+        drawn = model.picture();
         drawing = draw(drawn);
         requestLayout();
     }
@@ -231,10 +236,13 @@ public final class CanvasView extends Region implements CanvasSlot {
     }
 
     /// The same with a service, by its agent.
-    public void insert(AgentName agent) {
-        model.catchUp();
-        new Insertion(model, choices, Optional.of(agent)).insert(PaletteItem.SERVICE, AgentDescriptions.bundled().describe(agent).byDefault().is(AgentTrait.ADDRESS));
+    ///
+    /// @param inserted runs when the service is in the design
+    public void insert(AgentName agent, Runnable inserted) {
         requestFocus();
+        model.catchUp();
+        new Insertion(model, choices, Optional.of(agent)).insert(PaletteItem.SERVICE, AgentDescriptions.bundled().describe(agent).byDefault().is(AgentTrait.ADDRESS),
+                inserted);
     }
 
     /// The same, and asks how many.
@@ -254,6 +262,7 @@ public final class CanvasView extends Region implements CanvasSlot {
     /// Takes back the drag that is under way.
     ///
     /// @return whether there was one
+    @Override
     public boolean cancelGesture() {
         boolean busy = pointer.isBusy();
         pointer.cancel();
@@ -295,6 +304,7 @@ public final class CanvasView extends Region implements CanvasSlot {
     /// Brings an element into view and edits its name there.
     ///
     /// @return whether it is drawn
+    @Override
     public boolean rename(ElementId id) {
         model.catchUp();
         reveal(List.of(id));
@@ -316,7 +326,7 @@ public final class CanvasView extends Region implements CanvasSlot {
         rename.place();
         paint();
         minimap.update(drawing, colours, scale(), width, height, foot);
-        card.update(drawing, colours, scale());
+        hint.update(drawing, pointer.at().flatMap(at -> model.hit(at.getX(), at.getY()).stream().findFirst()));
     }
 
     /// The canvas has the pixels that it takes in the window, also where the view is enlarged, so that writing stays sharp.
@@ -337,7 +347,7 @@ public final class CanvasView extends Region implements CanvasSlot {
 
     /// A design that has just been opened is shown whole.
     private void fitFirst() {
-        if (!fitted && !model.isEmpty() && getWidth() > 1) {
+        if (!fitted && !model.isEmpty() && getWidth() > 1 && model.picture().design() == model.session().design()) {
             fitted = true;
             if (model.session().isUntouched()) {
                 model.fit();
@@ -348,8 +358,12 @@ public final class CanvasView extends Region implements CanvasSlot {
     }
 
     /// Shows another design whole as soon as it is there.
+    @Override
     public void fitNext() {
         fitted = false;
+        if (model.isEmpty()) {
+            model.fit();
+        }
         requestLayout();
     }
 
@@ -390,6 +404,21 @@ public final class CanvasView extends Region implements CanvasSlot {
     }
 
     @Override
+    public Command command() {
+        return Command.VIEW_HARDWARE;
+    }
+
+    @Override
+    public String choice() {
+        return Command.OVERLAY_NONE.submenu();
+    }
+
+    @Override
+    public ViewPicture picture() {
+        return new HardwarePicture(model.probe().flatMap(Probe::step));
+    }
+
+    @Override
     public Region node() {
         return this;
     }
@@ -422,6 +451,7 @@ public final class CanvasView extends Region implements CanvasSlot {
     }
 
     /// Prints the whole drawing with what the overlay shows.
+    @Override
     public void print(Dialogs dialogs, TitleBlock title) {
         Drawing whole = draw(model.picture());
         new Printing(whole.lighting(model.overlay().lit(whole)), new LinkSet(Set.of(), model.overlay().kinds()), title)

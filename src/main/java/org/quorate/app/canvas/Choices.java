@@ -15,20 +15,22 @@ import org.quorate.app.canvas.gesture.Chooser;
 import org.quorate.app.control.Popups;
 import org.quorate.app.document.DesignSession;
 import org.quorate.compose.Offer;
+import org.quorate.compose.Repetition;
 
 /// Offers as a small menu at the pointer. It closes when the design changes, because the offers were for the design before, and when
 /// the keyboard goes elsewhere.
-final class Choices implements Chooser {
+public final class Choices implements Chooser {
 
-    private final CanvasView view;
+    private final Node view;
     private final ContextMenu menu = new ContextMenu();
+    private Optional<CountPrompt> prompt = Optional.empty();
 
-    Choices(CanvasView view, DesignSession session) {
+    public Choices(Node view, DesignSession session) {
         this.view = view;
-        session.listen((_, _) -> menu.hide());
+        session.listen((_, _) -> hide());
         view.focusedProperty().subscribe(focused -> {
             if (!focused) {
-                menu.hide();
+                hide();
             }
         });
         Popups.closeAtClickOn(view, menu);
@@ -51,6 +53,22 @@ final class Choices implements Chooser {
     public void choose(List<Offer> offers, double x, double y, Consumer<Offer> then) {
         menu.getItems().setAll(offers.stream().map(offer -> item(new MenuItem(offer.effect()), offer, then)).toList());
         show(x, y);
+    }
+
+    @Override
+    public void count(String question, List<Repetition> ways, double x, double y, Consumer<Offer> then) {
+        hide();
+        Point2D at = view.localToScreen(x, y);
+        if (at != null) {
+            prompt = Optional.of(new CountPrompt(question, ways, then));
+            prompt.get().show(view, at.getX() + 2, at.getY() + 2);
+        }
+    }
+
+    private void hide() {
+        menu.hide();
+        prompt.ifPresent(CountPrompt::hide);
+        prompt = Optional.empty();
     }
 
     @Override

@@ -34,7 +34,8 @@ final class EmptyCanvasHint extends VBox {
             button.getStyleClass().add("accent");
             button.setFocusTraversable(false);
             button.addEventHandler(MouseEvent.ANY, MouseEvent::consume);
-            getChildren().addAll(button, Labels.of("Or drag a cluster node here, or press Insert and type.", "canvas-empty"));
+            getChildren().addAll(button,
+                    Labels.of("Or drag a cluster node here from the palette, or press Insert to search.", "canvas-empty"));
             getChildren().getLast().setMouseTransparent(true);
             applyCss();
         }

@@ -16,10 +16,13 @@ import org.quorate.compose.Copying;
 import org.quorate.compose.Offer;
 import org.quorate.compose.PaletteDrop;
 import org.quorate.compose.PaletteItem;
+import org.quorate.compose.Repetition;
+import org.quorate.compose.SharedService;
 import org.quorate.compose.Verdict;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.AgentName;
+import org.quorate.model.Clone;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Site;
@@ -30,7 +33,11 @@ final class Insertion {
 
     /// what several selected elements get one of each
     private static final Set<PaletteItem> REPEATED = EnumSet.of(PaletteItem.RACK, PaletteItem.PDU, PaletteItem.SWITCH, PaletteItem.CLUSTER_NODE,
-            PaletteItem.REMOTE_NODE, PaletteItem.HOST, PaletteItem.VIRTUAL_MACHINE, PaletteItem.SERVICE, PaletteItem.FENCE_DEVICE);
+            PaletteItem.REMOTE_NODE, PaletteItem.HOST, PaletteItem.VIRTUAL_MACHINE, PaletteItem.SERVICE, PaletteItem.FENCE_DEVICE,
+            PaletteItem.FENCING_LEVEL, PaletteItem.NODE_ATTRIBUTES);
+
+    /// what applies to the selected object even if that is not drawn
+    private static final Set<PaletteItem> ABOUT_SELECTION = EnumSet.of(PaletteItem.LOCATION, PaletteItem.FENCING_LEVEL, PaletteItem.NODE_ATTRIBUTES);
 
     private final CanvasModel model;
     private final Chooser chooser;
@@ -48,27 +55,52 @@ final class Insertion {
     }
 
     void insert(PaletteItem item) {
-        insert(item, false);
+        insert(item, false, () -> { });
     }
 
     /// A service is tied to the selected one only by choice, or services that are inserted in a row would form a chain.
     ///
     /// @param accompanies whether it is of no use but beside another service, so that it is tied without a choice
-    void insert(PaletteItem item, boolean accompanies) {
+    /// @param inserted    runs when the item is in the design, which can be after a choice
+    void insert(PaletteItem item, boolean accompanies, Runnable inserted) {
         Picture picture = model.picture();
         List<Optional<ElementId>> each = REPEATED.contains(item) ? takers(picture, item) : List.of();
         if (each.size() > 1) {
-            commit(PaletteDrop.each(model.draft(agent), item, each).choices());
+            insertAtEach(item, each, inserted);
             return;
         }
         List<Offer> apart = offers(item, targets(picture, item));
         List<Offer> beside = offers(item, Stream.of(model.selection().primary()).filter(onto -> ties(picture, item, onto)));
         Map<String, Offer> byEffect = new LinkedHashMap<>();
+        if (item == PaletteItem.STORAGE) {
+            PaletteDrop.storageFor(model.draft(agent), model.selection().ids()).ifPresent(offer -> byEffect.put(offer.effect(), offer));
+        }
         (accompanies ? Stream.of(beside, apart) : Stream.of(apart, beside)).flatMap(List::stream)
                 .forEach(offer -> byEffect.putIfAbsent(offer.effect(), offer));
         if (!byEffect.isEmpty()) {
             commit(List.copyOf(byEffect.values()));
+            inserted.run();
+        } else {
+            model.session().refuse(PaletteDrop.of(model.draft(agent), item, Optional.empty()).sentence() + ".");
         }
+    }
+
+    /// Several nodes can also share one service. Once its agent is known, the user chooses first.
+    private void insertAtEach(PaletteItem item, List<Optional<ElementId>> targets, Runnable inserted) {
+        List<Offer> separate = PaletteDrop.each(model.draft(agent), item, targets).choices();
+        List<Offer> shared = item != PaletteItem.SERVICE ? List.of()
+                : SharedService.on(model.draft(agent), targets.stream().flatMap(Optional::stream).toList());
+        if (agent.isEmpty() || shared.isEmpty()) {
+            commit(Stream.concat(separate.stream(), shared.stream()).toList());
+            inserted.run();
+            return;
+        }
+        Stream<Offer> each = separate.stream().map(offer -> new Offer("A separate resource on each node", offer.edit(), offer.shows()));
+        Rect at = onScreen(model.selection().ids());
+        chooser.choose(Stream.concat(shared.stream(), each).toList(), at.right(), at.y(), chosen -> {
+            apply(chosen);
+            inserted.run();
+        });
     }
 
     /// Of the first target that takes the item.
@@ -78,8 +110,8 @@ final class Insertion {
     }
 
     private static boolean ties(Picture picture, PaletteItem item, Optional<ElementId> onto) {
-        return item == PaletteItem.SERVICE && picture.design().topology().find(onto, Primitive.class)
-                .filter(other -> other.guestNode().isEmpty() && !other.isRemoteConnection()).isPresent();
+        return item == PaletteItem.SERVICE && onto.flatMap(picture.design().topology()::find).filter(other -> other instanceof Clone
+                || other instanceof Primitive primitive && primitive.guestNode().isEmpty() && !primitive.isRemoteConnection()).isPresent();
     }
 
     /// the selected element, what lies around it, for a node the only site, the empty canvas
@@ -93,19 +125,17 @@ final class Insertion {
     /// Asks how many there shall be.
     void insertSeveral(PaletteItem item) {
         Picture picture = model.picture();
-        targets(picture, item).map(onto -> PaletteDrop.counts(model.draft(agent), item, onto)).filter(counts -> !counts.isEmpty()).findFirst()
-                .ifPresent(this::choose);
+        targets(picture, item).filter(onto -> !PaletteDrop.of(model.draft(agent), item, onto).choices().isEmpty()).findFirst()
+                .ifPresent(onto -> count("Number to add", List.of(PaletteDrop.repetition(model.draft(agent), item, onto))));
     }
 
     void duplicateSeveral() {
-        choose(Copying.counts(model.picture().design(), model.selection().ids(), model.spared()));
+        count("Number of copies", Copying.repetitions(model.picture().design(), model.selection().ids(), model.spared()));
     }
 
-    private void choose(List<Offer> counts) {
+    private void count(String question, List<Repetition> ways) {
         Rect at = onScreen(model.selection().ids());
-        if (!counts.isEmpty()) {
-            chooser.choose(counts, at.right(), at.y(), this::apply);
-        }
+        chooser.count(question, ways, at.right(), at.y(), this::apply);
     }
 
     /// What takes the item at each of several selected elements; empty where one of them has no such place.
@@ -118,7 +148,8 @@ final class Insertion {
     private static Stream<Optional<ElementId>> around(Picture picture, PaletteItem item, ElementId id) {
         Optional<Placed> selected = picture.arrangement().show(id);
         Stream<Placed> outwards = Stream.iterate(selected, Optional::isPresent, placed -> placed.flatMap(picture::around)).flatMap(Optional::stream);
-        return outwards.map(placed -> placed.id().element()).filter(onto -> !ties(picture, item, onto));
+        return Stream.concat(Stream.of(Optional.of(id)).filter(_ -> ABOUT_SELECTION.contains(item)), outwards.map(placed -> placed.id().element()))
+                .filter(onto -> !ties(picture, item, onto));
     }
 
     private void commit(List<Offer> offers) {

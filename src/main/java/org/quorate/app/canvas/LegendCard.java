@@ -25,6 +25,8 @@ import org.quorate.drawing.Overlay;
 final class LegendCard extends HBox {
 
     private static final double MARGIN = 12;
+    /// Of an overlay's legend, which leaves the lower left corner free: the layout puts small sites there.
+    private static final double WIDEST = 800;
     private static final double HEADING = 150;
     private static final double CLOSE = 22;
 
@@ -100,14 +102,14 @@ final class LegendCard extends HBox {
             entries.getChildren().setAll(shown.entries().stream().map(entry -> row(entry, colours, scale)).toList());
         }
         applyCss();
-        double wide = width - 2 * MARGIN;
+        double wide = Math.min(width - 2 * MARGIN, model.overlay() == Overlay.NONE ? width : WIDEST);
         boolean headed = !remark.getText().isEmpty();
         double rest = wide - getInsets().getLeft() - getInsets().getRight() - CLOSE - getSpacing() - (headed ? HEADING + getSpacing() : 0);
         entries.setPrefWrapLength(rest);
         zooms.setPrefWrapLength(rest);
         double high = Math.ceil(Math.max(headed ? heading.prefHeight(HEADING) : 0, signs.prefHeight(rest)) + getInsets().getTop()
                 + getInsets().getBottom());
-        resizeRelocate(MARGIN, Math.max(0, height - high - MARGIN), wide, high);
+        resizeRelocate(width - MARGIN - wide, Math.max(0, height - high - MARGIN), wide, high);
         return high + MARGIN;
     }
 

@@ -36,7 +36,7 @@ final class Minimap extends Pane {
         this.model = model;
         setId("canvas-minimap");
         getStyleClass().add("canvas-minimap");
-        setAccessibleText("Map of the whole design");
+        setAccessibleText("Minimap of the design");
         setManaged(false);
         setVisible(false);
         frame.getStyleClass().add("canvas-minimap-frame");

@@ -55,7 +55,7 @@ final class Pasting {
         }
         if (!shown.isEmpty() && shown.stream().allMatch(Network.class::isInstance)) {
             return new Pasted(pasted.edit(),
-                    Optional.of("A network has no place of its own: it is drawn where something is plugged into it"));
+                    Optional.of("A network appears in the diagram only after an object is connected to it"));
         }
         if (standing.isEmpty()) {
             // a selected service is no wish to go where it runs
@@ -98,7 +98,8 @@ final class Pasting {
         return verdicts.stream().flatMap(verdict -> verdict.choices().stream()).findFirst()
                 .map(drop -> new Pasted(pasted.edit().then(drop.edit()), Optional.empty()))
                 .orElseGet(() -> new Pasted(pasted.edit(), verdicts.stream().map(Verdict::sentence).findFirst()
-                        .or(() -> Optional.of("The cluster places it: select or point at a node to paste it there"))));
+                        .or(() -> Optional
+                                .of("The cluster chooses where a resource runs. To paste it on a node, select or point at that node"))));
     }
 
     /// Sites and notes stand in nothing. The first comes to the pointer, and the others find room.

@@ -14,9 +14,11 @@ import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.canvas.paint.Colours;
 import org.quorate.app.canvas.paint.DrawingPainter;
+import org.quorate.app.canvas.paint.ListPainter;
 import org.quorate.app.canvas.paint.ShapePainter;
 import org.quorate.app.canvas.state.Viewport;
 import org.quorate.app.dialog.Dialogs;
+import org.quorate.drawing.DisplayList;
 import org.quorate.drawing.Drawing;
 import org.quorate.drawing.LinkSet;
 import org.quorate.drawing.Palette;
@@ -25,7 +27,7 @@ import org.quorate.drawing.View;
 import org.quorate.layout.Rect;
 
 /// Puts the whole drawing on one page of paper with its title, in dark writing on white whatever the window has.
-final class Printing {
+public final class Printing {
 
     /// dots for each point of 1/72 inch
     private static final double DOTS = 3;
@@ -35,25 +37,41 @@ final class Printing {
     /// of a page, where no printer says otherwise
     private static final double MARGIN = 54;
 
-    private final Drawing drawing;
-    private final LinkSet links;
+    private final Rect all;
+    private final Painting painting;
     private final TitleBlock title;
 
+    private interface Painting {
+
+        void paint(Canvas canvas, Viewport viewport, Colours colours, double dots);
+    }
+
     Printing(Drawing drawing, LinkSet links, TitleBlock title) {
-        this.drawing = drawing;
-        this.links = links;
+        this(drawing.scene().arrangement().bounds(), (canvas, viewport, colours, dots) ->
+                new DrawingPainter(canvas, colours).paint(drawing, viewport, View.at(viewport.zoom()), links, colours, dots, false), title);
+    }
+
+    /// For a drawing that is the same at every zoom.
+    public Printing(DisplayList list, TitleBlock title) {
+        this(list.bounds(), (canvas, viewport, colours, dots) ->
+                new ListPainter(canvas).paint(list.groups(), List.of(), viewport, colours, dots), title);
+    }
+
+    private Printing(Rect all, Painting painting, TitleBlock title) {
+        this.all = all;
+        this.painting = painting;
         this.title = title;
     }
 
     /// Shows the page, asks for the printer and prints.
-    void print(Dialogs dialogs, @Nullable Window owner) {
-        if (!dialogs.choose("Print the drawing", preview(), List.of("Print…", "Cancel")).equals("Print…")) {
+    public void print(Dialogs dialogs, @Nullable Window owner) {
+        if (!dialogs.choose("Print diagram", preview(), List.of("Print…", "Cancel")).equals("Print…")) {
             return;
         }
         PrinterJob job = PrinterJob.createPrinterJob();
         if (job == null) {
-            dialogs.tell("No printer is set up on this machine.",
-                    "Set one up in the settings of the system, or save a PDF with File > Export picture.");
+            dialogs.tell("No printer is configured on this computer.",
+                    "Add a printer in the system settings, or save a PDF with File > Export picture.");
             return;
         }
         Paper paper = job.getJobSettings().getPageLayout().getPaper();
@@ -68,7 +86,6 @@ final class Printing {
     }
 
     private boolean isWide() {
-        Rect all = drawing.scene().arrangement().bounds();
         return all.width() >= all.height();
     }
 
@@ -96,8 +113,8 @@ final class Printing {
     Group page(double width, double height, double dots) {
         Colours colours = new Colours(Palette.PRINT);
         Canvas picture = canvas(width, height - TitleBlock.HEIGHT, dots);
-        Viewport viewport = Viewport.of(width, height - TitleBlock.HEIGHT).fitting(drawing.scene().arrangement().bounds(), LARGEST);
-        new DrawingPainter(picture, colours).paint(drawing, viewport, View.at(viewport.zoom()), links, colours, dots, false);
+        Viewport viewport = Viewport.of(width, height - TitleBlock.HEIGHT).fitting(all, LARGEST);
+        painting.paint(picture, viewport, colours, dots);
         Canvas foot = canvas(width, TitleBlock.HEIGHT, dots);
         foot.setTranslateY(height - TitleBlock.HEIGHT);
         ShapePainter painter = new ShapePainter(foot.getGraphicsContext2D(), colours);

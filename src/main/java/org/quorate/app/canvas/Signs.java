@@ -30,7 +30,7 @@ final class Signs extends Pane {
 
     private final CanvasModel model;
     private final Label sentence = new Label();
-    private final Label unfenced = new Label("Nothing starts without a fence device. Resources stand where they will run with one.");
+    private final Label unfenced = new Label("No resource can start until you add a fence device. The diagram shows where resources will run then.");
     private final Map<ElementId, Region> marks = new LinkedHashMap<>();
 
     Signs(CanvasModel model) {

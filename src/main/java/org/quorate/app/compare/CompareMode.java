@@ -61,7 +61,7 @@ public final class CompareMode implements Mode {
     private final BooleanProperty returnable = new SimpleBooleanProperty();
     private final BooleanProperty offered = new SimpleBooleanProperty();
     private final DifferenceList byConsequence =
-            new DifferenceList("by-consequence", "By consequence", Lines::byConsequence, true, this::choose, foot());
+            new DifferenceList("by-consequence", "By impact", Lines::byConsequence, true, this::choose, foot());
     private final DifferenceList byObject = new DifferenceList("by-object", "By object", Lines::byObject, false, this::choose, foot());
     private final DifferenceList byLine =
             new DifferenceList("by-file-line", "By file line", Lines::byFileLine, false, this::choose, foot());
@@ -125,12 +125,12 @@ public final class CompareMode implements Mode {
     }
 
     private HBox foot() {
-        Button takeBack = Buttons.of("Take back the selected one", "mdi2u-undo", this::takeBack);
+        Button takeBack = Buttons.of("Revert selected", "mdi2u-undo", this::takeBack);
         takeBack.setId("take-back");
         takeBack.disableProperty().bind(returnable.not());
         takeBack.visibleProperty().bind(offered.not());
         takeBack.managedProperty().bind(offered.not());
-        Button report = Buttons.of("Report…", "mdi2f-file-document-outline", this::report);
+        Button report = Buttons.of("Create report…", "mdi2f-file-document-outline", this::report);
         report.setId("compare-report");
         HBox foot = new HBox(takeBack, report, new Spacer(), Labels.of("F8: next difference", "muted"));
         foot.getStyleClass().add("compare-foot");
@@ -183,7 +183,7 @@ public final class CompareMode implements Mode {
         Version imported = Version.of(name + ", imported", merged);
         offer = Optional.of(new Offer(name, new Decisions(this::preview), taken));
         view.ask(Optional.of(new CompareView.Question(
-                "Import " + name + " into this design? What it cannot say, such as racks and power, is kept.", remarks,
+                "Import " + name + " into this design? Data that the import does not contain, such as racks and power, is kept.", remarks,
                 this::takeOver)));
         lists.forEach(list -> list.decide(offer.map(Offer::decisions)));
         versions.add(imported);
@@ -296,7 +296,7 @@ public final class CompareMode implements Mode {
     private void showAndReason(Compared result, boolean fresh) {
         show(result, fresh);
         work = Optional
-                .of(tasks.run("Finding the reasons", progress -> result.with(result.comparison().reasons(progress::isCancelled)), full -> {
+                .of(tasks.run("Finding causes", progress -> result.with(result.comparison().reasons(progress::isCancelled)), full -> {
                     work = Optional.empty();
                     show(full, false);
                 }, this::failed));
@@ -305,7 +305,7 @@ public final class CompareMode implements Mode {
     private void failed(Exception failure) {
         work = Optional.empty();
         leave();
-        dialogs.tell("These cannot be compared.", FileProblems.of(failure));
+        dialogs.tell("The designs cannot be compared.", FileProblems.of(failure));
     }
 
     private void show(Compared result, boolean fresh) {

@@ -29,7 +29,6 @@ import org.quorate.app.theme.Theme;
 import org.quorate.drawing.Difference;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.model.ElementId;
-import org.quorate.text.Count;
 
 /// What stands in the place of the canvas: which designs are compared, their drawings, and the script below.
 final class CompareView extends BorderPane implements Lens {
@@ -56,7 +55,7 @@ final class CompareView extends BorderPane implements Lens {
 
     /// How the two designs are shown.
     enum Look {
-        OVER("Laid over"), BESIDE("Side by side"), BEFORE("Before"), NOW("Now");
+        OVER("Overlay"), BESIDE("Side by side"), BEFORE("Before"), NOW("Now");
 
         private final String title;
 
@@ -161,7 +160,7 @@ final class CompareView extends BorderPane implements Lens {
             });
             looks.getButtons().add(button);
         }
-        Button out = Buttons.icon("compare-leave", "mdi2c-close", "Leave the comparison  Esc", leave);
+        Button out = Buttons.icon("compare-leave", "mdi2c-close", "Close comparison  Esc", leave);
         HBox head = new HBox(least(Labels.of("Before", "muted")), before, least(Labels.of("Now", "muted")), now, new Spacer(), looks, out);
         head.getStyleClass().add("compare-head");
         return head;
@@ -179,9 +178,9 @@ final class CompareView extends BorderPane implements Lens {
             Node sign = LineView.sign(difference);
             Label label = new Label(switch (difference) {
                 case ADDED -> "added";
-                case REMOVED -> "removed, drawn where it was";
+                case REMOVED -> "removed (at old position)";
                 case CHANGED -> "changed";
-                case MOVED -> "moved: old place dashed";
+                case MOVED -> "moved (old position dashed)";
             }, sign);
             legend.getChildren().add(label);
         }
@@ -235,10 +234,8 @@ final class CompareView extends BorderPane implements Lens {
             split.getItems().setAll(isSame ? List.of(upper) : List.of(upper, script));
             share();
         }
-        int elsewhere = compared.comparison().elsewhere();
         same.setGraphic(compared.comparison().paperwork().isEmpty() ? Icons.verdict(true) : Icons.of("mdi2s-swap-horizontal"));
-        same.setText(compared.comparison().sameness()
-                + (elsewhere == 0 ? "" : " " + Count.of(elsewhere, "object stands", "objects stand") + " elsewhere on the canvas."));
+        same.setText(compared.comparison().sameness());
         if (fresh) {
             one.fitNext();
         }

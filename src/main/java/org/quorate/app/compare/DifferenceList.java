@@ -53,7 +53,7 @@ final class DifferenceList implements Panel {
         list.setAccessibleText("Differences " + title.toLowerCase(java.util.Locale.ROOT));
         list.getStyleClass().add("differences");
         list.setCellFactory(_ -> cell());
-        list.setPlaceholder(Labels.wrapped("Comparing", "empty-state", "muted"));
+        list.setPlaceholder(Labels.wrapped("Comparing…", "empty-state", "muted"));
         list.getSelectionModel().selectedItemProperty().subscribe(this::selected);
         list.setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ENTER || event.getCode() == KeyCode.SPACE) {
@@ -93,7 +93,7 @@ final class DifferenceList implements Panel {
 
     void show(Compared compared) {
         shown = Optional.of(compared);
-        list.setPlaceholder(Labels.wrapped("Nothing differs.", "empty-state", "muted"));
+        list.setPlaceholder(Labels.wrapped("No differences.", "empty-state", "muted"));
         show();
     }
 

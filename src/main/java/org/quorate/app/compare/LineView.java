@@ -16,11 +16,11 @@ import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedButton;
 import org.quorate.app.control.Icons;
 import org.quorate.app.control.Labels;
-import org.quorate.app.words.Titles;
 import org.quorate.diff.Survival;
 import org.quorate.drawing.Difference;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ValueChange;
+import org.quorate.text.Titles;
 
 /// How a line of the list of differences looks.
 ///
@@ -89,8 +89,8 @@ record LineView(Optional<Decisions> decisions) {
 
     /// Whether the imported one or the present one is wanted.
     private static Region decision(ObjectChange change, Decisions decisions) {
-        ToggleButton take = new ToggleButton("Take over");
-        ToggleButton keep = new ToggleButton("Keep mine");
+        ToggleButton take = new ToggleButton("Use imported");
+        ToggleButton keep = new ToggleButton("Keep my version");
         take.setSelected(!decisions.isKept(change));
         keep.setSelected(decisions.isKept(change));
         take.setOnAction(_ -> {

@@ -35,8 +35,9 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
     List<Line> byConsequence() {
         List<Line> lines = new ArrayList<>();
         Reasons reasons = compared.reasons().orElse(new Reasons(Map.of(), Map.of()));
-        compared.comparison().hazards().forEach(hazard -> group(lines, "unsafe " + hazard.what(), "Unsafe on the way: " + hazard.what(),
-                Severities.code(Severity.ERROR), "error-icon", false, said(hazard)));
+        compared.comparison().hazards()
+                .forEach(hazard -> group(lines, "unsafe " + hazard.what(), "Risk during the change: " + hazard.what(),
+                        Severities.code(Severity.ERROR), "error-icon", false, said(hazard)));
         consequences(lines, reasons, severity -> severity.filter(known -> known != Severity.INFO).isPresent());
         kept(lines, reasons);
         consequences(lines, reasons, severity -> severity.filter(known -> known == Severity.INFO).isPresent());
@@ -61,7 +62,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         // an import has no text, and leaves the comments where they are
         if (!inside.isEmpty() && !compared.earlier().file().comments().text().isEmpty()
                 && !compared.later().file().comments().text().isEmpty()) {
-            group(lines, "comments", Count.of(inside.size(), "comment") + " that only one of the two files has",
+            group(lines, "comments", Count.of(inside.size(), "comment") + " in only one of the two files",
                     "mdi2f-file-document-outline",
                     "unknown-icon", inside.size() > MOST_COMMENTS, inside);
         }
@@ -76,14 +77,14 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         List<Survival> tried = compared.comparison().survival();
         if (!tried.isEmpty()) {
             boolean worse = tried.stream().anyMatch(row -> row.trend() > 0);
-            group(lines, "survival", "Every single failure, tried on both", "mdi2f-flash-outline",
+            group(lines, "survival", "Single failures by impact (before → now)", "mdi2f-flash-outline",
                     worse ? "warning-icon" : "ok-icon", false,
                     tried.stream().map(row -> (Line) new Line.Tried("", row)).toList());
         }
     }
 
     private static List<Line> said(Hazard hazard) {
-        return hazard.instead().isEmpty() ? List.of() : List.of(new Line.Said("", "instead", hazard.instead(), ""));
+        return hazard.instead().isEmpty() ? List.of() : List.of(new Line.Said("", "action", hazard.instead(), ""));
     }
 
     /// Object by object.
@@ -103,9 +104,9 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
     List<Line> byFileLine() {
         List<Line> lines = new ArrayList<>();
         List<ObjectChange> changes = compared.comparison().all();
-        inFile(lines, "now", "In the file as it is now", changes.stream().filter(change -> change.kind() != Kind.REMOVED).toList(),
+        inFile(lines, "now", "In the new file", changes.stream().filter(change -> change.kind() != Kind.REMOVED).toList(),
                 compared.later());
-        inFile(lines, "before", "Only in the file as it was before",
+        inFile(lines, "before", "Only in the old file",
                 changes.stream().filter(change -> change.kind() == Kind.REMOVED).toList(),
                 compared.earlier());
         comments(lines);
@@ -125,10 +126,10 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
 
     private static String part(ObjectChange.Part part) {
         return switch (part) {
-            case MACHINE_ROOM -> "Machine room: work for hands";
+            case MACHINE_ROOM -> "Hardware (manual changes)";
             case COROSYNC -> "corosync.conf and SBD";
-            case CIB -> "Pacemaker's configuration";
-            case DESIGN -> "Beside the cluster: in the design alone";
+            case CIB -> "Pacemaker configuration (CIB)";
+            case DESIGN -> "Design only (no effect on the cluster)";
         };
     }
 
@@ -172,7 +173,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
             inside.add(new Line.Said("", "without", without.now().isEmpty() ? without.headline() : without.now(), "muted"));
         });
         if (!inside.isEmpty()) {
-            group(lines, "kept", Count.of(reasons.kept().size(), "difference keeps", "differences keep") + " the rest in order",
+            group(lines, "kept", Count.of(reasons.kept().size(), "difference prevents", "differences prevent") + " a problem",
                     "mdi2c-check-circle", "ok-icon", false,
                     inside);
         }
@@ -183,7 +184,8 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         if (!moves.isEmpty()) {
             long interrupted = compared.comparison().interrupted();
             group(lines, MOVES,
-                    interrupted == 0 ? "The push interrupts no service" : "Pacemaker interrupts " + Count.of(interrupted, "resource"),
+                    interrupted == 0 ? "Pushing the CIB interrupts no service"
+                            : "Pacemaker interrupts " + Count.of(interrupted, "resource"),
                     "mdi2r-restart", interrupted == 0 ? "ok-icon" : "warning-icon", moves.size() > MOST_MOVES,
                     moves.stream().map(move -> (Line) new Line.Said("", move.kind().word().toLowerCase(java.util.Locale.ROOT),
                             move.resource() + " (" + move.places() + ")" + move.why().map(cause -> ", after " + cause).orElse(""), ""))
@@ -195,9 +197,9 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         List<ObjectChange> rest =
                 compared.reasons().isEmpty() ? compared.comparison().changes() : reasons.without(compared.comparison().changes());
         if (!rest.isEmpty()) {
-            String text = compared.reasons().isEmpty() ? Count.of(rest.size(), "difference") + ", whose consequences are being sought"
-                    : !compared.comparison().triesEach() ? Count.of(rest.size(), "difference") + ", too many to try what each one does"
-                    : Count.of(rest.size(), "difference") + " without a consequence of " + (rest.size() == 1 ? "its" : "their") + " own";
+            String text = compared.reasons().isEmpty() ? Count.of(rest.size(), "difference") + " (analysing impact…)"
+                    : !compared.comparison().triesEach() ? Count.of(rest.size(), "difference") + " (too many to analyse individually)"
+                    : Count.of(rest.size(), "difference") + " with no direct impact";
             group(lines, REST, text, "mdi2m-minus", "unknown-icon", compared.reasons().isPresent() && !lines.isEmpty(), changed(rest));
         }
     }

@@ -26,13 +26,14 @@ import org.quorate.app.preview.Highlight;
 import org.quorate.app.preview.PreviewPanel;
 import org.quorate.app.preview.ScriptView;
 import org.quorate.app.preview.Unsafe;
-import org.quorate.app.words.Titles;
 import org.quorate.diff.Hazard;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ValueChange;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.ElementId;
 import org.quorate.text.Names;
+import org.quorate.text.Sentence;
+import org.quorate.text.Titles;
 
 /// The script that leads from the earlier design to the later one, below what hands must do.
 final class ScriptPane extends VBox {
@@ -99,11 +100,11 @@ final class ScriptPane extends VBox {
         if (fresh) {
             script().scroll(ChangeLines.first(compared.shown().text()) - 2);
         }
-        tell(hands, "Work for hands, not for the script: ", hands(compared),
+        tell(hands, "Manual steps (not in the script): ", hands(compared),
                 compared.script().leftOut().stream().map(LeftOut::message).toList());
-        tell(wrong, "Errors in the later design: ", compared.comparison().errors(), compared.comparison().errors());
+        tell(wrong, "Errors in the new design: ", compared.comparison().errors(), compared.comparison().errors());
         List<String> hazards = compared.comparison().hazards().stream().map(Hazard::told).toList();
-        tell(unsafe, "Unsafe on the way: ", hazards, hazards);
+        tell(unsafe, "Risks during the change: ", hazards, hazards);
         copy.setDisable(compared.comparison().isSame());
         write.setDisable(compared.comparison().isSame());
     }
@@ -119,14 +120,14 @@ final class ScriptPane extends VBox {
 
     static String hands(ObjectChange change) {
         return switch (change.kind()) {
-            case ADDED -> change.title() + " is new";
-            case REMOVED -> change.title() + " goes";
+            case ADDED -> change.title() + " is added";
+            case REMOVED -> change.title() + " is removed";
             case CHANGED -> {
                 Optional<ValueChange> move = LineView.place(change).filter(place -> place.after().isPresent());
                 List<String> rest =
                         change.values().stream().filter(value -> !move.equals(Optional.of(value))).map(ValueChange::name).toList();
                 yield change.title() + Stream.concat(move.flatMap(ValueChange::after).map(place -> " moves to " + place).stream(),
-                        rest.isEmpty() ? Stream.empty() : Stream.of(" changes in " + Names.listed(rest)))
+                        rest.isEmpty() ? Stream.empty() : Stream.of(" has changed settings (%s)".formatted(Names.listed(rest))))
                         .collect(Collectors.joining(" and"));
             }
         };
@@ -150,7 +151,7 @@ final class ScriptPane extends VBox {
         for (String sentence : sentences) {
             left -= sentence.length() + 2;
             if (left >= 0 || said.isEmpty()) {
-                said.add(sentence.replaceFirst("\\.$", ""));
+                said.add(Sentence.withoutStop(sentence));
             }
         }
         return String.join("; ", said) + (said.size() < sentences.size() ? "; and " + (sentences.size() - said.size()) + " more" : "");

@@ -22,7 +22,7 @@ final class Tally {
 
     private static Line differences(Comparison comparison) {
         if (comparison.all().isEmpty()) {
-            return line("No difference in meaning", "mdi2c-check-circle", "ok-icon");
+            return line("No configuration differences", "mdi2c-check-circle", "ok-icon");
         }
         List<String> parts = new ArrayList<>();
         for (Difference difference : Difference.values()) {
@@ -39,8 +39,8 @@ final class Tally {
         long worse = comparison.consequences().stream().filter(consequence -> !consequence.isGain()).count();
         Optional<Severity> worst =
                 comparison.consequences().stream().flatMap(consequence -> consequence.severity().stream()).min(Severity::compareTo);
-        return worse == 0 ? line(comparison.isSame() ? "" : "Nothing gets worse", "mdi2c-check-circle", "ok-icon")
-                : line(Count.of(worse, "thing gets", "things get") + " worse", worst.map(Severities::code).orElseThrow(),
+        return worse == 0 ? line(comparison.isSame() ? "" : "No regressions", "mdi2c-check-circle", "ok-icon")
+                : line(Count.of(worse, "regression"), worst.map(Severities::code).orElseThrow(),
                         worst.map(Severities::style).orElseThrow());
     }
 

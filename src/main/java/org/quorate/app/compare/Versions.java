@@ -26,14 +26,14 @@ final class Versions {
     private final Dialogs dialogs;
     private final Version screen;
     private final Version another = new Version("Another file…", () -> {
-        throw new IOException("no file was chosen");
+        throw new IOException("No file was selected.");
     });
     private final List<Version> chosen = new ArrayList<>();
 
     Versions(DesignStore store, Dialogs dialogs) {
         this.store = store;
         this.dialogs = dialogs;
-        screen = new Version("as on the screen", store::present);
+        screen = new Version("current design", store::present);
     }
 
     /// What the window shows; its source is asked on the JavaFX thread.
@@ -54,7 +54,7 @@ final class Versions {
     /// What the file held before it was last saved from here.
     private Optional<Version> earlier() {
         return store.path().map(file -> file.resolveSibling(file.getFileName() + ".bak")).filter(Files::exists)
-                .map(file -> of(file, "saved before, "));
+                .map(file -> of(file, "previous save, "));
     }
 
     List<Version> all() {
@@ -83,7 +83,7 @@ final class Versions {
 
     /// Asks for a file.
     Optional<Version> ask() {
-        List<Path> files = dialogs.openFiles("Compare with: a design, a CIB, a corosync.conf, or the last two", FileReading.KINDS,
+        List<Path> files = dialogs.openFiles("Select a design, or a CIB and/or corosync.conf, to compare with", FileReading.KINDS,
                 store.folder());
         if (files.isEmpty()) {
             return Optional.empty();

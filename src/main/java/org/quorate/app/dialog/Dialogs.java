@@ -54,9 +54,9 @@ public interface Dialogs {
                 if (!DesignFile.isDesign(file)) {
                     return true;
                 }
-                tell(file.getFileName() + " is a design.", "An export does not replace it. Nothing was written; choose another name.");
+                tell(file.getFileName() + " is a design file.", "An export cannot overwrite a design. Choose another file name.");
             } catch (IOException unreadable) {
-                tell(file.getFileName() + " cannot be read, so it is not replaced.", "Choose another name.");
+                tell(file.getFileName() + " cannot be read, so it was not overwritten.", "Choose another file name.");
             }
             return false;
         });

@@ -2,9 +2,11 @@ package org.quorate.app.document;
 
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.util.Subscription;
@@ -28,6 +30,7 @@ public final class DesignSession {
     private final List<DesignListener> listeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> savedListeners = new CopyOnWriteArrayList<>();
     private UnaryOperator<Edit> consequences = UnaryOperator.identity();
+    private Function<Design, Map<String, String>> ownAgents = _ -> Map.of();
     private Consumer<String> sayAssumed = _ -> { };
     private Consumer<String> sayRefused = _ -> { };
     private History history;
@@ -52,10 +55,26 @@ public final class DesignSession {
         Optional<Observed> seen = Status.of(status);
         boolean isSeenSo = meaning.facts().observed().equals(seen);
         if (!meaning.holdsFor(design()) || !isSeenSo) {
-            Facts facts = meaning.design().topology() == design().topology() && isSeenSo ? meaning.facts() : Facts.of(design().topology(), seen);
-            meaning = new Meaning(design(), facts);
+            Map<String, String> agents = ownAgents.apply(design());
+            boolean isSame = meaning.design().topology() == design().topology() && isSeenSo && meaning.ownAgents().equals(agents);
+            meaning = new Meaning(design(), isSame ? meaning.facts() : Facts.of(design().topology().withOwnAgents(agents), seen));
         }
         return meaning;
+    }
+
+    /// Sets the source of the user's descriptions of agents. The facts have them, and the design does not.
+    public void describeAgents(Function<Design, Map<String, String>> source) {
+        ownAgents = source;
+    }
+
+    /// Reads the descriptions of agents again, and tells the listeners if they have changed.
+    public void refreshAgents() {
+        Map<String, String> agents = ownAgents.apply(design());
+        if (!meaning().ownAgents().equals(agents)) {
+            meaning = new Meaning(design(), Facts.of(design().topology().withOwnAgents(agents), Status.of(status)));
+            revision++;
+            tell(design());
+        }
     }
 
     /// The facts of the present topology, computed once for all who ask.
@@ -81,6 +100,11 @@ public final class DesignSession {
         List<Limits.Excess> excesses = edited.topology() == design().topology() ? List.of() : Limits.exceededBy(edited.topology());
         excesses.stream().findFirst().ifPresent(excess -> sayRefused.accept("Nothing was changed. " + excess.message()));
         return excesses.isEmpty();
+    }
+
+    /// Tells the user why nothing was changed.
+    public void refuse(String reason) {
+        sayRefused.accept(reason);
     }
 
     /// Sets the receiver of the reason why an edit is refused.

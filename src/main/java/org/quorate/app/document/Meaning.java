@@ -1,5 +1,6 @@
 package org.quorate.app.document;
 
+import java.util.Map;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 
@@ -8,6 +9,11 @@ import org.quorate.model.Design;
 ///
 /// @param facts shared by everything that is computed from it; safe for several threads
 public record Meaning(Design design, Facts facts) {
+
+    /// The user's descriptions of agents that the facts use.
+    public Map<String, String> ownAgents() {
+        return facts.topology().ownAgents();
+    }
 
     boolean holdsFor(Design other) {
         return design.topology() == other.topology() && design.settings() == other.settings() && design.info() == other.info();

@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,19 +53,20 @@ record Deletion(List<ElementId> chosen, Set<ElementId> all, Design design) {
         return "Delete " + Count.of(all.size(), "object") + "?";
     }
 
-    /// `5 constraints and levels refer to them. Undo brings all back.`
+    /// `5 constraints or fencing levels refer to the selection and will be deleted. You can undo this.`
     String consequence() {
         long referring = all.stream().filter(id -> !chosen.contains(id)).flatMap(id -> design.topology().find(id).stream())
                 .filter(element -> element instanceof Constraint || element instanceof FencingLevel).count();
         long others = all.size() - chosen.size() - referring;
         StringBuilder text = new StringBuilder();
         if (others > 0) {
-            text.append(Count.of(others, "object")).append(" cannot be without what is selected. ");
+            text.append("This also deletes ").append(Count.of(others, "dependent object")).append(". ");
         }
         if (referring > 0) {
-            text.append(Count.of(referring, "constraint or level refers", "constraints and levels refer")).append(" to it. ");
+            text.append(Count.of(referring, "constraint or fencing level refers", "constraints or fencing levels refer"))
+                    .append(" to the selection and will be deleted. ");
         }
-        return text.append("Undo brings all back.").toString();
+        return text.append("You can undo this.").toString();
     }
 
     /// `Delete rack-1 with its 2 hosts?`; empty when nothing stands in what goes.
@@ -80,10 +80,10 @@ record Deletion(List<ElementId> chosen, Set<ElementId> all, Design design) {
         boolean machines = counts.keySet().stream().anyMatch(MAIN::contains);
         List<String> inside = counts.entrySet().stream().filter(entry -> !machines || MAIN.contains(entry.getKey()))
                 .map(entry -> entry.getValue() == 1 ? entry.getKey().one() : entry.getKey().counted(entry.getValue())).toList();
-        return Optional.of("Delete %s with %s %s?".formatted(what, places.size() == 1 ? "its" : "their", Names.listed(inside)));
+        return Optional.of("Delete %s and %s contents (%s)?".formatted(what, places.size() == 1 ? "its" : "their", Names.listed(inside)));
     }
 
-    /// `With contents, this deletes 2 PDUs, 3 fence devices and 1 scenario. Undo brings all back.`
+    /// `Deleting the contents removes 2 PDUs, 3 fence devices and 1 scenario. You can undo this.`
     String besides(Contents contents) {
         List<String> parts = new ArrayList<>();
         all.stream().flatMap(id -> design.topology().find(id).stream()).filter(element -> !contents.places().contains(element))
@@ -93,7 +93,7 @@ record Deletion(List<ElementId> chosen, Set<ElementId> all, Design design) {
         if (scenarios > 0) {
             parts.add(Count.of(scenarios, "scenario"));
         }
-        return "With contents, this deletes " + Names.listed(parts) + "." + unplugged(after) + " Undo brings all back.";
+        return "Deleting the contents removes " + Names.listed(parts) + "." + unplugged(after) + " You can undo this.";
     }
 
     /// Of hosts that stand elsewhere, and draw from what goes.
@@ -101,17 +101,17 @@ record Deletion(List<ElementId> chosen, Set<ElementId> all, Design design) {
         List<String> hosts = after.topology().all(Host.class)
                 .filter(host -> design.topology().find(host.id(), Host.class).filter(was -> !was.supplies().equals(host.supplies())).isPresent())
                 .map(Host::name).toList();
-        return hosts.isEmpty() ? "" : " It unplugs " + Names.listed(hosts, 3) + ".";
+        return hosts.isEmpty() ? "" : " It also disconnects the power of " + Names.listed(hosts, 3) + ".";
     }
 
-    /// `Rack only`, `Sites only`
+    /// `Delete rack only`, `Delete sites only`
     static String placesOnly(Contents contents) {
         String word = placeWord(contents);
-        return word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1) + (contents.places().size() == 1 ? " only" : "s only");
+        return "Delete " + word + (contents.places().size() == 1 ? " only" : "s only");
     }
 
     private static String placeWord(Contents contents) {
-        return contents.places().stream().allMatch(Rack.class::isInstance) ? "rack" : contents.places().stream().allMatch(Site.class::isInstance) ? "site" : "place";
+        return contents.places().stream().allMatch(Rack.class::isInstance) ? "rack" : contents.places().stream().allMatch(Site.class::isInstance) ? "site" : "location";
     }
 
     String verb() {

@@ -68,7 +68,7 @@ final class DesignClipboard {
     private Optional<Offer> move(Design design) {
         return cut.filter(this::holds)
                 .flatMap(last -> Reinstatement.of(last.before(), last.after(), design)
-                        .map(back -> new Offer("Paste what was cut", Edit.of("Paste what was cut", _ -> back), last.ids())));
+                        .map(back -> new Offer("Paste cut objects", Edit.of("Paste cut objects", _ -> back), last.ids())));
     }
 
     /// The design that still had what was cut; an empty one when nothing is.
@@ -84,7 +84,7 @@ final class DesignClipboard {
     /// What keeps its names in another design looks the same, also where it has got other addresses.
     Optional<String> takenAddresses(Design design) {
         List<String> taken = clip(Clipboard.getSystemClipboard().getString()).map(clip -> Copying.readdressed(design, clip)).orElse(List.of());
-        return taken.isEmpty() ? Optional.empty() : Optional.of("%s %s taken here, so the copy has the next free %s."
+        return taken.isEmpty() ? Optional.empty() : Optional.of("%s %s already in use, so the copy has the next free %s."
                 .formatted(Names.listed(taken, 3), Count.form(taken.size(), "is", "are"), Count.form(taken.size(), "address", "addresses")));
     }
 
@@ -97,14 +97,14 @@ final class DesignClipboard {
     /// Feeds of another design are not this one's, whatever their letter.
     Optional<String> guessedFeeds(Design design) {
         return clip(Clipboard.getSystemClipboard().getString()).map(clip -> Copying.guessedFeeds(design, clip)).filter(feeds -> !feeds.isEmpty())
-                .map(feeds -> "Feeds were guessed by their letter: %s.".formatted(Names.listed(feeds, 4)));
+                .map(feeds -> "Power feeds were matched by letter: %s.".formatted(Names.listed(feeds, 4)));
     }
 
     /// Why nothing on the clipboard fits.
     String misfit() {
         return clip(Clipboard.getSystemClipboard().getString()).flatMap(clip -> clip.topology().elements().stream().findFirst())
-                .map(element -> element.name() + " is not pasted: the design has one of its kind, and can have no second.")
-                .orElse("There is nothing of a design on the clipboard.");
+                .map(element -> element.name() + " was not pasted. A design can have only one object of this type.")
+                .orElse("The clipboard contains no design objects.");
     }
 
     /// What did not come along with that which has been pasted into a design.
@@ -115,7 +115,7 @@ final class DesignClipboard {
 
     /// What the moved elements had to do with, and the design has lost meanwhile.
     Optional<String> goneSinceTheCut(Design design) {
-        return UncopiedReferences.listed(written, design, List.of()).map("Gone since the cut, and with it what tied the pasted objects to it: %s."::formatted);
+        return UncopiedReferences.listed(written, design, List.of()).map("Deleted since the cut, so the pasted objects no longer refer to: %s."::formatted);
     }
 
     /// Whether what was cut is still missing, and can come back only as a copy, since one of its names has been given to something else.

@@ -39,7 +39,7 @@ import org.quorate.text.Names;
 /// Undo, redo, delete, cut, copy, paste.
 public final class EditCommands {
 
-    private static final String WITH_CONTENTS = "With contents";
+    private static final String WITH_CONTENTS = "Delete with contents";
     private static final String NOT_COPIED = "not-copied";
     private static final String NOT_MOVED = "not-moved";
     private static final String GONE = "gone-since-the-cut";
@@ -148,7 +148,7 @@ public final class EditCommands {
                 .map(Element::name).toList();
         duplication.run();
         if (!left.isEmpty()) {
-            notices.offer(NOT_COPIED, "Not copied: %s, which the cluster places. Select what is to come along as well.".formatted(Names.listed(left, 3)),
+            notices.offer(NOT_COPIED, "Not copied: %s. The cluster places these resources; select them too to copy them.".formatted(Names.listed(left, 3)),
                     Map.of("OK", () -> { }));
         }
     }
@@ -164,13 +164,13 @@ public final class EditCommands {
         unpasted.add(cut);
         int scenarios = clipboard.scenarios();
         if (scenarios > 0) {
-            notices.say(Count.of(scenarios, "scenario goes", "scenarios go") + " with it, until it is pasted into this design.");
+            notices.say("The cut also removes " + Count.of(scenarios, "scenario") + " until you paste into this design.");
         }
     }
 
     private void paste() {
         boolean lostItsName = clipboard.hasLostItsName(session.design());
-        String lost = "Its name was taken meanwhile, so it comes as a copy, without what referred to it%s. Undo leads back."
+        String lost = "Another object now has this name, so the object was pasted as a copy, without its references%s. Undo restores the original."
                 .formatted(clipboard.scenarios() == 0 ? "" : " and without its " + Count.of(clipboard.scenarios(), "scenario"));
         if (lostItsName) {
             clipboard.cut().ifPresent(unpasted::remove);
@@ -185,7 +185,7 @@ public final class EditCommands {
         Design before = session.design();
         Optional<String> refusal = paste.apply(offer.get());
         if (isMove) {
-            refusal.ifPresent(reason -> notices.offer(NOT_MOVED, "Pasted back where it was cut. " + reason + ".", Map.of("OK", () -> { })));
+            refusal.ifPresent(reason -> notices.offer(NOT_MOVED, "Pasted at the original location. " + reason + ".", Map.of("OK", () -> { })));
             clipboard.goneSinceTheCut(session.design()).ifPresent(text -> notices.offer(GONE, text, Map.of("OK", () -> { })));
             tellOfLostComments();
         }
@@ -201,9 +201,9 @@ public final class EditCommands {
         comments.get().lines().forEach(lost::remove);
         if (!lost.isEmpty()) {
             String text = String.join("\n", lost);
-            notices.offer(NOT_COPIED, "The file was reloaded since the cut, so these comments do not come back:\n"
+            notices.offer(NOT_COPIED, "The file was reloaded since the cut, so these comments were not restored:\n"
                     + String.join("\n", lost.subList(0, Math.min(lost.size(), NAMED_COMMENTS))) + (lost.size() > NAMED_COMMENTS ? "\n…" : ""),
-                    Map.of("Copy them", () -> Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, text))));
+                    Map.of("Copy comments", () -> Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, text))));
         }
     }
 
@@ -212,7 +212,7 @@ public final class EditCommands {
         Optional<Edit> removal = link.get();
         if (removal.isPresent()) {
             if (!session.commit(removal.get())) {
-                notices.say("This link follows from what the objects at its ends say. Change them in the inspector.");
+                notices.say("This diagram line cannot be deleted: it shows a setting of the objects it connects. Edit those objects in the inspector.");
             }
             return;
         }
@@ -253,7 +253,7 @@ public final class EditCommands {
                 .map(name -> "“" + name + "”").toList();
         if (deletion.design().topology().elements().size() - session.design().topology().elements().size() > 1 || !scenarios.isEmpty()) {
             notices.say(DELETED, deletion.named(session.design()) + " deleted" + (scenarios.isEmpty() ? "."
-                            : ", and " + Count.of(scenarios.size(), "scenario") + " that cannot be played any more: " + Names.listed(scenarios, 3) + "."),
+                            : ", and " + Count.of(scenarios.size(), "scenario") + " that can no longer be simulated: " + Names.listed(scenarios, 3) + "."),
                     Map.of("Undo", done::takeBack));
         }
     }

@@ -50,7 +50,7 @@ public final class LayoutCommands {
     }
 
     private void pack() {
-        layOut(Edit.of("Lay out packed", design -> design.withDiagram(unplaced(design.diagram()))));
+        layOut(Edit.of("Apply packed layout", design -> design.withDiagram(unplaced(design.diagram()))));
     }
 
     /// What is locked stays where it is, what is folded stays folded.
@@ -69,17 +69,17 @@ public final class LayoutCommands {
     private void layer() {
         Design design = session.design();
         Arrangement packed = canvas.picture().arrangement();
-        tasks.run("Laying out in layers", progress -> LayeredLayout.arrange(design.topology(), packed, design.diagram(), share -> {
+        tasks.run("Computing layered layout", progress -> LayeredLayout.arrange(design.topology(), packed, design.diagram(), share -> {
             progress.at(share);
             return !progress.isCancelled();
         }), laid -> laid.ifPresent(diagram -> arrived(design, diagram)),
-                failure -> dialogs.tell("The layout could not be made.", String.valueOf(failure.getMessage())));
+                failure -> dialogs.tell("The layout failed.", String.valueOf(failure.getMessage())));
     }
 
     /// A layout of a design that has changed meanwhile would leave out what is new.
     private void arrived(Design of, Diagram diagram) {
         if (session.design().topology() == of.topology()) {
-            layOut(Edit.of("Lay out in layers", design -> design.withDiagram(diagram)));
+            layOut(Edit.of("Apply layered layout", design -> design.withDiagram(diagram)));
         } else {
             layer();
         }

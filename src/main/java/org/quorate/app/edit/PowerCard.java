@@ -44,7 +44,7 @@ public final class PowerCard {
         shown = true;
         Map<String, Runnable> answers = new LinkedHashMap<>();
         answers.put(offer.edit().label(), () -> session.commit(offer.edit()));
-        answers.put("Leave it", this::close);
+        answers.put("Keep connections", this::close);
         notices.offer(ID, offer.effect() + ".", answers);
     }
 

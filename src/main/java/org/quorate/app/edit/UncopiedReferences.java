@@ -53,16 +53,16 @@ final class UncopiedReferences {
     }
 
     private static final List<Whole> WHOLES = List.of(
-            new Whole("the settings of SBD", design -> cluster(design).sbd().isPresent(),
+            new Whole("SBD settings", design -> cluster(design).sbd().isPresent(),
                     (_, clip) -> clip.fenceDevices().anyMatch(device -> NEEDING_SBD.contains(FenceAgent.of(device.agent().type())))),
-            new Whole("the settings of corosync", design -> !cluster(design).corosync().equals(Corosync.DEFAULT),
+            new Whole("Corosync settings", design -> !cluster(design).corosync().equals(Corosync.DEFAULT),
                     UncopiedReferences::hasAllNodes),
-            new Whole("the cluster's properties", design -> !cluster(design).properties().isEmpty(), UncopiedReferences::hasAllNodes),
-            new Whole("the defaults of resources", design -> !cluster(design).resourceDefaults().isEmpty(),
+            new Whole("cluster properties", design -> !cluster(design).properties().isEmpty(), UncopiedReferences::hasAllNodes),
+            new Whole("resource defaults", design -> !cluster(design).resourceDefaults().isEmpty(),
                     UncopiedReferences::hasResources),
-            new Whole("the defaults of operations", design -> !cluster(design).operationDefaults().isEmpty(),
+            new Whole("operation defaults", design -> !cluster(design).operationDefaults().isEmpty(),
                     UncopiedReferences::hasResources),
-            new Whole("the scenarios", design -> !design.scenarios().isEmpty(),
+            new Whole("scenarios", design -> !design.scenarios().isEmpty(),
                     (design, clip) -> !Edit.remove("", List.copyOf(clip.elements().ids())).apply(design).scenarios()
                             .equals(design.scenarios())));
 
@@ -123,7 +123,8 @@ final class UncopiedReferences {
     /// @return empty when the design has all of that itself
     static Optional<String> sentence(String pasted, Design into, List<Element> leftOut) {
         String why =
-                leftOut.stream().anyMatch(FencingLevel.class::isInstance) ? " This design has no SBD, so no watchdog fences the copy." : "";
+                leftOut.stream().anyMatch(FencingLevel.class::isInstance) ? " This design has no SBD, so the copy has no watchdog fencing."
+                        : "";
         return listed(pasted, into, leftOut).map(parts -> "Not copied: " + parts + "." + why);
     }
 

@@ -20,8 +20,8 @@ import org.quorate.text.Names;
 final class Unpasted {
 
     private static final String NOTE = "unpasted";
-    private static final String PUT_BACK = "Put back";
-    private static final String LEAVE_OUT = "Leave out";
+    private static final String PUT_BACK = "Restore";
+    private static final String LEAVE_OUT = "Discard";
 
     private final DesignSession session;
     private final DesignClipboard clipboard;
@@ -65,7 +65,8 @@ final class Unpasted {
         tell();
         List<Cut> held = waiting().stream().filter(clipboard::holds).toList();
         if (!held.isEmpty()) {
-            notices.say(NOTE, "Still cut, and not in the file: %s.".formatted(what(held)), Map.of(PUT_BACK, () -> putBack(waiting())));
+            notices.say(NOTE, "Cut but not pasted, and missing from the file: %s.".formatted(what(held)),
+                    Map.of(PUT_BACK, () -> putBack(waiting())));
         }
     }
 
@@ -78,7 +79,7 @@ final class Unpasted {
     /// Puts back all that waits; the edit can be applied on any thread.
     Optional<Edit> edit() {
         return Optional.of(waiting()).filter(all -> !all.isEmpty())
-                .map(all -> edit(all, " (cut; a paste into another design is only a copy)"));
+                .map(all -> edit(all, " (cut; pasting into another design only creates a copy)"));
     }
 
     /// @return whether the design may be left
@@ -87,7 +88,7 @@ final class Unpasted {
         if (all.isEmpty()) {
             return true;
         }
-        String answer = dialogs.choose("Put back " + what(all) + "?", "What was cut has not been pasted into this design again."
+        String answer = dialogs.choose("Restore " + what(all) + "?", "The cut objects have not been pasted back into this design."
                 + (all.stream().allMatch(clipboard::holds) ? " Either way you can paste a copy into another design." : ""),
                 List.of(PUT_BACK, LEAVE_OUT, "Cancel"));
         if (answer.equals(PUT_BACK)) {
@@ -114,7 +115,7 @@ final class Unpasted {
             Map<String, Runnable> answers = new LinkedHashMap<>();
             answers.put(PUT_BACK, () -> putBack(dropped));
             answers.put(LEAVE_OUT, () -> dropped.forEach(this::remove));
-            notices.offer(NOTE, "Cut, not pasted into this design, and no longer on the clipboard: %s.".formatted(what(dropped)), answers);
+            notices.offer(NOTE, "Cut but never pasted, and no longer on the clipboard: %s.".formatted(what(dropped)), answers);
         }
     }
 

@@ -26,22 +26,25 @@ final class Explanation {
     static Optional<String> of(Verdict.Cause cause) {
         return Optional.ofNullable(switch (cause) {
             case NETWORK_UNKNOWN ->
-                    "Fences if it can be reached. To have that judged, add a switch and give the controller or device a network port.";
-            case WATCHDOG_UNKNOWN -> "The design does not say that the host has a watchdog. Name it in the inspector of the host.";
-            case TARGETS_UNKNOWN -> "The device is asked for its targets when the cluster runs. To have it judged, give it a host list.";
-            case POWER_UNKNOWN -> "The design does not say what powers the host or the device. To have that judged, draw hosts and PDUs.";
+                    "Fencing works if the device is reachable. To check this, add a switch and connect the BMC or PDU to it.";
+            case WATCHDOG_UNKNOWN -> "The design specifies no watchdog for the host. Select the host and set Watchdog in the inspector.";
+            case TARGETS_UNKNOWN ->
+                    "Pacemaker queries the fence device for its targets at run time. To check the targets, set a host list.";
+            case POWER_UNKNOWN ->
+                    "The power source of the host or fence device is unknown. To check it, add hosts and PDUs and connect them.";
             default -> null;
         });
     }
 
     static VBox content(Node node, FencingMatrix.Way way) {
         VBox content = new VBox(Labels.of(
-                way.level().map(level -> "Level %s for %s".formatted(level.index(), node.name())).orElse("To fence " + node.name()),
+                way.level().map(level -> "Fencing level %s for node %s".formatted(level.index(), node.name()))
+                        .orElse("Fencing of " + node.name()),
                 "strong"));
         content.getStyleClass().add("explanation");
         content.setPrefWidth(WIDTH);
         for (FencingMatrix.Cell each : way.cells()) {
-            Label device = Labels.wrapped(each.device() + " " + each.verdict().kind().term());
+            Label device = Labels.wrapped(each.device() + " " + each.verdict().kind().label());
             device.setGraphic(FencingPanel.icon(each.verdict()));
             content.getChildren().add(device);
             each.verdict().reasons().stream().map(Verdict.Reason::text)

@@ -3,6 +3,7 @@ package org.quorate.app.fencing;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Button;
@@ -22,6 +23,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
+import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Icons;
 import org.quorate.app.control.Labels;
 import org.quorate.app.control.WhenVisible;
@@ -42,7 +44,14 @@ public final class FencingPanel implements Panel {
     private final StackPane content = new StackPane();
 
     /// @param go selects an element and brings it into view
-    public FencingPanel(Derived<?, FencingMatrix> matrix, Consumer<ElementId> go) {
+    /// @param setUp opens the "Set up fencing" dialog
+    public FencingPanel(Derived<?, FencingMatrix> matrix, Consumer<ElementId> go, Runnable setUp) {
+        Button edit = Buttons.of("Set up fencing…", "mdi2s-shield-edit-outline", setUp);
+        edit.setId("matrix-set-up");
+        edit.getStyleClass().add("small");
+        edit.visibleProperty().bind(table.visibleProperty());
+        StackPane.setAlignment(edit, Pos.TOP_RIGHT);
+        StackPane.setMargin(edit, new Insets(2, 14, 0, 0));
         this.go = go;
         table.getStyleClass().add("matrix");
         ScrollPane scroll = new ScrollPane(table);
@@ -50,7 +59,7 @@ public final class FencingPanel implements Panel {
         empty.getStyleClass().addAll("muted", "empty-state");
         content.setId("fencing");
         VBox.setVgrow(scroll, Priority.ALWAYS);
-        content.getChildren().addAll(new VBox(scroll, foot), empty);
+        content.getChildren().addAll(new VBox(scroll, foot), empty, edit);
         Runnable show = WhenVisible.by(content, () -> matrix.value().ifPresent(this::show));
         matrix.listen(show);
         show.run();
@@ -89,7 +98,7 @@ public final class FencingPanel implements Panel {
         }
         table.add(Labels.of("Target", "column-title"), 0, 0);
         for (int i = 0; i < tries; i++) {
-            table.add(Labels.of("Try " + (i + 1), "column-title"), i + 1, 0);
+            table.add(Labels.of("Level " + (i + 1), "column-title"), i + 1, 0);
         }
         table.add(Labels.of("Result", "column-title"), tries + 1, 0);
         rows.forEach(row -> add(row, tries));
@@ -127,7 +136,7 @@ public final class FencingPanel implements Panel {
         for (int i = 0; i < row.ways().size(); i++) {
             table.add(cell(row.node(), row.ways().get(i), i + 1), i + 1, at);
         }
-        table.add(verdict(row.verdict(), row.ways().isEmpty() ? "nothing fences it" : ""), tries + 1, at);
+        table.add(verdict(row.verdict(), row.ways().isEmpty() ? "no fence device" : ""), tries + 1, at);
     }
 
     private void addGuests(List<FencingMatrix.WithHost> guests, int tries) {
@@ -136,7 +145,7 @@ public final class FencingPanel implements Panel {
         Label target = new Label(names, Kinds.icon(Kind.GUEST, 16));
         target.setTooltip(new Tooltip(guests.stream().map(guest -> guest.node().name()).collect(Collectors.joining(", "))));
         table.add(target, 0, at);
-        table.add(Labels.of("Recovery of the VM by its host's fencing", "muted"), 1, at, tries, 1);
+        table.add(Labels.of("Fenced by stopping the VM or fencing its host", "muted"), 1, at, tries, 1);
         Verdict worst = guests.stream().map(FencingMatrix.Row::verdict).max(java.util.Comparator.comparing(Verdict::kind)).orElse(Verdict.WORKS);
         table.add(verdict(worst, ""), tries + 1, at);
     }

@@ -23,12 +23,12 @@ public final class FencingWords {
     /// For the status bar: `4 of 5 nodes can be fenced`; where of some nodes nothing is known but that a device is for them,
     /// `5 of 5 nodes have a fence device`. Guest nodes need no device, and are counted apart.
     public String line() {
-        return byDevice() + (guests == 0 ? "" : " · " + Count.of(guests, "guest goes with its host", "guests go with their hosts"));
+        return byDevice() + (guests == 0 ? "" : " · " + Count.of(guests, "guest node via its host", "guest nodes via their hosts"));
     }
 
     private String byDevice() {
         if (verdicts.isEmpty()) {
-            return "Nothing to fence";
+            return "No nodes to fence";
         }
         long able = verdicts.stream().filter(verdict -> verdict.kind().compareTo(Kind.CONDITIONAL) <= 0).count();
         long unknown = unknown().count();
@@ -37,7 +37,7 @@ public final class FencingWords {
             return counted(able + unknown) + Count.form(able + unknown, " has", " have") + " a fence device" + (unable > 0 ? ", " + unable + " cannot be fenced" : "");
         }
         long conditional = verdicts.stream().filter(verdict -> verdict.kind() == Kind.CONDITIONAL).count();
-        return counted(able) + " can be fenced" + (conditional > 0 ? ", " + conditional + " of them on a condition" : "") + (unknown > 0 ? ", " + unknown + " not known" : "");
+        return counted(able) + " can be fenced" + (conditional > 0 ? ", " + conditional + " conditionally" : "") + (unknown > 0 ? ", " + unknown + " unknown" : "");
     }
 
     /// Of the node that is worst off; unknown where there is no node.

@@ -26,6 +26,7 @@ public final class DesignStore {
     private final DesignSession session;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> savingListeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> switchListeners = new CopyOnWriteArrayList<>();
     private volatile Optional<Path> path = Optional.empty();
     private volatile Comments comments = Comments.NONE;
     private FollowingDevices devices = FollowingDevices.NONE;
@@ -102,8 +103,8 @@ public final class DesignStore {
     ///
     /// @param saved what they began with; empty: that is not known
     public void open(Opened opened, Design edited, Optional<Design> saved) {
-        // the same file, read again
-        found = found.filter(_ -> path.isPresent() && path.equals(opened.path()));
+        boolean isSameFile = path.isPresent() && path.equals(opened.path());
+        found = found.filter(_ -> isSameFile);
         merges.clear();
         path = opened.path();
         comments = opened.comments();
@@ -112,6 +113,9 @@ public final class DesignStore {
         session.completeEdits(devices::with);
         found = opened.found().or(() -> found);
         session.replace(edited, saved, found.flatMap(Found::status));
+        if (!isSameFile) {
+            switchListeners.forEach(Runnable::run);
+        }
         listeners.forEach(Runnable::run);
     }
 
@@ -150,7 +154,7 @@ public final class DesignStore {
         try {
             DesignText.parse(file.toString(), text);
         } catch (UnusableFileException broken) {
-            throw new IOException("%s is not written, since it would not open again: %s This is a defect of Quorate. Undo the step that led to it, and save again."
+            throw new IOException("%s was not saved because Quorate could not open it again: %s This is a bug in Quorate. Undo the edit that caused it and save again."
                     .formatted(file.getFileName(), broken.problems().getFirst().message()), broken);
         }
         DesignFile.write(file, text);
@@ -215,7 +219,7 @@ public final class DesignStore {
         Known with = new Known(both.theirs().state(), both.theirs().design(), both.merged().comments(), both.merged().followingDevices());
         // the devices that follow from the hosts have done so
         session.completeEdits(UnaryOperator.identity());
-        if (session.commit(Edit.of("Merge the changes on disk", _ -> both.merged().design()))) {
+        if (session.commit(Edit.of("Merge changes from disk", _ -> both.merged().design()))) {
             merges.add(new Merge(before, session.design(), without, with));
         }
         know(with);
@@ -276,6 +280,12 @@ public final class DesignStore {
     public Subscription listenSaving(Runnable listener) {
         savingListeners.add(listener);
         return () -> savingListeners.remove(listener);
+    }
+
+    /// Hears when another design is opened or begun, but not when the same file is read again.
+    public Subscription listenSwitch(Runnable listener) {
+        switchListeners.add(listener);
+        return () -> switchListeners.remove(listener);
     }
 
     /// Hears when the design gets another file, or is saved.

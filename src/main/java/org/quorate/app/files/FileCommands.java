@@ -11,10 +11,12 @@ import java.util.stream.Stream;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
+import org.quorate.app.csv.CsvImport;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.dialog.FileProblems;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Tasks;
+import org.quorate.compose.hosts.MachineKind;
 import org.quorate.finding.FileProblem;
 import org.quorate.importing.Imported;
 import org.quorate.importing.Importer;
@@ -119,7 +121,7 @@ public final class FileCommands {
     ///
     /// @return whether the user knew
     public boolean find(Path gone) {
-        List<Path> files = dialogs.openFiles("Where is " + gone.getFileName() + " now?", DESIGNS, Optional.empty());
+        List<Path> files = dialogs.openFiles("Locate " + gone.getFileName(), DESIGNS, Optional.empty());
         if (!files.isEmpty()) {
             open(files);
         }
@@ -141,9 +143,9 @@ public final class FileCommands {
         if (!session.isUnsaved() || watcher.keeps()) {
             return true;
         }
-        String heading = store.isGone() ? "Save this design? " + store.name() + " is not on disk any more."
-                : store.path().isPresent() ? "Save the changes to " + store.name() + "?" : "Save this design? It is in no file yet.";
-        return switch (dialogs.choose(heading, "What is not saved is lost.", List.of("Save", "Do not save", "Cancel"))) {
+        String heading = store.isGone() ? "Save this design? " + store.name() + " no longer exists on disk."
+                : store.path().isPresent() ? "Save the changes to " + store.name() + "?" : "Save this new design?";
+        return switch (dialogs.choose(heading, "Unsaved changes will be lost.", List.of("Save", "Do not save", "Cancel"))) {
             case "Save" -> save();
             case "Do not save" -> true;
             default -> false;
@@ -154,7 +156,7 @@ public final class FileCommands {
     public void reload() {
         store.path().ifPresent(file -> tasks.run("Opening " + store.name(), progress -> FileReading.read(List.of(file)), read -> {
             if (store.isKeptIn(file) && (session.saved().equals(Optional.of(session.design()))
-                    || dialogs.confirm("Reload " + store.name() + "?", "Your changes that are not saved are lost.", "Reload"))) {
+                    || dialogs.confirm("Reload " + store.name() + "?", "Your unsaved changes will be lost.", "Reload"))) {
                 show(store.name(), read);
             }
         }, failure -> refused(file, failure)));
@@ -177,7 +179,7 @@ public final class FileCommands {
             } else {
                 failed.run();
                 dialogs.tell(store.name() + " cannot be merged.",
-                        trial.obstacle().orElse("You have no edits, or the file cannot be read as a design.") + " Compare shows what differs.");
+                        trial.obstacle().orElse("You have no unsaved edits, or the file is not a valid design.") + " Use Compare to see the differences.");
             }
         }, failure -> {
             failed.run();
@@ -191,10 +193,19 @@ public final class FileCommands {
         }
         String name = files.getFirst().getFileName().toString();
         watcher.opening(name);
+        if (FileReading.isTable(files)) {
+            new CsvImport(session, dialogs, tasks).open(files.getFirst(), () -> store.begin(Design.EMPTY), imported -> {
+                if (!imported) {
+                    watcher.refused();
+                }
+                then.run();
+            });
+            return;
+        }
         tasks.run("Opening " + name, progress -> FileReading.read(files), read -> {
             Optional<Path> beside = FileReading.corosyncBeside(files, read);
-            if (beside.isPresent() && dialogs.choose("Import the corosync.conf beside " + name + " too?",
-                    "It has the links and the votes of a cluster, which a CIB does not tell.", List.of("Import both", "Only " + name)).equals("Import both")) {
+            if (beside.isPresent() && dialogs.choose("Also import the corosync.conf next to " + name + "?",
+                    "corosync.conf specifies the Corosync links and quorum votes. A CIB does not contain them.", List.of("Import both", "Import only " + name)).equals("Import both")) {
                 read(Stream.concat(files.stream(), beside.stream()).toList(), then);
                 return;
             }
@@ -212,24 +223,24 @@ public final class FileCommands {
         read.path().ifPresent(watcher::used);
         read.path().ifPresent(_ -> watcher.opened());
         if (!read.remarks().isEmpty()) {
-            dialogs.tell((read.found().filter(found -> found.names().size() > 1).isPresent() ? "The cluster" : name) + " is open, with remarks.", FileProblems.list(read.remarks()));
+            dialogs.tell((read.found().filter(found -> found.names().size() > 1).isPresent() ? "The cluster" : name) + " was opened with warnings.", FileProblems.list(read.remarks()));
         }
     }
 
     private void importRunning() {
-        dialogs.ask("Import a running cluster", "One of its nodes, as you name it to ssh: node1, root@node1; with sudo: ssh+sudo:node1", "Import").ifPresent(node -> {
+        dialogs.ask("Import a running cluster", "SSH address of one cluster node, such as node1 or root@node1 (with sudo: ssh+sudo:node1)", "Import").ifPresent(node -> {
             String name = RunningCluster.named(node);
-            tasks.run("Asking " + node, progress -> FileReading.cluster(List.of(running.source(name, progress::isCancelled))), imported -> place(node, Found.on(name, imported)),
+            tasks.run("Importing from " + node, progress -> FileReading.cluster(List.of(running.source(name, progress::isCancelled))), imported -> place(node, Found.on(name, imported)),
                     failure -> refused(node, failure));
         });
     }
 
     /// Asks whether a cluster is a design of its own, where there is one already.
     private void place(String name, Found found) {
-        String own = "As a new design";
-        String into = "Into this design";
+        String own = "Open as new design";
+        String into = "Merge into this design";
         String verb = session.design().topology().elements().size() == 0 ? own
-                : dialogs.choose("How do you want the cluster of " + name + "?", "Into this design: you see what differs first, and say of each difference whether you want it.",
+                : dialogs.choose("How do you want to import the cluster from " + name + "?", "If you merge, Quorate first shows the differences and lets you accept or reject each one.",
                         List.of(own, into, "Cancel"));
         if (verb.equals(into)) {
             merge(name, found);
@@ -239,8 +250,10 @@ public final class FileCommands {
     }
 
     private void importInto() {
-        List<Path> files = dialogs.openFiles("Import into this design: a CIB, a corosync.conf, or both", FileReading.KINDS, store.folder());
-        if (!files.isEmpty()) {
+        List<Path> files = dialogs.openFiles("Import into this design: a CIB, a corosync.conf, both, or a host table", FileReading.KINDS, store.folder());
+        if (FileReading.isTable(files)) {
+            new CsvImport(session, dialogs, tasks).merge(files.getFirst(), MachineKind.HOST);
+        } else if (!files.isEmpty()) {
             String name = files.getFirst().getFileName().toString();
             tasks.run("Reading " + name, progress -> FileReading.cluster(files), imported -> merge(name, Found.in(files, imported)), failure -> refused(name, failure));
         }
@@ -264,7 +277,7 @@ public final class FileCommands {
         imported.problems().forEach(problem -> lines.add(problem.toString()));
         if (merged.changes().isEmpty()) {
             store.find(found);
-            dialogs.tell(name + " changes nothing in this design.", String.join("\n", lines));
+            dialogs.tell(name + " contains no changes for this design.", String.join("\n", lines));
             return;
         }
         watcher.imported(name, merged.design(), imported.problems().stream().map(FileProblem::toString).toList(), () -> store.find(found));
@@ -278,18 +291,18 @@ public final class FileCommands {
     private void refused(Path file, Exception failure) {
         String name = String.valueOf(file.getFileName());
         String text = why(failure) + (Files.isRegularFile(file.resolveSibling(name + ".bak"))
-                ? "\n\n" + name + ".bak beside it has what the file held before the last save. Try that one." : "");
+                ? "\n\n" + name + ".bak in the same folder contains the previous version. Try opening that file." : "");
         Optional<Runnable> recovery = watcher.recovery(file);
         if (recovery.isEmpty()) {
             dialogs.tell(name + " cannot be opened.", text);
-        } else if (dialogs.choose(name + " cannot be opened.", text + "\n\nA recovery file has the whole design, with changes that were not saved.",
+        } else if (dialogs.choose(name + " cannot be opened.", text + "\n\nA recovery file contains the whole design, including unsaved changes.",
                 List.of("Restore", "Close")).equals("Restore")) {
             recovery.get().run();
         }
     }
 
     private String why(Exception failure) {
-        return FileProblems.of(failure) + (session.design().topology().elements().size() == 0 ? "" : "\n\nThe design on the screen is unchanged.");
+        return FileProblems.of(failure) + (session.design().topology().elements().size() == 0 ? "" : "\n\nThe open design is unchanged.");
     }
 
     private void choose(String title, List<Dialogs.FileKind> kinds) {
@@ -300,7 +313,7 @@ public final class FileCommands {
     }
 
     private boolean saveAs() {
-        return target("Save the design").map(this::write).orElse(false);
+        return target("Save design").map(this::write).orElse(false);
     }
 
     private void saveCopy() {
@@ -326,17 +339,17 @@ public final class FileCommands {
         Optional<FileState> told = store.onDisk();
         boolean merges = store.mayMerge();
         boolean reads = !store.isUnreadable();
-        String verb = dialogs.choose(name + " has changed on disk since it was opened" + (reads ? "." : ", and cannot be read as a design any more."),
-                (merges ? "Merge: the window gets the changes of both, unless they conflict; look at them, then save.\n"
+        String verb = dialogs.choose(name + " has changed on disk since it was opened" + (reads ? "." : " and is no longer a valid design file."),
+                (merges ? "Merge: combine both sets of changes, unless they conflict. Review the result, then save.\n"
                         : store.obstacle().map(why -> why + "\n").orElse(""))
-                + "Keep mine: your design takes its place, and until the next save what is there now stays beside it as "
-                + name + ".bak." + (reads ? "\nReload: you see what is there now, and lose your changes." : ""),
-                Stream.of("Compare", "Merge", "Save as…", "Keep mine", "Reload", "Cancel").filter(each -> merges || !each.equals("Merge"))
+                + "Keep my version: overwrite the file. Until the next save, the version on disk is kept as "
+                + name + ".bak." + (reads ? "\nReload: open the version on disk and discard your changes." : ""),
+                Stream.of("Compare", "Merge", "Save as…", "Keep my version", "Reload", "Cancel").filter(each -> merges || !each.equals("Merge"))
                         .filter(each -> reads || !List.of("Compare", "Reload").contains(each)).toList());
         if (verb.equals("Merge")) {
             mergeWithFile(() -> { });
         }
-        if (verb.equals("Keep mine")) {
+        if (verb.equals("Keep my version")) {
             store.accept(told);
         }
         if (verb.equals("Compare")) {
@@ -345,7 +358,7 @@ public final class FileCommands {
         if (verb.equals("Reload")) {
             read(List.of(file), () -> { });
         }
-        return verb.equals("Save as…") ? saveAs() : verb.equals("Keep mine") && write(file);
+        return verb.equals("Save as…") ? saveAs() : verb.equals("Keep my version") && write(file);
     }
 
     private boolean replace(Path file) {
@@ -355,8 +368,8 @@ public final class FileCommands {
             return true;
         } catch (IOException failed) {
             String verb = dialogs.choose(file.getFileName() + " could not be saved.", failed.getMessage() + "\n\nYour changes are kept in the recovery file.",
-                    List.of("Save elsewhere…", "Try again", "Cancel"));
-            return verb.equals("Save elsewhere…") ? saveAs() : verb.equals("Try again") && write(file);
+                    List.of("Save as…", "Try again", "Cancel"));
+            return verb.equals("Save as…") ? saveAs() : verb.equals("Try again") && write(file);
         }
     }
 }

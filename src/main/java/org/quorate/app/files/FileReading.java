@@ -15,13 +15,14 @@ import org.quorate.importing.Imported;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.importing.source.Source;
+import org.quorate.spreadsheet.Sheet;
 
 /// Reads what a user opens, away from the JavaFX thread. What a file is, is seen from its content.
 public final class FileReading {
 
     /// What can be opened.
     public static final List<Dialogs.FileKind> KINDS = List.of(
-            new Dialogs.FileKind("Designs and the files of a cluster", List.of("*.yaml", "*.yml", "*.bak", "*.xml", "*.conf", "*.txt", "*.tar*", "*.tgz", "*.txz", "*.zip")),
+            new Dialogs.FileKind("Designs and cluster files", List.of("*.yaml", "*.yml", "*.bak", "*.xml", "*.conf", "*.txt", "*.csv", "*.tsv", "*.tar*", "*.tgz", "*.txz", "*.zip")),
             new Dialogs.FileKind("All files", List.of("*")));
 
     private FileReading() {
@@ -38,6 +39,15 @@ public final class FileReading {
     static Optional<Path> corosyncBeside(List<Path> files, Opened read) {
         return read.found().filter(found -> found.last().hasCib() && !found.last().hasCorosync())
                 .map(_ -> files.getFirst().resolveSibling("corosync.conf")).filter(file -> Files.isRegularFile(file) && !files.contains(file));
+    }
+
+    /// Whether the files are one host table. Only a file that is named like a table is read for that.
+    static boolean isTable(List<Path> files) {
+        try {
+            return files.size() == 1 && Sheet.hasSheetName(files.getFirst()) && Sheet.isSheet(files.getFirst());
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     private static boolean isDesign(Path file) throws IOException, UnusableFileException {

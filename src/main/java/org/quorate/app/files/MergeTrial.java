@@ -33,18 +33,18 @@ public record MergeTrial(Optional<BothChanges> both, Optional<String> obstacle) 
 
     private static MergeTrial of(Opened theirs, DesignMerge merge) {
         if (!merge.conflicts().isEmpty()) {
-            return apart("both have changed " + Names.listed(merge.conflicts(), NAMED) + ".");
+            return apart("both versions changed " + Names.listed(merge.conflicts(), NAMED) + ".");
         }
         try {
             return new MergeTrial(Optional.of(new BothChanges(theirs, parsed(merge.text(Side.OURS)))), Optional.empty());
         } catch (UnusableFileException broken) {
             // without its line, which is in a text that nobody sees
-            return apart("together they are no design. " + broken.problems().getFirst().message());
+            return apart("the merged design would be invalid. " + broken.problems().getFirst().message());
         }
     }
 
     private static MergeTrial apart(String why) {
-        return new MergeTrial(Optional.empty(), Optional.of("Your edits do not go with those in the file: " + why));
+        return new MergeTrial(Optional.empty(), Optional.of("Your edits conflict with the file on disk: " + why));
     }
 
     private static DesignText.Parsed parsed(String text) throws UnusableFileException {

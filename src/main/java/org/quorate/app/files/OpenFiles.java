@@ -32,7 +32,7 @@ public final class OpenFiles {
             }
         } catch (IOException notTold) {
             System.getLogger(OpenFiles.class.getName()).log(System.Logger.Level.WARNING,
-                    "other windows do not hear of " + file + ": " + notTold.getMessage());
+                    "Could not notify other windows about " + file + ": " + notTold.getMessage());
         }
     }
 

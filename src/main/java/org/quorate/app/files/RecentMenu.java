@@ -29,7 +29,7 @@ public final class RecentMenu extends Menu {
     private void fill() {
         getItems().setAll(recent.get().stream().map(this::item).toList());
         if (getItems().isEmpty()) {
-            MenuItem none = new MenuItem("No designs yet");
+            MenuItem none = new MenuItem("No recent designs");
             none.setDisable(true);
             getItems().add(none);
         } else {

@@ -19,8 +19,8 @@ final class ReportChoice extends GridPane {
     private final ComboBox<Since> since;
 
     enum Format {
-        PDF("PDF: A4 pages, to print and to sign", ".pdf"),
-        HTML("Web page: one file, for any browser", ".html");
+        PDF("PDF: A4 pages for printing and signing", ".pdf"),
+        HTML("HTML: a single file for any browser", ".html");
 
         private final String title;
         private final String ending;
@@ -57,7 +57,7 @@ final class ReportChoice extends GridPane {
         setHgap(12);
         setVgap(8);
         addRow(0, new Label("Format"), format);
-        addRow(1, new Label("Changes since"), since);
+        addRow(1, new Label("Show changes since"), since);
         add(effect, 1, 2);
     }
 

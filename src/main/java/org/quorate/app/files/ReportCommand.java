@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +24,6 @@ import org.quorate.model.Design;
 import org.quorate.report.ReportText;
 import org.quorate.report.Review;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
 import org.quorate.simulate.Status;
 import org.quorate.text.Names;
 
@@ -31,19 +31,21 @@ import org.quorate.text.Names;
 public final class ReportCommand {
 
     private static final String SAVE = "Save…";
-    private static final String ASKED = "You choose them next. ";
-    private static final String OF_CLUSTER = "The report also says what was wrong, what your changes do, and how to apply them.";
-    private static final String OF_DESIGN = "The report also says what has become better or worse since then.";
+    private static final String ASKED = "You select the files to compare with in the next step. ";
+    private static final String OF_CLUSTER =
+            "The report also lists the original findings, the effect of your changes, and how to apply them.";
+    private static final String OF_DESIGN = "The report also lists what has improved or worsened since that version.";
 
     private final DesignStore store;
-    private final Rules rules;
+    private final Function<Design, Checker> checkers;
     private final Tasks tasks;
     private final Dialogs dialogs;
     private final Notices notices;
 
-    public ReportCommand(DesignStore store, Rules rules, Tasks tasks, Dialogs dialogs, Notices notices) {
+    /// @param checkers returns the checker for a design, with the rules and severities of its profile
+    public ReportCommand(DesignStore store, Function<Design, Checker> checkers, Tasks tasks, Dialogs dialogs, Notices notices) {
         this.store = store;
-        this.rules = rules;
+        this.checkers = checkers;
         this.tasks = tasks;
         this.dialogs = dialogs;
         this.notices = notices;
@@ -56,7 +58,7 @@ public final class ReportCommand {
     /// The report of a design that also says what has changed.
     public void since(Opened earlier, Opened later) {
         ReportChoice choice = new ReportChoice(List.of(
-                new Since("The earlier of the two that are compared", earlier.found().isPresent() ? OF_CLUSTER : OF_DESIGN,
+                new Since("The earlier version in the comparison", earlier.found().isPresent() ? OF_CLUSTER : OF_DESIGN,
                         () -> Optional.of(earlier))));
         if (isWanted(choice)) {
             save(later, choice.format(), () -> Optional.of(earlier));
@@ -67,9 +69,9 @@ public final class ReportCommand {
     private void ask() {
         Opened reviewed = store.present();
         boolean isOfCluster = reviewed.design().topology().cluster().validateWith().isPresent();
-        Since alone = new Since("Nothing: the design alone", isOfCluster
-                ? "The report judges the design as it is now. It does not say what the cluster has until your changes are applied."
-                : "The report judges the design as it is now.", Optional::empty);
+        Since alone = new Since("No comparison", isOfCluster
+                ? "The report checks the current design. The running cluster differs until you apply your changes."
+                : "The report checks the current design.", Optional::empty);
         Since files = isOfCluster ? new Since("The cluster's files, or an earlier design…", ASKED + OF_CLUSTER, Optional::empty)
                 : new Since("An earlier design, or a cluster's files…", ASKED + OF_DESIGN, Optional::empty);
         Stream<Since> imported = store.found().stream().map(found -> new Since("The import of " + Names.listed(found.names(), 3),
@@ -83,7 +85,7 @@ public final class ReportCommand {
             save(reviewed, choice.format(), choice.since().earlier());
             return;
         }
-        List<Path> chosen = dialogs.openFiles("Changes since: all files of the cluster, or an earlier design", FileReading.KINDS,
+        List<Path> chosen = dialogs.openFiles("Select all files of the cluster, or an earlier design, to compare with", FileReading.KINDS,
                 store.folder());
         if (!chosen.isEmpty()) {
             tasks.run("Reading " + chosen.getFirst().getFileName(), _ -> FileReading.read(chosen),
@@ -93,11 +95,11 @@ public final class ReportCommand {
     }
 
     private boolean isWanted(ReportChoice choice) {
-        return dialogs.choose("Write the report", choice, List.of(SAVE, "Cancel")).equals(SAVE);
+        return dialogs.choose("Create report", choice, List.of(SAVE, "Cancel")).equals(SAVE);
     }
 
     private void save(Opened reviewed, Format format, Supplier<Optional<Opened>> earlier) {
-        dialogs.exportFile("Save the report", store.nameBeside("").replaceFirst("(?i)(-review)?$", "-review") + format.ending(),
+        dialogs.exportFile("Save report", store.nameBeside("").replaceFirst("(?i)(-review)?$", "-review") + format.ending(),
                 List.of(new Dialogs.FileKind(format.title(), List.of("*" + format.ending()))), store.folder())
                 .ifPresent(file -> write(file, format, reviewed, earlier));
     }
@@ -107,18 +109,19 @@ public final class ReportCommand {
         Path kind = file.toString().toLowerCase(Locale.ROOT).matches("(?s).*\\.(pdf|html?)") ? file : Path.of(file + format.ending());
         boolean isUnsaved = store.isUnsaved(reviewed.design());
         Optional<Observed> seen = Status.of(store.found().flatMap(Found::status));
-        tasks.run("Writing the report", _ -> {
+        tasks.run("Creating the report", _ -> {
             Review review = review(reviewed, earlier.get(), seen);
             DesignFile.writeBytes(file, ReportText.bytes(review, kind));
-            return Stream.of(Optional.of(file.getFileName() + " is written."), review.uncompared(),
-                    Optional.of("Save the design too: the signatures hold for it.").filter(_ -> isUnsaved && review.files().isEmpty()),
+            return Stream.of(Optional.of(file.getFileName() + " was saved."), review.uncompared(),
+                    Optional.of("Save the design too: the report's signatures refer to this version.")
+                            .filter(_ -> isUnsaved && review.files().isEmpty()),
                     ReportText.missing(reviewed.design(), kind)).flatMap(Optional::stream).collect(Collectors.joining(" "));
         }, notices::say, failure -> failed(file.getFileName() + " could not be saved.", failure));
     }
 
     private Review review(Opened reviewed, Optional<Opened> earlier, Optional<Observed> seen) {
         Design design = reviewed.design();
-        Checker checker = new Checker(rules);
+        Checker checker = checkers.apply(design);
         Review review = Review.of(design, reviewed.text(), earlier.flatMap(Opened::status).or(() -> seen), checker);
         return earlier.map(before -> before.found()
                 .map(found -> reviewed.path().isEmpty() && design.equals(before.design())

@@ -15,10 +15,6 @@ public record Entry(String text, String detail, List<String> called, String icon
 
     private static final int MOST = 60;
 
-    public Entry(String text, String detail, String icon, Runnable run, Runnable more) {
-        this(text, detail, List.of(), icon, run, more);
-    }
-
     /// Those that have all the words of a question in them, the ones that begin with it first.
     static List<Entry> matching(List<Entry> entries, String question) {
         return Search.in(entries, Entry::text, Entry::called, Entry::detail, question).limit(MOST).toList();

@@ -44,6 +44,7 @@ public final class Finder {
     private final ListView<Entry> list = new ListView<>();
     private final VBox box = new VBox(field, list);
     private List<Entry> entries = List.of();
+    private List<Entry> reference = List.of();
     private @Nullable Node before;
 
     /// @param layer where it is shown, over everything else
@@ -62,7 +63,7 @@ public final class Finder {
         field.setId("finder-field");
         list.setId("finder-list");
         list.setPrefHeight(320);
-        list.setPlaceholder(Labels.of("Nothing is called so. Try fewer words.", "muted", "empty-state"));
+        list.setPlaceholder(Labels.of("No matches. Try fewer words.", "muted", "empty-state"));
         list.setFocusTraversable(false);
         list.setCellFactory(view -> new EntryCell());
         list.setOnMouseClicked(event -> choose(event.isShiftDown()));
@@ -76,15 +77,19 @@ public final class Finder {
     }
 
     /// Shows objects and commands.
-    public void open() {
-        open("Find an object or run a command", Stream.concat(commands(_ -> true), objects()));
+    ///
+    /// @param others    are searched together with them
+    /// @param reference is searched too, but its matches come last, so that they never hide an object or a command
+    public void open(List<Entry> others, List<Entry> reference) {
+        open("Find an object, command, setting or rule", Stream.of(commands(_ -> true), objects(), others.stream()).flatMap(each -> each));
+        this.reference = reference;
     }
 
     /// Shows what can be put into the design, and what else the menu Insert does.
     public void insert(List<Entry> pieces) {
         Set<String> known = pieces.stream().map(Entry::text).collect(Collectors.toSet());
         Stream<Entry> others = commands(command -> command.menu() == MenuName.INSERT && command != Command.QUICK_ADD).filter(entry -> !known.contains(entry.text()));
-        open("Put into the design: type what, or the name of an agent", Stream.concat(pieces.stream(), others));
+        open("Type an object type or resource agent to add", Stream.concat(pieces.stream(), others));
     }
 
     /// Shows objects only.
@@ -101,7 +106,7 @@ public final class Finder {
         Map<List<String>, Entry> objects = new LinkedHashMap<>();
         session.design().topology().elements().forEach(element -> {
             Kind kind = Kinds.of(element, session.facts());
-            objects.putIfAbsent(List.of(element.name(), kind.word()), new Entry(element.name(), kind.word(), kind.icon(),
+            objects.putIfAbsent(List.of(element.name(), kind.word()), new Entry(element.name(), kind.word(), Synonyms.of(element), kind.icon(),
                     () -> go.accept(element.id()), () -> add.accept(element.id())));
         });
         return objects.values().stream();
@@ -109,6 +114,7 @@ public final class Finder {
 
     private void open(String prompt, Stream<Entry> found) {
         entries = found.toList();
+        reference = List.of();
         before = layer.getScene().getFocusOwner();
         field.setPromptText(prompt);
         field.clear();
@@ -124,11 +130,14 @@ public final class Finder {
     private static Entry entry(Action action) {
         String key = action.keyText().isEmpty() ? action.command().menu().title() : action.keyText();
         String text = action.command().submenu().isEmpty() ? action.textProperty().get() : action.command().fullText();
-        return new Entry(text, key, action.command().icon().orElse(""), action::run, action::run);
+        return new Entry(text, key, Synonyms.of(action.command()), action.command().icon().orElse(""), action::run, action::run);
     }
 
     private void show() {
         list.getItems().setAll(Entry.matching(entries, field.getText()));
+        if (!field.getText().isBlank()) {
+            list.getItems().addAll(Entry.matching(reference, field.getText()));
+        }
         list.getSelectionModel().selectFirst();
     }
 

@@ -31,13 +31,13 @@ public final class FindingCard extends VBox {
             if (!brief && !fix.choice()) {
                 getChildren().add(Labels.wrapped(fix.label() + "?"));
             }
-            Button button = fix.choice() ? Buttons.of("Choose a remedy", "mdi2l-lightbulb-on-outline", why)
+            Button button = fix.choice() ? Buttons.of("Choose a fix", "mdi2l-lightbulb-on-outline", why)
                     : Buttons.of(brief ? fix.label() : "Apply", "mdi2l-lightbulb-on-outline", () -> apply.accept(fix));
             button.setId("fix-" + finding.rule());
             button.getStyleClass().add("accent");
             buttons.getChildren().add(button);
         });
-        buttons.getChildren().add(Buttons.of("Why?", why));
+        buttons.getChildren().add(Buttons.of("Explain", why));
         buttons.getChildren().forEach(button -> ((Button) button).setMinWidth(USE_PREF_SIZE));
         getChildren().addAll(buttons, Labels.of(finding.rule(), "mono", "muted"));
     }

@@ -23,7 +23,7 @@ public final class HistoryPanel implements Panel {
     private static final String JUMPED = "jumped";
     private static final PseudoClass UNDONE = PseudoClass.getPseudoClass("undone");
     private static final PseudoClass PRESENT = PseudoClass.getPseudoClass("present");
-    private static final String BEGINNING = "As it was opened";
+    private static final String BEGINNING = "Initial state";
 
     private final ListView<String> steps = new ListView<>();
 
@@ -32,7 +32,7 @@ public final class HistoryPanel implements Panel {
         this.notices = notices;
         steps.setId("history");
         steps.setCellFactory(_ -> cell());
-        steps.setPlaceholder(new Label("Each change is listed here by its name."));
+        steps.setPlaceholder(new Label("Your edits appear here."));
         steps.setOnMouseClicked(event -> {
             if (event.getClickCount() == 2) {
                 go();
@@ -87,9 +87,9 @@ public final class HistoryPanel implements Panel {
         int back = steps.getSelectionModel().getSelectedIndex() - session.undoneSteps().size();
         travel(back);
         if (back > 1) {
-            notices.offer(JUMPED, back + " steps were taken back. After the next edit they cannot be redone.", Map.of("Redo them", () -> travel(-back)));
+            notices.offer(JUMPED, back + " edits were undone. You can redo them until you make a new edit.", Map.of("Redo", () -> travel(-back)));
         } else if (back < -1) {
-            notices.offer(JUMPED, -back + " steps were redone.", Map.of("Undo them", () -> travel(-back)));
+            notices.offer(JUMPED, -back + " edits were redone.", Map.of("Undo", () -> travel(-back)));
         }
     }
 

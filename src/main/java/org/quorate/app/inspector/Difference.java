@@ -28,7 +28,7 @@ record Difference(String title, Function<Element, Optional<String>> read, BiFunc
             case Primitive first -> first.instanceAttributes().stream().flatMap(set -> set.pairs().stream()).map(Nv::name).distinct()
                     .filter(name -> !SecretParameters.isSecret(name)).map(Difference::parameter).toList();
             case Host _ ->
-                    List.of(new Difference("Controller", element -> ((Host) element).controller().flatMap(ManagementController::address),
+                    List.of(new Difference("BMC address", element -> ((Host) element).controller().flatMap(ManagementController::address),
                             (element, text) -> ((Host) element)
                                     .withController(((Host) element).controller().map(controller -> controller.withAddress(given(text))))));
             case ClusterNode first -> java.util.stream.IntStream.range(0, first.addresses().size()).mapToObj(Difference::address).toList();
@@ -53,7 +53,7 @@ record Difference(String title, Function<Element, Optional<String>> read, BiFunc
     }
 
     private static Difference address(int link) {
-        return new Difference("Link " + link, element -> ((ClusterNode) element).addresses().stream().skip(link).findFirst(),
+        return new Difference("Corosync link " + link, element -> ((ClusterNode) element).addresses().stream().skip(link).findFirst(),
                 (element, text) -> {
                     List<String> addresses = new ArrayList<>(((ClusterNode) element).addresses());
                     addresses.set(link, given(text).orElse(addresses.get(link)));

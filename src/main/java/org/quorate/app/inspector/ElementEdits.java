@@ -20,6 +20,7 @@ import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Info;
+import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
 import org.quorate.model.Template;
 import org.quorate.model.Topology;
@@ -49,7 +50,7 @@ final class ElementEdits {
         for (R before : records) {
             R after = change.apply(before);
             if (!((Element) before).name().equals(((Element) after).name())) {
-                throw new IllegalArgumentException("Each object has a name of its own.");
+                throw new IllegalArgumentException("Each object needs a unique name.");
             }
             if (!before.equals(after)) {
                 what.add(what(form, before, after));
@@ -61,7 +62,7 @@ final class ElementEdits {
 
     private static <R extends Record> Edit of(Form<R> form, Element before, Element after, Design design) {
         if (!before.name().equals(after.name())) {
-            return switch (Naming.alone(design, before.id(), after.name())) {
+            return switch (before instanceof Machine ? Naming.of(design, before.id(), after.name()) : Naming.alone(design, before.id(), after.name())) {
                 case Verdict.Offers offers -> offers.best().edit();
                 case Verdict.Refusal(String reason) -> throw new IllegalArgumentException(reason + ".");
             };
@@ -84,6 +85,7 @@ final class ElementEdits {
     /// The design's own properties; its elements and picture stay as they are then.
     static Edit of(Forms forms, Design before, Design after) {
         return Edit.of("Change " + what(forms, before, after) + " of the design", design -> design.withInfo(after.info()).withSettings(after.settings())
+                .withScenarios(after.scenarios())
                 .withTopology(new Topology(design.topology().elements(), after.topology().cluster(), after.topology().intentions())));
     }
 
@@ -94,7 +96,7 @@ final class ElementEdits {
         if (!before.info().equals(after.info())) {
             return what(forms.of(Info.class), before.info(), after.info());
         } else if (!old.intentions().equals(now.intentions())) {
-            return "what is asked";
+            return "availability goals";
         }
         return old.cluster().equals(now.cluster()) ? what(forms.design(), before, after) : what(forms.of(Cluster.class), old.cluster(), now.cluster());
     }
@@ -107,7 +109,7 @@ final class ElementEdits {
     }
 
     static String inSentence(String label) {
-        return label.substring(0, 1).toLowerCase(Locale.ROOT) + label.substring(1);
+        return label.matches("[A-Z]{2}.*") ? label : label.substring(0, 1).toLowerCase(Locale.ROOT) + label.substring(1);
     }
 
     private static <R extends Record> String label(Form<R> form, String component) {

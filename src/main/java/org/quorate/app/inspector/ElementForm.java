@@ -33,9 +33,11 @@ final class ElementForm<R extends Record> {
     }
 
     @SuppressWarnings("unchecked")
-    static ElementForm<?> of(Forms forms, List<Element> elements, FormContext context, DesignSession session, Consumer<Edit> commit) {
+    static ElementForm<?> of(Forms forms, List<Element> elements, boolean isPart, FormContext context, DesignSession session, Consumer<Edit> commit) {
         Class<? extends Record> type = (Class<? extends Record>) elements.getFirst().getClass();
-        return make(forms.of(type), elements, context, session, commit);
+        Form<? extends Record> whole = forms.of(type);
+        Form<? extends Record> form = isPart ? whole.asPart() : whole;
+        return make(form, elements, context, session, commit);
     }
 
     private static <R extends Record> ElementForm<R> make(Form<R> form, List<Element> elements, FormContext context, DesignSession session, Consumer<Edit> commit) {

@@ -10,6 +10,7 @@ import javafx.scene.layout.VBox;
 import org.quorate.analysis.Facts;
 import org.quorate.app.kind.Kind;
 import org.quorate.app.kind.Kinds;
+import org.quorate.app.words.Summary;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -48,24 +49,25 @@ final class InspectorHead extends HBox {
     void show(Element element, Facts facts) {
         Kind is = Kinds.of(element, facts);
         List<String> places = places(element, facts.topology());
-        String agent = element instanceof Primitive primitive && primitive.isFenceDevice() ? ", " + primitive.agent().type() : "";
+        String agent = element instanceof Primitive primitive
+                ? primitive.isFenceDevice() ? ", " + primitive.agent().type() : " · " + Summary.of(primitive) : "";
         if (element instanceof FencingLevel(var _, String name, FencingLevel.NodeTarget(String node), String index, var _, var _)) {
             long levels = facts.topology().all(FencingLevel.class).filter(level -> level.target().equals(new FencingLevel.NodeTarget(node))).count();
-            present(is, "Fencing of " + node, "Level %s of %d: %s".formatted(index, levels, name));
+            present(is, "Fencing of " + node, "Level %s (%d in total): %s".formatted(index, levels, name));
             return;
         }
-        present(is, element.name(), is.word() + agent + (places.isEmpty() ? "" : " in " + String.join(", ", places)));
+        present(is, element.name(), (is == Kind.SERVICE ? Term.RESOURCE.title() : is.word()) + agent + (places.isEmpty() ? "" : " in " + String.join(", ", places)));
     }
 
     void show(Design design) {
-        present(Kind.NOTE, design.info().title().isEmpty() ? "This design" : design.info().title(), "Nothing is selected: properties of the design and the cluster");
+        present(Kind.NOTE, design.info().title().isEmpty() ? "This design" : design.info().title(), "Design and cluster properties (nothing selected)");
     }
 
     /// Several: `4 fence devices`, `fence_ipmilan, all of them`
     void show(List<Element> elements, Facts facts) {
         boolean alike = elements.stream().map(Term::of).distinct().count() == 1;
         List<String> agents = elements.stream().map(element -> element instanceof Primitive primitive ? primitive.agent().type() : "").distinct().toList();
-        String line = agents.size() == 1 && !agents.getFirst().isEmpty() ? agents.getFirst() + ", all of them" : "";
+        String line = agents.size() == 1 && !agents.getFirst().isEmpty() ? agents.getFirst() + " (all selected objects)" : "";
         present(alike ? Kinds.of(elements.getFirst(), facts) : Kind.NOTE, alike ? Term.of(elements.getFirst()).counted(elements.size())
                 : Count.of(elements.size(), "object"), line);
     }

@@ -2,6 +2,8 @@ package org.quorate.app.inspector;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,6 +12,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.event.ActionEvent;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -25,11 +28,14 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.agents.InstalledAgents;
 import org.quorate.analysis.Lazy;
 import org.quorate.app.control.Buttons;
+import org.quorate.app.control.Labels;
 import org.quorate.app.control.WhenVisible;
 import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
-import org.quorate.app.finding.FindingCard;
+import org.quorate.app.explain.WhyQuestion;
+import org.quorate.app.explain.WhySection;
+import org.quorate.app.fencing.FencingSummary;
 import org.quorate.app.inspector.editor.Editor;
 import org.quorate.app.inspector.editor.FoldingSection;
 import org.quorate.app.inspector.editor.FormContext;
@@ -38,58 +44,65 @@ import org.quorate.app.inspector.editor.RowEditor;
 import org.quorate.app.inspector.editor.TextEditor;
 import org.quorate.app.inspector.form.Forms;
 import org.quorate.app.inspector.parameter.LiveAgents;
+import org.quorate.app.inspector.resource.ResourceContext;
+import org.quorate.app.inspector.resource.ResourceControls;
 import org.quorate.app.kind.Kind;
 import org.quorate.app.kind.Kinds;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.task.Tasks;
 import org.quorate.compose.NewFeed;
+import org.quorate.compose.ResourceType;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
+import org.quorate.model.Constraint;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Host;
 import org.quorate.model.Primitive;
-import org.quorate.model.VirtualMachine;
+import org.quorate.model.Resource;
 import org.quorate.rules.CheckResult;
 
 /// Shows what is selected and lets it be edited; without a selection, the design itself.
 public final class InspectorPanel implements Panel {
 
-    private static final int CARDS = 2;
+    /// sections that stay folded or open when the selection changes
+    private static final Set<String> REMEMBERED = Set.of("Parameters", "Operations", "Meta attributes", "Utilization");
     /// so many differences have room beside each other
     private static final int COLUMNS = 2;
 
     private final DesignSession session;
     private final Selection selection;
     private final Derived<?, CheckResult> check;
-    private final Consumer<Finding> why;
-    private final Consumer<Fix> remedy;
     private final Consumer<ElementId> go;
     private final Lazy<Forms> forms = new Lazy<>(Forms::new);
     private final FormContext context;
     private final LiveAgents agents;
     private final InspectorHead head = new InspectorHead();
-    private final VBox cards = new VBox();
+    private final Label lock = Labels.wrapped("", "card", "finding-card", "info");
+    private final VBox locks = new VBox();
+    private final ResourceControls resources;
+    private final WhySection explanation;
+    private final FencingSummary fencing;
     private final VBox body = new VBox();
-    private final ScrollPane scroll = new ScrollPane(new VBox(head, cards, body));
+    private final ScrollPane scroll = new ScrollPane();
+    private final ScrollAnchor anchor;
+    private final FindingsBar findings;
+    private final VBox content;
+    private final Map<String, Boolean> folded = new HashMap<>();
     private final Runnable show;
     private List<Object> built = List.of();
     private List<Runnable> shows = List.of();
     private Set<ElementId> locked = Set.of();
-    private String lockedBecause = "";
 
     /// @param tasks where agents of this machine are read
     /// @param why   leads to the reason of a finding
     /// @param remedy applies a remedy
     /// @param go    leads to an element
     public InspectorPanel(DesignSession session, Selection selection, Derived<?, CheckResult> check, Tasks tasks, Consumer<Finding> why,
-                          Consumer<Fix> remedy, Consumer<ElementId> go) {
+                          Consumer<Fix> remedy, Consumer<ElementId> go, Runnable setUpFencing) {
         this.session = session;
         this.selection = selection;
         this.check = check;
-        this.why = why;
-        this.remedy = remedy;
         this.go = go;
         show = WhenVisible.by(scroll, this::refresh);
         agents = new LiveAgents(InstalledAgents.ofThisMachine(), tasks.background(), tasks.foreground(), show);
@@ -97,10 +110,23 @@ public final class InspectorPanel implements Panel {
         context = new FormContext(() -> session.design().topology(), go, agents::catalogue,
                 () -> session.design().info(),
                 () -> NewFeed.of(session.design(), session.facts(), List.copyOf(selection.ids())).ifPresent(session::commit));
+        resources = new ResourceControls(new ResourceContext(session, selection, context));
+        explanation = new WhySection(tasks, go);
+        fencing = new FencingSummary(setUpFencing);
+        Region slack = new Region();
+        scroll.setContent(new VBox(head, locks, fencing, resources.node(), explanation.node(), new VBox(slack, body)));
+        anchor = new ScrollAnchor(scroll, slack);
+        findings = new FindingsBar(remedy, why);
+        content = new VBox(scroll, findings);
+        VBox.setVgrow(scroll, Priority.ALWAYS);
         scroll.setId("inspector");
         scroll.setFitToWidth(true);
         scroll.getContent().getStyleClass().add("inspector");
-        cards.getStyleClass().add("cards");
+        body.getStyleClass().add("inspector-body");
+        body.addEventHandler(ActionEvent.ACTION, this::rememberFold);
+        lock.setId("inspector-lock");
+        lock.setGraphic(new FontIcon("mdi2l-lock-outline"));
+        lock.setMaxWidth(Double.MAX_VALUE);
         selection.listen(show);
         session.listen((before, after) -> show.run());
         check.listen(this::showCards);
@@ -124,7 +150,27 @@ public final class InspectorPanel implements Panel {
 
     @Override
     public Region content() {
-        return scroll;
+        return content;
+    }
+
+    public boolean isBusy() {
+        return explanation.isBusy();
+    }
+
+    public ResourceControls resources() {
+        return resources;
+    }
+
+    /// A wide window has room for a constraint on one line.
+    @Override
+    public double preferredWidth(double most) {
+        return most < 950 ? Panel.super.preferredWidth(most) : 376;
+    }
+
+    /// Changes the type of the selected resources, or shows the preview of that change.
+    public void changeType(ResourceType type) {
+        scroll.setVvalue(0);
+        resources.become(type);
     }
 
     @Override
@@ -138,7 +184,7 @@ public final class InspectorPanel implements Panel {
     /// Says of some elements that they are to stay as they are.
     public void showLocks(Set<ElementId> elements, String why) {
         locked = Set.copyOf(elements);
-        lockedBecause = why;
+        lock.setText(why);
         showCards();
     }
 
@@ -150,8 +196,8 @@ public final class InspectorPanel implements Panel {
         Optional<Node> row = RowEditor.unfoldWith(body, component);
         scroll.applyCss();
         scroll.layout();
-        Optional<Node> field = Stream.of("#field-" + component, "#parameter-" + component, "#option-" + component, "#field-instanceAttributes", "#field-name")
-                .map(row.orElse(body)::lookup).filter(Objects::nonNull).findFirst();
+        Optional<Node> field = Optional.ofNullable(resources.node().lookup("#" + component)).or(() -> Stream.of("#field-" + component, "#parameter-" + component, "#option-" + component, "#field-instanceAttributes", "#field-name")
+                .map(row.orElse(body)::lookup).filter(Objects::nonNull).findFirst());
         field.ifPresent(this::scrollTo);
         // what is missing, else what can be typed into; never the heading of a section, which Enter would fold
         Node first = field.stream().flatMap(InspectorPanel::controls).filter(control -> !control.getStyleClass().contains("section-heading"))
@@ -173,6 +219,9 @@ public final class InspectorPanel implements Panel {
 
     /// To the middle, unless it is in view at the start.
     private void scrollTo(Node field) {
+        FoldingSection.reveal(field);
+        scroll.applyCss();
+        scroll.layout();
         double top = scroll.getContent().sceneToLocal(field.localToScene(0, 0)).getY();
         double seen = scroll.getViewportBounds().getHeight();
         double hidden = scroll.getContent().getLayoutBounds().getHeight() - seen;
@@ -182,13 +231,21 @@ public final class InspectorPanel implements Panel {
     /// Puts the cursor into the first field that is empty and must not be, if there is one.
     public void focusNeeded() {
         body.applyCss();
-        body.lookupAll(".text-input").stream().map(TextInputControl.class::cast).filter(TextEditor::isMissing).findFirst().ifPresent(Node::requestFocus);
+        body.lookupAll(".text-input").stream().map(TextInputControl.class::cast).filter(TextEditor::isMissing).findFirst().ifPresent(field -> {
+            scrollTo(field);
+            field.requestFocus();
+        });
     }
 
     private void refresh() {
         List<Element> elements = selection.elements();
-        elements.stream().filter(Primitive.class::isInstance).map(Primitive.class::cast).forEach(primitive -> agents.want(primitive.agent()));
         List<Element> parts = elements.size() == 1 ? Related.parts(elements.getFirst(), session.facts()) : List.of();
+        Stream.concat(elements.stream(), parts.stream()).filter(Primitive.class::isInstance).map(Primitive.class::cast)
+                .forEach(primitive -> agents.want(primitive.agent()));
+        resources.show();
+        explanation.show(WhyQuestion.resourceOf(elements, session.facts())
+                .map(resource -> new WhyQuestion(resource, session.meaning(), Optional.empty())));
+        fencing.show(elements, session.facts());
         List<Object> wanted = new ArrayList<>();
         elements.forEach(element -> wanted.add(element.id()));
         parts.forEach(element -> wanted.add(element.id()));
@@ -207,21 +264,33 @@ public final class InspectorPanel implements Panel {
         shows = new ArrayList<>();
         if (elements.isEmpty()) {
             buildDesign();
+        } else if (elements.stream().map(Element::getClass).distinct().count() > 1 && elements.stream().allMatch(Constraint.class::isInstance)) {
+            elements.stream().collect(Collectors.groupingBy(Element::getClass, LinkedHashMap::new, Collectors.toList())).values().forEach(this::buildConstraints);
         } else if (elements.stream().map(Element::getClass).distinct().count() > 1) {
             buildTally(elements);
         } else {
             if (elements.size() > 1) {
                 buildDifferences(elements);
             }
+            add(elements, false);
             parts.forEach(part -> add(List.of(part), true));
-            add(elements, !parts.isEmpty());
             if (elements.size() == 1) {
                 buildMentions(elements.getFirst());
             } else {
                 buildSelected(elements);
             }
         }
+        body.lookupAll(".section").stream().filter(FoldingSection.class::isInstance).map(FoldingSection.class::cast)
+                .forEach(section -> section.fold(folded.getOrDefault(section.title(), section.isFolded())));
+        anchor.release();
         scroll.setVvalue(0);
+    }
+
+    private void rememberFold(ActionEvent event) {
+        if (event.getTarget() instanceof Node heading && heading.getParent() != null
+                && heading.getParent().getParent() instanceof FoldingSection section && REMEMBERED.contains(section.title())) {
+            folded.put(section.title(), section.isFolded());
+        }
     }
 
     private void buildDesign() {
@@ -234,7 +303,7 @@ public final class InspectorPanel implements Panel {
 
     /// What each has for itself stands in a table; the form below is for all of them.
     private void buildDifferences(List<Element> elements) {
-        Label rule = new Label("A change goes to all %d, as one step. What you leave alone stays as it is.".formatted(elements.size()));
+        Label rule = new Label("Edits apply to all %d selected objects. Fields that you do not edit keep their values.".formatted(elements.size()));
         rule.setWrapText(true);
         rule.setMaxWidth(Double.MAX_VALUE);
         rule.getStyleClass().addAll("card", "finding-card", "info");
@@ -248,7 +317,7 @@ public final class InspectorPanel implements Panel {
                 shows.add(table::show);
                 tables.getChildren().add(table.node());
             }
-            body.getChildren().add(new FoldingSection("Differs in each", Integer.toString(differences.size()), tables));
+            body.getChildren().add(new FoldingSection("Individual values", Integer.toString(differences.size()), tables));
         }
     }
 
@@ -259,10 +328,10 @@ public final class InspectorPanel implements Panel {
             Label name = new Label(element.name(), Kinds.icon(Kinds.of(element, session.facts()), 16));
             name.setMaxWidth(Double.MAX_VALUE);
             HBox.setHgrow(name, Priority.ALWAYS);
-            rows.getChildren().add(row(name, Buttons.icon("deselect-" + element.id().value(), "mdi2c-close", "Take " + element.name() + " out of the selection",
+            rows.getChildren().add(row(name, Buttons.icon("deselect-" + element.id().value(), "mdi2c-close", "Deselect " + element.name(),
                     () -> selection.toggle(element.id()))));
         });
-        body.getChildren().add(new FoldingSection("Selected", rows));
+        body.getChildren().add(new FoldingSection("Selected objects", rows));
     }
 
     private static HBox row(Node... parts) {
@@ -271,35 +340,38 @@ public final class InspectorPanel implements Panel {
         return row;
     }
 
+    /// An edge of the Services view selects an ordering constraint and a colocation together, for each stack of a fold.
+    private void buildConstraints(List<Element> ofOneType) {
+        Kind kind = Kinds.of(ofOneType.getFirst(), session.facts());
+        Label title = new Label((ofOneType.size() == 1 ? "" : ofOneType.size() + " × ") + kind.word(), Kinds.icon(kind, 16));
+        title.getStyleClass().add("part-title");
+        body.getChildren().add(title);
+        add(ofOneType, false);
+    }
+
     private void buildTally(List<Element> elements) {
         Map<Kind, Long> tally = elements.stream().collect(Collectors.groupingBy(element -> Kinds.of(element, session.facts()), java.util.TreeMap::new, Collectors.counting()));
         tally.forEach((kind, count) -> body.getChildren().add(new Label(count + " × " + kind.word(), Kinds.icon(kind, 16))));
-        Label hint = new Label("Objects of one kind are edited together.");
+        Label hint = new Label("To edit several objects together, select objects of one type.");
         hint.getStyleClass().add("muted");
-        body.getChildren().add(hint);
+        hint.setWrapText(true);
+        if (!resources.node().isVisible()) {
+            body.getChildren().add(hint);
+        }
     }
 
-    private void add(List<Element> elements, boolean titled) {
-        ElementForm<?> form = ElementForm.of(forms.get(), elements, context, session, session::commit);
+    private void add(List<Element> elements, boolean isPart) {
+        ElementForm<?> form = ElementForm.of(forms.get(), elements, isPart, context, session, session::commit);
         shows.add(form::show);
-        if (titled) {
+        if (isPart) {
             Element element = elements.getFirst();
-            Label title = new Label(part(element) + " " + element.name(), Kinds.icon(Kinds.of(element, session.facts()), 16));
+            Label title = new Label(Kinds.of(element, session.facts()).word() + " " + element.name(), Kinds.icon(Kinds.of(element, session.facts()), 16));
             title.getStyleClass().add("part-title");
             title.setWrapText(true);
-            shows.add(() -> session.design().topology().find(element.id()).ifPresent(present -> title.setText(part(present) + " " + present.name())));
+            shows.add(() -> session.design().topology().find(element.id()).ifPresent(present -> title.setText(Kinds.of(present, session.facts()).word() + " " + present.name())));
             body.getChildren().add(title);
         }
         body.getChildren().add(form.node());
-    }
-
-    /// A machine and what it is in the cluster are different things with one name often.
-    private String part(Element element) {
-        return switch (element) {
-            case Host _ -> "Host";
-            case VirtualMachine _ -> "Virtual machine";
-            default -> Kinds.of(element, session.facts()).word();
-        };
     }
 
     private void buildMentions(Element element) {
@@ -310,7 +382,8 @@ public final class InspectorPanel implements Panel {
         shows.add(show);
         show.run();
         if (!rows.getChildren().isEmpty()) {
-            body.getChildren().add(new FoldingSection("Used in", rows));
+            FoldingSection section = new FoldingSection("Used in", rows);
+            body.getChildren().add(resources.node().isVisible() ? section.folded() : section);
         }
     }
 
@@ -333,30 +406,16 @@ public final class InspectorPanel implements Panel {
     }
 
     private void showCards() {
-        List<Finding> findings = selection.ids().size() != 1 ? List.of() : about(selection.primary().orElseThrow());
-        cards.getChildren().setAll(findings.stream().limit(CARDS).map(finding ->
-                new FindingCard(finding, remedy, () -> why.accept(finding))).toList());
-        if (selection.ids().stream().anyMatch(locked::contains)) {
-            Label lock = new Label(lockedBecause, new FontIcon("mdi2l-lock-outline"));
-            lock.setId("inspector-lock");
-            lock.setWrapText(true);
-            lock.setMinHeight(Region.USE_PREF_SIZE);
-            lock.setMaxWidth(Double.MAX_VALUE);
-            lock.getStyleClass().addAll("card", "finding-card", "info");
-            cards.getChildren().addFirst(lock);
-        }
-        cards.setVisible(!cards.getChildren().isEmpty());
-        cards.setManaged(cards.isVisible());
-        if (findings.size() > CARDS) {
-            Hyperlink more = new Hyperlink((findings.size() - CARDS) + " more");
-            more.setOnAction(event -> why.accept(findings.get(CARDS)));
-            cards.getChildren().add(more);
-        }
+        findings.show(selection.ids().size() != 1 ? List.of() : about(selection.primary().orElseThrow()));
+        boolean isLocked = selection.ids().stream().anyMatch(locked::contains);
+        locks.getChildren().setAll(isLocked ? List.of(lock) : List.of());
+        locks.setManaged(isLocked);
     }
 
     private List<Finding> about(ElementId id) {
         List<ElementId> ids = new ArrayList<>(List.of(id));
         session.design().topology().find(id).ifPresent(element -> Related.parts(element, session.facts()).forEach(part -> ids.add(part.id())));
+        session.design().topology().find(id, Resource.class).ifPresent(resource -> ids.add(session.facts().resources().outermost(resource).id()));
         return check.value().map(CheckResult::findings).orElse(List.of()).stream()
                 .filter(finding -> finding.subjects().stream().anyMatch(ids::contains))
                 .sorted(Comparator.comparing(Finding::severity)).toList();

@@ -37,11 +37,11 @@ final class Related {
         }
         if (element instanceof Machine) {
             facts.nodes().on(element.id()).map(Node::name).ifPresent(names::add);
-            parts().forEach(part -> names.add(part.name()));
         }
+        parts().forEach(part -> names.add(part.name()));
     }
 
-    /// The elements that make a machine what it is in the cluster: its node, its resource. They are edited with it.
+    /// The elements that make a machine what it is in the cluster: its node, its resource; or the other half of a clone. They are edited with it.
     static List<Element> parts(Element element, Facts facts) {
         return new Related(element, facts).parts();
     }
@@ -53,6 +53,11 @@ final class Related {
 
     private List<Element> parts() {
         List<Element> parts = new ArrayList<>();
+        if (element instanceof Clone clone) {
+            topology.named(Resource.class, clone.child()).filter(child -> !child.equals(clone)).ifPresent(parts::add);
+        } else if (element instanceof Resource) {
+            topology.all(Clone.class).filter(clone -> clone.child().equals(element.name())).limit(1).forEach(parts::add);
+        }
         if (element instanceof Machine) {
             Optional<ElementId> machine = Optional.of(element.id());
             topology.all(ClusterNode.class).filter(node -> node.machine().equals(machine)).forEach(parts::add);

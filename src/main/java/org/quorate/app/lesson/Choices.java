@@ -57,7 +57,7 @@ final class Choices extends VBox {
         button.getStyleClass().add("lesson-choice");
         button.pseudoClassStateChanged(CHOSEN, chosen);
         button.setAccessibleRole(question.form() == Question.Form.ONE ? AccessibleRole.RADIO_BUTTON : AccessibleRole.CHECK_BOX);
-        button.setAccessibleText(choice + (chosen ? ", chosen" : ""));
+        button.setAccessibleText(choice + (chosen ? ", selected" : ""));
         line.prefWidthProperty().bind(button.widthProperty().subtract(26));
         return button;
     }

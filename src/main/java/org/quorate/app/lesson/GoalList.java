@@ -20,9 +20,9 @@ final class GoalList extends VBox {
         getStyleClass().add("lesson-goals");
         getChildren().add(Labels.of("Goals", "muted"));
         for (Checklist.Item item : Checklist.of(lesson, score)) {
-            HBox row = row(item.isMet(), item.text(), item.instead().isEmpty() ? "" : "Not yet: " + item.instead());
+            HBox row = row(item.isMet(), item.text(), item.instead().isEmpty() ? "" : "Not met: " + item.instead());
             item.scenario().filter(_ -> !item.isMet()).ifPresent(scenario -> {
-                Button button = Buttons.icon("lesson-play", "mdi2p-play", "Play: " + scenario.name(), () -> play.accept(scenario));
+                Button button = Buttons.icon("lesson-play", "mdi2p-play", "Simulate: " + scenario.name(), () -> play.accept(scenario));
                 button.getStyleClass().add("small");
                 row.getChildren().add(button);
             });

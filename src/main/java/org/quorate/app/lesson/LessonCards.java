@@ -60,8 +60,20 @@ public final class LessonCards extends VBox {
         });
     }
 
-    /// @param state what a click does: begin, go on, again
-    private record Card(LessonFolder folder, Lesson lesson, String state) {}
+    /// The learner's progress in a lesson, with the label for what a click does.
+    private enum State {
+        NEW("Start"),
+        STARTED("Continue"),
+        SOLVED("Reopen");
+
+        private final String verb;
+
+        State(String verb) {
+            this.verb = verb;
+        }
+    }
+
+    private record Card(LessonFolder folder, Lesson lesson, State state) {}
 
     private void read() {
         reading.run(this::find, this::show);
@@ -78,7 +90,7 @@ public final class LessonCards extends VBox {
         for (LessonFolder folder : Lessons.all()) {
             try {
                 found.add(new Card(folder, folder.lesson(),
-                        done.contains(folder.name()) ? "again" : attempts.find(folder).isPresent() ? "go on" : "begin"));
+                        done.contains(folder.name()) ? State.SOLVED : attempts.find(folder).isPresent() ? State.STARTED : State.NEW));
             } catch (UnusableFileException impossible) {
                 throw new IllegalStateException(impossible);
             }
@@ -87,20 +99,20 @@ public final class LessonCards extends VBox {
     }
 
     private void show(List<Card> found) {
-        long done = found.stream().filter(card -> card.state().equals("again")).count();
+        long done = found.stream().filter(card -> card.state() == State.SOLVED).count();
         solved.setText(done == 0 ? "" : done + " solved");
-        more.setText(all ? "fewer" : "all %d lessons".formatted(found.size()));
-        List<Card> next = found.stream().filter(card -> !card.state().equals("again")).limit(FEW).toList();
+        more.setText(all ? "Show fewer" : "Show all %d lessons".formatted(found.size()));
+        List<Card> next = found.stream().filter(card -> card.state() != State.SOLVED).limit(FEW).toList();
         cards.getChildren().setAll((all || next.isEmpty() ? found : next).stream().map(this::button).toList());
     }
 
     private Button button(Card card) {
-        boolean again = card.state().equals("again");
+        boolean again = card.state() == State.SOLVED;
         Button button = new StartButton(again ? Icons.of("mdi2c-check-circle", "ok-icon") : Icons.of("mdi2s-school-outline"),
-                card.lesson().title(), card.lesson().minutes() + " minutes", Labels.of(card.state(), "lesson-verb"),
+                card.lesson().title(), card.lesson().minutes() + " minutes", Labels.of(card.state().verb, "lesson-verb"),
                 () -> open.accept(card.folder()));
         button.setId("lesson-card-" + card.folder().name());
-        button.setAccessibleText("Lesson: %s, %d minutes, %s".formatted(card.lesson().title(), card.lesson().minutes(), card.state()));
+        button.setAccessibleText("Lesson: %s, %d minutes, %s".formatted(card.lesson().title(), card.lesson().minutes(), card.state().verb));
         return button;
     }
 }

@@ -69,22 +69,22 @@ public final class LessonMaker {
 
     private void compare(Design solution, Consumer<Draft> found) {
         Design broken = session.design();
-        tasks.run("Looking for goals", _ -> Draft.of(broken, solution), found,
-                _ -> dialogs.tell("There is nothing to mend yet.",
-                        broken.topology().equals(solution.topology()) ? "This is still the right design. Change something in it first."
-                                : "The cluster copes with what you changed: there is no new warning or error, and no single failure"
-                                        + " ends worse. Something may stand in for it, such as a second way to fence."
-                                        + " Take that away, too, or break something else."));
+        tasks.run("Finding goals", _ -> Draft.of(broken, solution), found,
+                _ -> dialogs.tell("No goals found for the lesson.",
+                        broken.topology().equals(solution.topology()) ? "The design is still identical to the solution. Add a fault first."
+                                : "Your change causes no new warning or error, and makes no single failure worse."
+                                        + " Redundancy may compensate for it, such as a second fencing level."
+                                        + " Remove that redundancy too, or add a different fault."));
     }
 
     private void save(Design solution, Draft draft, Draft.Texts texts, MakerPanel.Proven proven) {
         Optional<Path> chosen = made.isEmpty() ? choose(texts.title()) : made.filter(folder -> dialogs.confirm(
                 "Save %s again?".formatted(folder.getFileName()),
-                "Its texts, its goals and the design that learners begin with become what the window has now.", "Save again"));
+                "This overwrites the lesson's texts, goals and starting design.", "Save again"));
         chosen.ifPresent(folder -> {
             try {
                 if (made.isEmpty() && Files.exists(folder)) {
-                    throw new IOException(folder.getFileName() + " exists already. Choose another name.");
+                    throw new IOException(folder.getFileName() + " already exists. Choose another name.");
                 }
                 Files.createDirectories(folder);
                 made = chosen;
@@ -100,12 +100,12 @@ public final class LessonMaker {
 
     private Optional<Path> choose(String title) {
         String name = title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-+|-+$", "");
-        return dialogs.saveFile("Name the folder of the lesson", name.isEmpty() ? "lesson" : name,
+        return dialogs.saveFile("Name the lesson folder", name.isEmpty() ? "lesson" : name,
                 List.of(new Dialogs.FileKind("Folders", List.of("*"))), store.folder());
     }
 
     private void prove(Path folder, MakerPanel.Proven proven) {
-        tasks.run("Proving the lesson", _ -> Proof.of(LessonFolder.read(folder)), proof -> proven.show(folder, proof), this::refused);
+        tasks.run("Verifying the lesson", _ -> Proof.of(LessonFolder.read(folder)), proof -> proven.show(folder, proof), this::refused);
     }
 
     private void attempt(Path folder) {

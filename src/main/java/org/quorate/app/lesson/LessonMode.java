@@ -43,7 +43,7 @@ import org.quorate.simulate.whatif.UnclearEventException;
 /// The window in a lesson: opens and leaves it, and says what may be seen and done meanwhile. Nothing is made before a lesson is opened.
 public final class LessonMode implements Mode {
 
-    private static final String LOCKED = "Locked: the lesson is about what happens to this, so the remedy lies elsewhere.";
+    private static final String LOCKED = "Locked by the lesson. Solve the task without changing this object.";
 
     private final DesignSession session;
     private final Selection selection;
@@ -130,7 +130,7 @@ public final class LessonMode implements Mode {
     @Override
     public List<StatusItems.Line> status() {
         StatusItems.Line none = new StatusItems.Line("", "", "", Optional.empty());
-        return lesson.map(_ -> List.of(new StatusItems.Line("Lesson: you work on a copy",
+        return lesson.map(_ -> List.of(new StatusItems.Line("Lesson: you are editing a copy",
                 "mdi2s-school-outline", "info-icon", Optional.empty()), none, none)).orElse(List.of());
     }
 
@@ -234,7 +234,7 @@ public final class LessonMode implements Mode {
             open.uncovered = true;
             selection.clear();
             open.enactment.uncover(course.posed().get().ask().answer(), course.covered());
-            window.frame().lend(said(course.posed().get().ask().play(), "The arrow keys step through what happens."),
+            window.frame().lend(said(course.posed().get().ask().play(), "Use the left and right arrow keys to step through the timeline."),
                     open.enactment.timeline(), List.of());
         }
         if (course.isAsking()) {
@@ -279,7 +279,7 @@ public final class LessonMode implements Mode {
             case Step.Ask ask -> {
                 open.enactment.begin(open.course.lesson().scenario(ask.play()).orElseThrow(),
                         open.course.covered().orElse(TimelineStep.Kind.EVENT));
-                window.frame().lend(said(ask.play(), "What the cluster does next stays hidden until you have answered."),
+                window.frame().lend(said(ask.play(), "The cluster's reaction is hidden until you answer."),
                         open.enactment.timeline(), List.of());
             }
             case Step.Solve _ -> {
@@ -314,7 +314,8 @@ public final class LessonMode implements Mode {
                 attempts.progress().add(open.course.material().folder());
             }
         } catch (IOException failed) {
-            System.getLogger(LessonMode.class.getName()).log(System.Logger.Level.WARNING, "the lesson is not kept: " + failed.getMessage());
+            System.getLogger(LessonMode.class.getName()).log(System.Logger.Level.WARNING,
+                    "Cannot save lesson progress: " + failed.getMessage());
         }
     }
 
@@ -347,12 +348,12 @@ public final class LessonMode implements Mode {
             LessonFolder folder = open.course.material().folder();
             Design start = open.course.material().start();
             if (session.design().topology().equals(start.topology())
-                    || window.dialogs().confirm("Start this lesson again?", "What you have changed in it is lost.", "Start again")) {
+                    || window.dialogs().confirm("Restart this lesson?", "Your changes to the lesson's design will be lost.", "Restart")) {
                 try {
                     attempts.begin(folder, folder.startText());
                     open(folder);
                 } catch (IOException | UnusableFileException failed) {
-                    window.dialogs().tell("The lesson cannot begin again.", String.valueOf(failed.getMessage()));
+                    window.dialogs().tell("The lesson cannot be restarted.", String.valueOf(failed.getMessage()));
                 }
             }
         });
@@ -366,8 +367,8 @@ public final class LessonMode implements Mode {
     }
 
     private void close() {
-        if (keep() || window.dialogs().confirm("Leave without keeping what you did?",
-                "Nothing can be written to " + attempts.folder() + ".", "Leave")) {
+        if (keep() || window.dialogs().confirm("Leave without saving your work?",
+                "Quorate cannot write to " + attempts.folder() + ".", "Leave")) {
             end();
             store.begin(Design.EMPTY);
             window.welcome().run();

@@ -34,6 +34,7 @@ import org.quorate.model.Constraint;
 import org.quorate.model.ElementId;
 import org.quorate.model.Scenario;
 import org.quorate.text.Count;
+import org.quorate.text.Markdown;
 import org.quorate.text.Names;
 
 /// The lesson beside the canvas: its steps, of which the present one is open, and what can be done about it.
@@ -113,11 +114,11 @@ final class LessonPanel extends BorderPane {
     private HBox foot() {
         Button leave = Buttons.of("Leave", "mdi2c-close", requests.leave());
         leave.setId("lesson-leave");
-        Button restart = Buttons.of("Start again", "mdi2r-restart", requests.restart());
+        Button restart = Buttons.of("Restart", "mdi2r-restart", requests.restart());
         restart.setId("lesson-restart");
         leave.setMinWidth(USE_PREF_SIZE);
         restart.setMinWidth(USE_PREF_SIZE);
-        Label larger = Labels.of("Larger type: Shift+F11", "muted");
+        Label larger = Labels.of("Larger text: Shift+F11", "muted");
         HBox foot = new HBox(leave, restart, new Spacer(), larger);
         larger.visibleProperty().bind(widthProperty().greaterThan(FOOT_FITS));
         foot.getStyleClass().add("lesson-foot");
@@ -173,7 +174,7 @@ final class LessonPanel extends BorderPane {
     }
 
     private static String read(String text) {
-        return text.strip().replace("`", "");
+        return Markdown.plain(text.strip());
     }
 
     private Node done(int number) {
@@ -224,9 +225,9 @@ final class LessonPanel extends BorderPane {
     /// Its text would answer the questions before it.
     private Node later(int number) {
         String kind = switch (course.lesson().steps().get(number)) {
-            case Step.Read _ -> "More to read";
-            case Step.Ask _ -> "A question";
-            case Step.Solve _ -> "The task";
+            case Step.Read _ -> "Reading";
+            case Step.Ask _ -> "Question";
+            case Step.Solve _ -> "Task";
         };
         HBox line = line(Labels.of(Integer.toString(number + 1), "lesson-number"), Labels.of(kind, "muted"));
         line.getChildren().addAll(new Spacer(), Icons.of("mdi2l-lock-outline"));
@@ -284,8 +285,8 @@ final class LessonPanel extends BorderPane {
     private void ask(VBox card, Step.Ask ask, Posed posed) {
         say(card, ask.question(), "lesson-question");
         if (!course.isAsking()) {
-            String later = posed.question().isRight(course.answer()) ? "Right this time. " : "You expected something else. ";
-            say(card, course.isRight() ? "Right. " + Count.of(Attempt.worth(true), "point")
+            String later = posed.question().isRight(course.answer()) ? "Correct this time. " : "Your answer was incorrect. ";
+            say(card, course.isRight() ? "Correct. " + Count.of(Attempt.worth(true), "point")
                     : later + Count.of(Attempt.worth(false), "point"), "strong");
             say(card, posed.then(), "lesson-text", "lesson-then");
             card.getChildren().add(buttons(first("lesson-next", "Next", "mdi2a-arrow-right", course::next)));
@@ -294,23 +295,23 @@ final class LessonPanel extends BorderPane {
         Question question = posed.question();
         if (question.isNamed()) {
             say(card,
-                    question.form() == Question.Form.ONE ? "Click the place on the canvas, or choose it here."
-                            : "Click the nodes on the canvas, or choose them here.",
+                    question.form() == Question.Form.ONE ? "Click your answer on the canvas, or select it here."
+                            : "Click the nodes on the canvas, or select them here.",
                     "muted");
         } else if (question.form() == Question.Form.ORDER) {
-            say(card, "Choose what comes first, then what comes next.", "muted");
+            say(card, "Select the steps in the order in which they happen.", "muted");
         }
         card.getChildren().add(Choices.of(course, question));
         if (course.attempt().predictions().isEmpty()) {
-            say(card, "Your first answer brings %d points if it is right, and %d if not: a guess is worth making."
+            say(card, "Your first answer earns %d points if it is correct, and %d if not. If you are unsure, guess."
                     .formatted(Attempt.worth(true), Attempt.worth(false)), "muted");
         }
         Button give = first("lesson-answer", "Answer", "mdi2c-check", course::give);
         give.setDisable(!question.isComplete(course.answer()));
         List<Button> buttons = new ArrayList<>(List.of(give));
-        course.objection().ifPresent(objection -> say(card, "Not so. " + objection + " Try again, or see what happens.", "lesson-wrong"));
+        course.objection().ifPresent(objection -> say(card, "Incorrect. " + objection + " Try again, or show the answer.", "lesson-wrong"));
         if (course.hasTried()) {
-            buttons.add(button("lesson-reveal", "See what happens", "mdi2e-eye-outline", course::reveal));
+            buttons.add(button("lesson-reveal", "Show answer", "mdi2e-eye-outline", course::reveal));
         }
         card.getChildren().add(buttons(buttons.toArray(Button[]::new)));
     }
@@ -318,7 +319,7 @@ final class LessonPanel extends BorderPane {
     private void solve(VBox card, Step.Solve solve) {
         say(card, solve.text(), "lesson-question");
         if (course.score().isEmpty()) {
-            say(card, "Change the design on the canvas and in the inspector, then check it.", "muted");
+            say(card, "Edit the design on the canvas or in the inspector, then click Check.", "muted");
         }
         // constraints have no box on the canvas
         List<String> words = List.of(solve.text().split("[.,:;?!]*(\\s+|$)"));
@@ -326,13 +327,13 @@ final class LessonPanel extends BorderPane {
                 .getChildren()
                 .add(button("lesson-show", "Show " + each.name(), "mdi2m-magnify", () -> requests.inspect().accept(each.id()))));
         course.lesson().goals().changes().filter(_ -> course.score().isEmpty())
-                .ifPresent(most -> say(card, "You may make %s at most.".formatted(Count.of(most, "change")), "muted"));
+                .ifPresent(most -> say(card, "You may make at most %s.".formatted(Count.of(most, "change")), "muted"));
         if (!course.lesson().lock().isEmpty()) {
             card.getChildren().add(line(Icons.of("mdi2l-lock-outline"),
-                    Labels.wrapped("Stays as it is: " + String.join(", ", course.lesson().lock()), "muted")));
+                    Labels.wrapped("Locked (do not change): " + String.join(", ", course.lesson().lock()), "muted")));
         }
         if (!course.locked().isEmpty()) {
-            say(card, "This lesson is solved without changing %s. To change what is asked is not to achieve it."
+            say(card, "You must solve this lesson without changing %s. Undo that change."
                     .formatted(Names.listed(course.locked())), "lesson-wrong");
             card.getChildren().add(buttons(button("lesson-undo", "Undo", "mdi2u-undo", requests.undo())));
         }
@@ -345,15 +346,15 @@ final class LessonPanel extends BorderPane {
         if (course.isSolved()) {
             say(card, "Solved. " + read(course.lesson().end()), "lesson-text", "lesson-then");
             card.getChildren().add(buttons(first("lesson-following", onwards, "mdi2a-arrow-right", requests.next()),
-                    button("lesson-solution", "Compare with a solution", "mdi2c-compare", requests.solution())));
+                    button("lesson-solution", "Compare with solution", "mdi2c-compare", requests.solution())));
             return;
         }
         Button check = first("lesson-check", "Check", "mdi2c-check", requests.check());
         List<Button> buttons = new ArrayList<>(List.of(check));
         if (course.hints().size() < course.lesson().hints().size()) {
-            buttons.add(button("lesson-hint", "Hint (−2)", "mdi2l-lightbulb-on-outline", course::hint));
+            buttons.add(button("lesson-hint", "Hint (−2 points)", "mdi2l-lightbulb-on-outline", course::hint));
         } else {
-            buttons.add(button("lesson-solution", "See a solution", "mdi2c-compare", requests.solution()));
+            buttons.add(button("lesson-solution", "Show solution", "mdi2c-compare", requests.solution()));
         }
         card.getChildren().add(buttons(buttons.toArray(Button[]::new)));
     }

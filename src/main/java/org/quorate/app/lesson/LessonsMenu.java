@@ -43,12 +43,17 @@ public final class LessonsMenu extends Menu {
     }
 
     private MenuItem item(LessonFolder folder, boolean solved) {
-        MenuItem item = new MenuItem("%s  %s".formatted(folder.name().replaceFirst("-.*", ""), words(folder)));
+        MenuItem item = new MenuItem(title(folder));
         item.setMnemonicParsing(false);
         item.setId("menu-lesson-" + folder.name());
         item.setGraphic(new FontIcon(solved ? "mdi2c-check-circle" : "mdi2c-circle-outline"));
         item.setOnAction(_ -> open.accept(folder));
         return item;
+    }
+
+    /// The number, title and duration of a lesson.
+    public static String title(LessonFolder folder) {
+        return "%s  %s".formatted(folder.name().replaceFirst("-.*", ""), words(folder));
     }
 
     private static String words(LessonFolder folder) {

@@ -46,7 +46,7 @@ final class MakerPanel extends BorderPane {
     private final TextArea remember = area("lesson-remember");
     private final TextArea why = area("lesson-why");
     private final Label asked = Labels.wrapped("");
-    private final VBox question = new VBox(4, asked, field("What explains the answer (may stay empty)", why));
+    private final VBox question = new VBox(4, asked, field("Explanation of the answer (optional)", why));
     private final ScrollPane scroll = new ScrollPane();
     private final Label missing = Labels.wrapped("", "muted");
     private final VBox proof = new VBox(8);
@@ -74,20 +74,20 @@ final class MakerPanel extends BorderPane {
         getStyleClass().add("lesson");
         getStylesheets().add(LessonPanel.sheet());
         setPrefWidth(WIDTH);
-        HBox head = new HBox(Icons.of("mdi2s-school-outline", "lesson-icon"), Labels.of("Make a lesson", "lesson-title"));
+        HBox head = new HBox(Icons.of("mdi2s-school-outline", "lesson-icon"), Labels.of("Create lesson", "lesson-title"));
         head.getStyleClass().add("lesson-head");
         setTop(head);
         title.setId("lesson-title-text");
-        Button save = button("lesson-save", "Save and prove…", "mdi2c-content-save-outline", this::save);
-        VBox parts = new VBox(part("1  Break the design",
+        Button save = button("lesson-save", "Save and verify…", "mdi2c-content-save-outline", this::save);
+        VBox parts = new VBox(part("1  Add a fault",
                 Labels.wrapped(
-                        "What you had is kept as the solution. This is a copy: remove a fence device, move a host, or change a value."
-                                + " Learners will see its title and notes."),
-                button("lesson-compare", "Find the goals", "mdi2m-magnify", () -> requests.compare().accept(this::propose))),
-                part("2  Tick one to three goals", goals),
-                part("3  Write the texts", field("Title", title), field("What there is to see", seen), question, field("The task", task),
-                        field("A hint that says what to do", hint), field("What to remember", remember)),
-                part("4  Prove it", missing, save, proof));
+                        "Your original design becomes the solution. In this copy, remove a fence device, move a host or change a value."
+                                + " Learners will see the design's title and notes."),
+                button("lesson-compare", "Suggest lesson goals", "mdi2m-magnify", () -> requests.compare().accept(this::propose))),
+                part("2  Select one to three goals", goals),
+                part("3  Write the texts", field("Title", title), field("Introduction", seen), question, field("Task", task),
+                        field("Hint (gives the solution)", hint), field("Summary (shown when solved)", remember)),
+                part("4  Verify the lesson", missing, save, proof));
         parts.getStyleClass().add("lesson-steps");
         scroll.setContent(parts);
         scroll.setFitToWidth(true);
@@ -96,7 +96,7 @@ final class MakerPanel extends BorderPane {
         HBox foot = new HBox(button("lesson-leave", "Leave", "mdi2c-close", requests.leave()), new Spacer());
         foot.getStyleClass().add("lesson-foot");
         setBottom(foot);
-        goals.getChildren().setAll(Labels.wrapped("They are found by comparing the two designs.", "muted"));
+        goals.getChildren().setAll(Labels.wrapped("Click Suggest lesson goals to compare this copy with the solution.", "muted"));
         Stream.of(title, seen, task, hint, remember).map(TextInputControl::textProperty).forEach(text -> text.subscribe(_ -> look()));
         look();
     }
@@ -138,7 +138,8 @@ final class MakerPanel extends BorderPane {
         scenarios.clear();
         rules.clear();
         draft.scenarios().forEach(scenario -> scenarios.put(box(words(scenario)), scenario));
-        draft.gone().forEach(rule -> rules.put(box(rule + " " + Rules.standard().page(rule).orElseThrow().title()), rule));
+        draft.gone().forEach(rule -> rules.put(box("Fix %s: %s".formatted(rule, Rules.standard().page(rule).orElseThrow().title())),
+                rule));
         List<CheckBox> all = Stream.concat(scenarios.keySet().stream(), rules.keySet().stream()).toList();
         // one failure and one rule; more make a lesson long
         Stream.concat(scenarios.keySet().stream().limit(1), rules.keySet().stream().limit(1)).forEach(each -> each.setSelected(true));
@@ -170,12 +171,13 @@ final class MakerPanel extends BorderPane {
 
     /// Says what is still to be done.
     private void look() {
-        asked.setText(draft().question("").map(ask -> "Learners are then asked: " + ask.question()).orElse(""));
+        asked.setText(draft().question("").map(ask -> "Question for learners: " + ask.question()).orElse(""));
         question.setVisible(!asked.getText().isEmpty());
         question.setManaged(question.isVisible());
         boolean aimless = draft().scenarios().isEmpty() && draft().gone().isEmpty();
         boolean wordless = Stream.of(title, seen, task, hint, remember).anyMatch(text -> text.getText().isBlank());
-        missing.setText(aimless ? "Tick a goal first." : wordless ? "Write the title and the four texts first." : "");
+        missing.setText(aimless ? "Select at least one goal for the lesson."
+                : wordless ? "Enter the title, introduction, task, hint and summary first." : "");
         missing.setVisible(!missing.getText().isEmpty());
         missing.setManaged(missing.isVisible());
     }
@@ -198,12 +200,12 @@ final class MakerPanel extends BorderPane {
         result.problems()
                 .forEach(problem -> proof.getChildren().add(new HBox(8, Icons.verdict(false), Labels.wrapped(problem.toString()))));
         proof.getChildren().addAll(
-                Labels.wrapped(result.isProven() ? "The lesson is proven." : "The lesson is not proven: mend lesson.yaml or the designs.",
+                Labels.wrapped(result.isProven() ? "The lesson is verified." : "Verification failed. Fix lesson.yaml or the designs.",
                         "strong"),
-                new HBox(8, button("lesson-prove", "Prove again", "mdi2c-check", () -> requests.prove().accept(folder, this::show)),
-                        button("lesson-attempt", "Try it", "mdi2p-play", () -> requests.attempt().accept(folder))),
-                Labels.wrapped("Save a wrong idea that people will have in the same folder as trap-NAME.yaml, and another good one as "
-                        + "also-NAME.yaml, with File > Save a copy. The proof tries them as well.", "muted"));
+                new HBox(8, button("lesson-prove", "Verify again", "mdi2c-check", () -> requests.prove().accept(folder, this::show)),
+                        button("lesson-attempt", "Try lesson", "mdi2p-play", () -> requests.attempt().accept(folder))),
+                Labels.wrapped("To verify more designs, save them in the lesson folder with File > Save a copy. Name a likely wrong "
+                        + "solution trap-NAME.yaml, and another correct solution also-NAME.yaml.", "muted"));
         scroll.applyCss();
         scroll.layout();
         scroll.setVvalue(1);

@@ -50,7 +50,7 @@ final class Permission {
     }
 
     private static boolean isHarmless(Command command) {
-        return HARMLESS.contains(command) || command.menu() == MenuName.HELP || command.menu() == MenuName.TOOLS
+        return HARMLESS.contains(command) || command.menu() == MenuName.HELP || command == Command.COMMAND_PALETTE
                 || command.menu() == MenuName.VIEW && !command.submenu().equals("Panels") && !JUDGING.contains(command);
     }
 

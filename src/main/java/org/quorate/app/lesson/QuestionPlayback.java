@@ -24,6 +24,7 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
+import org.quorate.simulate.whatif.Snapshot;
 import org.quorate.simulate.whatif.TimelineStep;
 import org.quorate.simulate.whatif.UnclearEventException;
 
@@ -69,7 +70,7 @@ final class QuestionPlayback implements Probe {
     /// @param from the kind of step with which the cover begins
     void begin(Scenario scenario, TimelineStep.Kind from) {
         rest();
-        cover(Optional.of(from), "Answer to see how it goes on");
+        cover(Optional.of(from), "Answer the question to see what happens next");
         wanted = Optional.of(() -> playthrough.moments().size() - 1);
         try {
             playthrough.play(playthrough.engine().words().instants(scenario.steps()));
@@ -83,7 +84,7 @@ final class QuestionPlayback implements Probe {
     /// @param from what stays covered, for it would answer a later question
     void uncover(Fact fact, Optional<TimelineStep.Kind> from) {
         wanted = Optional.empty();
-        cover(from, "A later question is about what follows");
+        cover(from, "Hidden until you answer a later question");
         wanted = Optional.of(() -> moment(fact));
         draw();
     }
@@ -124,6 +125,11 @@ final class QuestionPlayback implements Probe {
     public boolean showsLinks(ElementId element) {
         return session.design().topology().find(element, Primitive.class)
                 .filter(resource -> !resource.isFenceDevice() && resource.machine().isEmpty()).isPresent();
+    }
+
+    @Override
+    public Optional<Snapshot> step() {
+        return playthrough.snapshot();
     }
 
     @Override

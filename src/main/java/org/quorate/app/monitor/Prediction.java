@@ -11,14 +11,14 @@ import org.quorate.simulate.schedule.SchedulingProblem;
 /// What is to be printed, and for when.
 ///
 /// @param about   what it follows from: as long as that is the same, nothing is computed anew
-/// @param moment  `once this design runs and nothing has failed`
+/// @param moment  `when this design is running with no failures`
 /// @param answer  the lines; takes a while
 public record Prediction(Object about, String moment, Supplier<List<CrmMon.Line>> answer) {
 
     /// The present design, with all of it up.
     public static Prediction of(DesignSession session) {
         Meaning meaning = session.meaning();
-        return new Prediction(meaning, "once this design runs and nothing has failed", () -> {
+        return new Prediction(meaning, "when this design is running with no failures", () -> {
             SchedulingProblem problem = SchedulingProblem.of(meaning.facts(), meaning.design().info());
             return CrmMon.of(problem, CrmMon.present(ClusterState.settled(problem)));
         });

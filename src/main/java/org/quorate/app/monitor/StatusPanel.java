@@ -125,7 +125,7 @@ public final class StatusPanel implements Panel {
         if (!wanted.about().equals(about)) {
             about = wanted.about();
             asking.run(wanted.answer(), answer -> {
-                heading.setText("Predicted: what crm_mon prints " + wanted.moment() + ".");
+                heading.setText("Predicted crm_mon output " + wanted.moment() + ".");
                 lines = answer;
                 fill();
             });

@@ -107,7 +107,7 @@ public final class Outline {
     public static Branch tally(Facts facts) {
         Map<Kind, List<ElementId>> kinds = new EnumMap<>(Kind.class);
         facts.topology().elements().forEach(element -> kinds.computeIfAbsent(Kinds.of(element, facts), _ -> new ArrayList<>()).add(element.id()));
-        return new Branch(new Heading("Everything, by kind"), kinds.entrySet().stream().map(entry -> new Tally(entry.getKey(), entry.getValue()))
+        return new Branch(new Heading("All objects by type"), kinds.entrySet().stream().map(entry -> new Tally(entry.getKey(), entry.getValue()))
                 .sorted(Comparator.comparing((Tally tally) -> -tally.ids().size())).map(tally -> new Branch(tally, List.of())).toList());
     }
 
@@ -182,9 +182,9 @@ public final class Outline {
             case FencingLevel _ -> Optional.of("Fencing levels");
             case LocationConstraint _ -> Optional.of("Location constraints");
             case ColocationConstraint _, ColocationSetConstraint _ -> Optional.of("Colocation constraints");
-            case OrderConstraint _, OrderSetConstraint _ -> Optional.of("Order constraints");
+            case OrderConstraint _, OrderSetConstraint _ -> Optional.of("Ordering constraints");
             case TicketConstraint _ -> Optional.of("Ticket constraints");
-            case RemoteNodeEntry _, Unmodelled _ -> Optional.of("Other parts of the CIB");
+            case RemoteNodeEntry _, Unmodelled _ -> Optional.of("Other CIB entries");
             case Note _ -> Optional.of("Notes");
         };
     }
@@ -201,8 +201,8 @@ public final class Outline {
     }
 
     private static List<Branch> whole(Cluster cluster) {
-        return Stream.of(new Whole("Cluster properties", values(cluster.properties())), new Whole("Defaults of resources", values(cluster.resourceDefaults())),
-                new Whole("Defaults of operations", values(cluster.operationDefaults()))).filter(part -> part.values() > 0)
+        return Stream.of(new Whole("Cluster properties", values(cluster.properties())), new Whole("Resource defaults", values(cluster.resourceDefaults())),
+                new Whole("Operation defaults", values(cluster.operationDefaults()))).filter(part -> part.values() > 0)
                 .map(part -> new Branch(part, List.of())).toList();
     }
 

@@ -55,7 +55,7 @@ public final class OutlinePanel implements Panel {
     private final TextField search = Fields.search("outline-search", "Search outline");
     private final Label count = Labels.of("", "muted", "outline-count");
     private final VBox content;
-    private final Label empty = new Label("Nothing is in the design yet.");
+    private final Label empty = new Label("The design is empty.");
     private final Map<ElementId, TreeItem<Outline.Line>> items = new HashMap<>();
     private final Derived<?, CheckResult> check;
     private final Requests requests;
@@ -194,7 +194,7 @@ public final class OutlinePanel implements Panel {
         collectFolded(tree.getRoot(), folded);
         items.clear();
         tree.getRoot().getChildren().setAll(branches.stream().map(branch -> item(branch, word.isEmpty() ? folded : Set.of())).toList());
-        empty.setText(word.isEmpty() ? "Nothing is in the design yet." : "No name has “" + search.getText().strip() + "” in it.");
+        empty.setText(word.isEmpty() ? "The design is empty." : "No object name contains “" + search.getText().strip() + "”.");
         empty.setVisible(tree.getRoot().getChildren().isEmpty());
         tree.setVisible(!empty.isVisible());
         following = false;

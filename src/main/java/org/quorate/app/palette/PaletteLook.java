@@ -20,6 +20,7 @@ public final class PaletteLook {
         items.put(Command.INSERT_RACK, PaletteItem.RACK);
         items.put(Command.INSERT_PDU, PaletteItem.PDU);
         items.put(Command.INSERT_SWITCH, PaletteItem.SWITCH);
+        items.put(Command.INSERT_NETWORK, PaletteItem.NETWORK);
         items.put(Command.INSERT_STORAGE, PaletteItem.STORAGE);
         items.put(Command.INSERT_CLUSTER_NODE, PaletteItem.CLUSTER_NODE);
         items.put(Command.INSERT_REMOTE_NODE, PaletteItem.REMOTE_NODE);
@@ -29,6 +30,9 @@ public final class PaletteLook {
         items.put(Command.INSERT_FENCE_DEVICE, PaletteItem.FENCE_DEVICE);
         items.put(Command.INSERT_QUORUM_DEVICE, PaletteItem.QUORUM_DEVICE);
         items.put(Command.INSERT_NOTE, PaletteItem.NOTE);
+        items.put(Command.INSERT_LOCATION, PaletteItem.LOCATION);
+        items.put(Command.INSERT_FENCING_LEVEL, PaletteItem.FENCING_LEVEL);
+        items.put(Command.INSERT_NODE_ATTRIBUTES, PaletteItem.NODE_ATTRIBUTES);
         items.put(Command.INSERT_BUNDLE, PaletteItem.BUNDLE);
         items.put(Command.INSERT_TEMPLATE, PaletteItem.TEMPLATE);
         items.put(Command.INSERT_TAG, PaletteItem.TAG);
@@ -55,6 +59,10 @@ public final class PaletteLook {
             case FENCE_DEVICE -> Kind.FENCE_DEVICE;
             case QUORUM_DEVICE -> Kind.QUORUM_DEVICE;
             case NOTE -> Kind.NOTE;
+            case NETWORK -> Kind.NETWORK;
+            case LOCATION -> Kind.LOCATION;
+            case FENCING_LEVEL -> Kind.FENCING_LEVEL;
+            case NODE_ATTRIBUTES -> Kind.NODE_ENTRY;
             case BUNDLE -> Kind.BUNDLE;
             case TEMPLATE -> Kind.TEMPLATE;
             case TAG -> Kind.TAG;

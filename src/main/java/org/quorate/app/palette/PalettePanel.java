@@ -83,14 +83,14 @@ public final class PalettePanel implements Panel {
         for (PaletteItem.Section section : PaletteItem.Section.values()) {
             List<Piece> pieces = Arrays.stream(PaletteItem.values()).filter(item -> item.section() == section)
                     .map(item -> Piece.of(item, target)).toList();
-            section(section.title(), Search.in(pieces, Piece::title, Piece::detail, wanted).map(this::button).toList());
+            section(section.title(), Search.in(pieces, Piece::title, Piece::called, Piece::detail, wanted).map(this::button).toList());
         }
         if (!wanted.isEmpty()) {
             section("Services", Search.in(Piece.services(target), Piece::title, Piece::called, Piece::detail, wanted).limit(MOST_SERVICES)
                     .map(this::explained).toList());
         }
         if (items.getChildren().isEmpty()) {
-            Label nothing = new Label("Nothing is called that.");
+            Label nothing = new Label("No matches.");
             nothing.getStyleClass().add("muted");
             items.getChildren().add(nothing);
         }
@@ -114,7 +114,7 @@ public final class PalettePanel implements Panel {
         button.setMnemonicParsing(false);
         button.getStyleClass().addAll("flat", "palette-item");
         button.setMaxWidth(Double.MAX_VALUE);
-        Hints.on(button, "Drag it onto the canvas, or click to put it where the selection is. With Shift: asks how many");
+        Hints.on(button, "Drag onto the canvas, or click to add to the selected object. Shift+click adds several.");
         button.setOnAction(event -> {
             if (!dragged) {
                 piece.insert().run();

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.function.Supplier;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.AgentDescriptions;
+import org.quorate.app.finder.Synonyms;
 import org.quorate.app.kind.Kind;
 import org.quorate.compose.PaletteItem;
 import org.quorate.model.AgentName;
@@ -20,8 +21,13 @@ record Piece(String id, String title, String detail, List<String> called, Kind k
 
     static Piece of(PaletteItem item, PaletteTarget target) {
         return new Piece(item.name().toLowerCase(Locale.ROOT).replace('_', '-'), item.title(),
-                item == PaletteItem.VIRTUAL_MACHINE ? "guest node, opaque VM or cluster member" : "", List.of(), PaletteLook.kind(item),
+                item == PaletteItem.VIRTUAL_MACHINE ? "guest node, opaque VM or cluster node" : "", synonyms(item), PaletteLook.kind(item),
                 () -> target.insert(item), () -> target.insertSeveral(item), () -> target.begin(item));
+    }
+
+    private static List<String> synonyms(PaletteItem item) {
+        return PaletteLook.commands().entrySet().stream().filter(entry -> entry.getValue() == item)
+                .flatMap(entry -> Synonyms.of(entry.getKey()).stream()).toList();
     }
 
     static List<Piece> services(PaletteTarget target) {

@@ -16,4 +16,10 @@ public final class QuickAdd {
                         piece.several()))
                 .toList();
     }
+
+    /// Services only, for a list in which other entries do not add anything.
+    public static Stream<Entry> services(PaletteTarget target) {
+        return Piece.services(target).stream().map(piece -> new Entry("Add service " + piece.title(), piece.detail(), piece.called(),
+                piece.kind().icon(), piece.insert(), piece.several()));
+    }
 }

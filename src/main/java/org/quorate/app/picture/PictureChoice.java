@@ -25,23 +25,26 @@ final class PictureChoice extends GridPane {
     private final ComboBox<Overlay> overlay = box("picture-overlay", List.of(Overlay.values()), PictureChoice::title);
     private final ComboBox<Palette> colours =
             box("picture-colours", List.of(Palette.PRINT, Palette.LIGHT, Palette.DARK, Palette.HIGH_CONTRAST),
-                    palette -> palette == Palette.PRINT ? "For print, on white" : words(palette));
+                    palette -> palette == Palette.PRINT ? "Print (white background)" : words(palette));
     private final ComboBox<Double> scale = box("picture-scale", List.of(0.2, 0.4, 0.6, 1.0, 2.0, 3.0),
-            size -> Math.round(size * 100) + " %" + (size < 1 ? ", with less in it" : ""));
-    private final CheckBox legend = new CheckBox("Name and legend below the drawing");
+            size -> Math.round(size * 100) + " %" + (size < 1 ? ", less detail" : ""));
+    private final CheckBox legend = new CheckBox("Title and legend below the diagram");
 
     /// @param present what the window shows, which is proposed
-    PictureChoice(boolean isSelected, Overlay present) {
+    /// @param hardware whether the view is Hardware, which alone has overlays and an editable format
+    PictureChoice(boolean isSelected, Overlay present, boolean hardware) {
         selected =
-                box("picture-selected", isSelected ? List.of(false, true) : List.of(false), only -> only ? "The selection" : "Everything");
-        overlay.setValue(present);
+                box("picture-selected", isSelected ? List.of(false, true) : List.of(false), only -> only ? "Selection" : "Whole design");
+        overlay.setValue(hardware ? present : Overlay.NONE);
+        overlay.setDisable(!hardware);
+        format.getItems().removeIf(each -> !hardware && each == PictureFormat.DRAWIO);
         scale.setValue(1.0);
         legend.setId("picture-legend");
         legend.setSelected(true);
         setHgap(12);
         setVgap(8);
         addRow(0, new Label("Format"), format);
-        addRow(1, new Label("Show"), selected);
+        addRow(1, new Label("Content"), selected);
         addRow(2, new Label("Overlay"), overlay);
         addRow(3, new Label("Colours"), colours);
         addRow(4, new Label("Size"), scale);

@@ -21,6 +21,8 @@ import org.quorate.designfile.DesignFile;
 import org.quorate.drawing.Overlay;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportOptions.Look;
+import org.quorate.export.svg.HardwarePicture;
+import org.quorate.export.svg.ViewPicture;
 import org.quorate.finding.Finding;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -37,7 +39,7 @@ public final class PictureCommands {
     private final Notices notices;
 
     /// What the window shows beside the design.
-    public record Shown(Supplier<Overlay> overlay, Supplier<List<Finding>> findings) {
+    public record Shown(Supplier<ViewPicture> view, Supplier<Overlay> overlay, Supplier<List<Finding>> findings) {
     }
 
     public PictureCommands(DesignSession session, Selection selection, DesignStore store, Shown shown, Tasks tasks, Dialogs dialogs,
@@ -61,13 +63,14 @@ public final class PictureCommands {
     }
 
     private void ask() {
-        PictureChoice choice = new PictureChoice(!selection.isEmpty(), shown.overlay().get());
+        PictureChoice choice =
+                new PictureChoice(!selection.isEmpty(), shown.overlay().get(), shown.view().get() instanceof HardwarePicture);
         String heading = "Export a picture" + (store.found().isPresent() ? " of the design, with all changes since the import" : "");
         if (dialogs.choose(heading, choice, List.of("Save…", "Cancel")).equals("Save…")) {
             PictureFormat format = choice.format();
             ExportOptions chosen = choice.options(selected(), shown.findings().get());
-            ExportOptions options = chosen.withLook(chosen.look().withSeen(session.facts().observed()));
-            dialogs.exportFile("Save the picture", store.nameBeside("." + format.extension()),
+            ExportOptions options = chosen.withLook(chosen.look().withSeen(session.facts().observed()).withView(shown.view().get()));
+            dialogs.exportFile("Save picture", store.nameBeside("." + format.extension()),
                     List.of(new Dialogs.FileKind(format.title(), List.of("*." + format.extension()))),
                     store.folder()).ifPresent(file -> write(file, format, options));
         }
@@ -78,20 +81,21 @@ public final class PictureCommands {
         tasks.run("Drawing the picture", _ -> {
             DesignFile.writeBytes(file, format.bytes(design, options));
             return file;
-        }, written -> notices.say(written.getFileName() + " is written."),
+        }, written -> notices.say(written.getFileName() + " was saved."),
                 failed -> failed(file.getFileName() + " could not be saved.", failed));
     }
 
     /// The selection, or everything, with what the overlay shows.
     private void copy() {
         Design design = session.design();
-        Look look = Look.PRINT.withOverlay(shown.overlay().get(), shown.findings().get()).withSeen(session.facts().observed());
+        Look look = Look.PRINT.withOverlay(shown.overlay().get(), shown.findings().get()).withSeen(session.facts().observed())
+                .withView(shown.view().get()).withLegend(!(shown.view().get() instanceof HardwarePicture));
         ExportOptions options = ExportOptions.DEFAULT.withSelect(selected()).withLook(look);
         tasks.run("Drawing the picture", _ -> new Image(new ByteArrayInputStream(PictureFormat.PNG.bytes(design, options))), image -> {
             ClipboardContent content = new ClipboardContent();
             content.putImage(image);
             Clipboard.getSystemClipboard().setContent(content);
-            notices.say(options.select().isEmpty() ? "The drawing is copied as a picture." : "The selection is copied as a picture.");
+            notices.say(options.select().isEmpty() ? "The diagram was copied as a picture." : "The selection was copied as a picture.");
         }, failed -> failed("The picture could not be copied.", failed));
     }
 

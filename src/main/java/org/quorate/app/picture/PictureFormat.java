@@ -11,10 +11,10 @@ import org.quorate.model.Design;
 /// What a picture can be saved as.
 enum PictureFormat {
 
-    PNG("PNG: pixels, for mail and chat"),
-    PDF("PDF: sharp in any size, for print"),
-    SVG("SVG: sharp in any size, for web pages"),
-    DRAWIO("draw.io: to be edited there");
+    PNG("PNG: bitmap for email and chat"),
+    PDF("PDF: vector image for printing"),
+    SVG("SVG: vector image for web pages"),
+    DRAWIO("draw.io: editable diagram");
 
     private final String title;
 

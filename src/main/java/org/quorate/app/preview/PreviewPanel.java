@@ -112,7 +112,7 @@ public final class PreviewPanel implements Panel {
         caution.setGraphic(new FontIcon("mdi2i-information"));
         caution.visibleProperty().bind(caution.textProperty().isNotEmpty());
         caution.managedProperty().bind(caution.visibleProperty());
-        complete.setText("The text is being made.");
+        complete.setText("Generating the export…");
         content.getStyleClass().add("preview");
         format.setValue(wantedFormat);
         showTargets();
@@ -311,23 +311,23 @@ public final class PreviewPanel implements Panel {
         boolean fine = leftOut.isEmpty() && unsafe.isEmpty() && (saved.isPresent() || !isOfChanges());
         complete.getStyleClass().setAll("export-state", fine ? "complete" : "incomplete");
         complete.setGraphic(new FontIcon(fine ? "mdi2c-check-circle" : "mdi2a-alert"));
-        complete.setText((unsafe.isEmpty() ? "" : "Unsafe on the way: " + some(unsafe) + "\n") + (isOfChanges() ? changes(present, leftOut) : held(leftOut)));
+        complete.setText((unsafe.isEmpty() ? "" : "Risks during the change: " + some(unsafe) + "\n") + (isOfChanges() ? changes(present, leftOut) : held(leftOut)));
         complete.setTooltip(leftOut.isEmpty() ? null : new Tooltip(String.join("\n", leftOut)));
         mark();
     }
 
     private String held(List<String> leftOut) {
-        String lacking = (leftOut.size() > 1 ? leftOut.size() + " things are not in this text: " : "") + some(leftOut);
-        return !wantedPart.isEmpty() ? ("This is only the selection, with what it depends on. " + lacking).strip()
-                : leftOut.isEmpty() ? "Nothing is left out that this format can say." : lacking;
+        String lacking = (leftOut.size() > 1 ? leftOut.size() + " items are converted or not exported: " : "") + some(leftOut);
+        return !wantedPart.isEmpty() ? ("This export contains only the selected objects and their dependencies. " + lacking).strip()
+                : leftOut.isEmpty() ? "The export contains everything that this format supports." : lacking;
     }
 
     private String changes(ExportResult present, List<String> byHand) {
         if (saved.isEmpty()) {
-            return "No saved version is known at which a script of changes could begin. File > Compare makes one from any version.";
+            return "There is no saved version to compare with. Use Tools > Compare to create a change script from any version.";
         }
-        return present.text().isEmpty() ? "Nothing differs from what was last saved."
-                : byHand.isEmpty() ? "The script makes every change since the last save." : "Work for hands, not for the script: " + some(byHand);
+        return present.text().isEmpty() ? "No changes since the last save."
+                : byHand.isEmpty() ? "The script applies all changes since the last save." : "Manual steps, not in the script: " + some(byHand);
     }
 
     private void mark() {
@@ -353,13 +353,13 @@ public final class PreviewPanel implements Panel {
         });
         linked.setSelected(true);
         linked.getStyleClass().add("icon-button");
-        linked.setTooltip(new Tooltip("Follow the selection"));
-        linked.setAccessibleText("Follow the selection");
+        linked.setTooltip(new Tooltip("Highlight the lines of the selected objects"));
+        linked.setAccessibleText("Highlight the lines of the selected objects");
         linked.setOnAction(event -> mark());
         part.setId("export-part");
         part.getStyleClass().add("icon-button");
-        part.setTooltip(new Tooltip("Only the selected objects, with what they depend on"));
-        part.setAccessibleText("Only the selected objects, with what they depend on");
+        part.setTooltip(new Tooltip("Export only the selected objects and their dependencies"));
+        part.setAccessibleText("Export only the selected objects and their dependencies");
         part.setOnAction(event -> choosePart());
         state.getStyleClass().add("muted");
         Button copy = Buttons.of("Copy", "mdi2c-content-copy", this::copy);

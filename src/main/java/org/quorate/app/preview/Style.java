@@ -12,7 +12,7 @@ public enum Style {
     /// nothing but commands
     PLAIN("plain"),
     /// the commands alone that lead from what was last saved to what is on the screen
-    CHANGES("changes since the save");
+    CHANGES("changes since last save");
 
     private final String title;
 

@@ -13,7 +13,7 @@ public final class Unsafe {
 
     /// Asks only where there are hazards.
     public static boolean isAllowed(List<Hazard> hazards, Dialogs dialogs) {
-        return hazards.isEmpty() || dialogs.confirm("This script is unsafe on the way. Take it all the same?",
-                hazards.stream().map(Hazard::told).collect(Collectors.joining("\n")), "Take it all the same");
+        return hazards.isEmpty() || dialogs.confirm("This script puts the cluster at risk during the change. Export it anyway?",
+                hazards.stream().map(Hazard::told).collect(Collectors.joining("\n")), "Export anyway");
     }
 }

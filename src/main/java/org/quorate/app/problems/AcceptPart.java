@@ -28,7 +28,7 @@ final class AcceptPart extends VBox {
     private final TextField reason = new ValueField();
     private final TextField by = new ValueField();
     private final ComboBox<Optional<LocalDate>> until = new ComboBox<>();
-    private final Label missing = Labels.of("needs a reason first", "muted");
+    private final Label missing = Labels.of("enter a reason first", "muted");
     private final Button all;
     private List<Finding> alike = List.of();
 
@@ -37,7 +37,7 @@ final class AcceptPart extends VBox {
     AcceptPart(Finding finding, String name, LocalDate today, Consumer<List<Settings.Waiver>> accept) {
         getStyleClass().addAll("finding-part", "finding-choice");
         reason.setId("accept-reason");
-        reason.setPromptText("Why is this all right here?");
+        reason.setPromptText("Why is this finding acceptable?");
         by.setId("accept-by");
         by.setText(name);
         by.setPromptText("your name");
@@ -57,9 +57,9 @@ final class AcceptPart extends VBox {
         List.of(button, all).forEach(each -> each.setMinWidth(USE_PREF_SIZE));
         missing.visibleProperty().bind(button.disableProperty());
         reason.setOnAction(_ -> button.fire());
-        getChildren().addAll(Labels.wrapped("Or accept it as it is", "strong"),
-                Labels.wrapped("Reason, kept in the design and in the report", "muted"), reason,
-                row("Accepted by", by), row("Comes back on", until), new FlowPane(6, 4, button, all, missing));
+        getChildren().addAll(Labels.wrapped("Accept this finding", "strong"),
+                Labels.wrapped("Reason (saved in the design and shown in the report)", "muted"), reason,
+                row("Accepted by", by), row("Expiry date", until), new FlowPane(6, 4, button, all, missing));
         addEventHandler(MouseEvent.MOUSE_CLICKED, event -> {
             if (event.getTarget() == this || event.getTarget() instanceof javafx.scene.text.Text) {
                 write();
@@ -71,7 +71,7 @@ final class AcceptPart extends VBox {
     void offer(List<Finding> ofTheRule) {
         alike = ofTheRule;
         all.setVisible(alike.size() > 1);
-        all.setText("All %d of this rule".formatted(alike.size()));
+        all.setText("All %d findings of this rule".formatted(alike.size()));
     }
 
     /// Puts the cursor into the reason.

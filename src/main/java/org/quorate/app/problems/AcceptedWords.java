@@ -28,7 +28,7 @@ final class AcceptedWords extends Region {
     }
 
     private static Region link(Runnable run) {
-        Hyperlink link = new Hyperlink("Take back");
+        Hyperlink link = new Hyperlink("Reopen");
         link.getStyleClass().add("take-back");
         link.setOnAction(_ -> run.run());
         return link;

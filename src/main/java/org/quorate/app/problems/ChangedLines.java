@@ -111,8 +111,8 @@ final class ChangedLines {
         return switch (value) {
             case ElementId id -> names.of(id);
             case Value.Text(String text) -> text;
-            case Value.Secret(String name) -> "the secret " + name;
-            case Value.Shared(String pair) -> "that of " + pair;
+            case Value.Secret(String name) -> "secret " + name;
+            case Value.Shared(String pair) -> "same as " + pair;
             case Value.Absent() -> "";
             case Record record when record.getClass().getRecordComponents().length == 1 ->
                     text(Components.get(record, record.getClass().getRecordComponents()[0].getName()));

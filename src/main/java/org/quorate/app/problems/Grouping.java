@@ -24,7 +24,7 @@ enum Grouping {
         @Override
         List<Part> parts(Judged judged) {
             return groups(judged,
-                    finding -> finding.subjects().stream().findFirst().map(judged.names()::of).orElse("The design as a whole"));
+                    finding -> finding.subjects().stream().findFirst().map(judged.names()::of).orElse("Whole design"));
         }
     },
     RULE("By rule", true) {
@@ -67,10 +67,10 @@ enum Grouping {
         return parts;
     }
 
-    /// `fence-shop4 names shop04, which is no node. Its remedy also mends 2 other findings`. Those stand below it: a message may be
+    /// `fence-shop4 names shop04, which is no node. The fix also resolves 2 other findings`. Those stand below it: a message may be
     /// several sentences, and fits into no other one.
     private static String story(Cause cause) {
         int more = cause.consequences().size();
-        return Judged.sentence(cause.finding()) + (more == 0 ? "" : ". Its remedy also mends " + Count.of(more, "other finding"));
+        return Judged.sentence(cause.finding()) + (more == 0 ? "" : ". The fix also resolves " + Count.of(more, "other finding"));
     }
 }

@@ -7,6 +7,7 @@ import org.quorate.model.Names;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
+import org.quorate.text.Sentence;
 
 /// A design, what the rules say of it, and which findings go with one correction.
 ///
@@ -24,6 +25,6 @@ record Judged(Design design, Names names, Checker checker, CheckResult result, L
 
     /// Its message as a title, without the full stop.
     static String sentence(Finding finding) {
-        return finding.message().replaceFirst("\\.$", "");
+        return Sentence.withoutStop(finding.message());
     }
 }

@@ -18,11 +18,11 @@ record MissingFact(String reason, List<String> rules, MissingData missing) {
     }
 
     enum Place {
-        FILE("Add the file…"),
-        DESIGN("Open the design's fields"),
-        ADDRESSES("Number addresses…"),
-        QUORUM_DEVICE("Open the fields of the quorum device"),
-        HOSTS("Open the fields of the hosts");
+        FILE("Import missing file…"),
+        DESIGN("Edit design properties"),
+        ADDRESSES("Assign IP addresses…"),
+        QUORUM_DEVICE("Edit quorum device"),
+        HOSTS("Edit hosts");
 
         private final String words;
 

@@ -40,7 +40,7 @@ final class OpenedFinding extends StackPane {
     }
 
     boolean isOf(Finding other) {
-        return finding.key().equals(other.key());
+        return finding.id().equals(other.id());
     }
 
     RemedyPart remedy() {

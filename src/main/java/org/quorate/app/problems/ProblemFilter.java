@@ -46,9 +46,9 @@ final class ProblemFilter extends HBox {
         grouping.setAccessibleText("Group the findings");
         grouping.setMinWidth(USE_PREF_SIZE);
         grouping.setOnAction(_ -> arrange.accept(list -> list.group(grouping.getValue())));
-        TextField filter = Fields.search("problem-filter", "Filter");
+        TextField filter = Fields.search("problem-filter", "Filter findings");
         filter.textProperty().subscribe((_, text) -> arrange.accept(list -> list.filter(text)));
-        filter.setPrefWidth(110);
+        filter.setPrefWidth(140);
         // it gives way first
         filter.setMinWidth(0);
         filter.visibleProperty().bind(filter.widthProperty().greaterThan(LEAST_FILTER));

@@ -47,7 +47,7 @@ final class ProblemList {
     /// Unfolds the group in which a finding is hidden, if any.
     void unfold(Judged judged, Finding finding) {
         rows(judged).stream().filter(Row.Group.class::isInstance).map(Row.Group.class::cast)
-                .filter(group -> group.findings().stream().map(Finding::key).anyMatch(finding.key()::equals))
+                .filter(group -> group.findings().stream().map(Finding::id).anyMatch(finding.id()::equals))
                 .forEach(group -> fold(group, true));
     }
 
@@ -64,7 +64,7 @@ final class ProblemList {
                 rows.add(new Row.Problem(findings.getFirst(), Row.Place.ALONE));
                 return;
             }
-            String key = grouping + " " + (cause ? part.findings().getFirst().key() : part.title());
+            String key = grouping + " " + (cause ? part.findings().getFirst().id() : part.title());
             boolean open = grouping.isOpen() != turned.contains(key);
             rows.add(new Row.Group(key, part.title(), findings, open, cause));
             if (open) {

@@ -61,8 +61,8 @@ final class ProblemRows {
         trying = new Newest(tasks);
         applying = new Newest(tasks);
         view.setId("problems");
-        view.setAccessibleText("Problems");
-        ProblemView.Acts acts = new ProblemView.Acts(row -> turn(row, !isOpen(row)), this::remedy,
+        view.setAccessibleText("Findings");
+        ProblemView.Acts acts = new ProblemView.Acts(row -> turn(row, !isOpen(row)), this::offer,
                 row -> Waiving.back(row.muted(), session.design().settings()).map(edit -> () -> session.commit(edit)),
                 row -> row instanceof Row.Problem problem ? opened.filter(finding -> finding.isOf(problem.finding())) : Optional.empty());
         view.setCellFactory(_ -> new ProblemCell(acts));
@@ -131,23 +131,30 @@ final class ProblemRows {
             return;
         }
         judged.ifPresent(now -> {
-            if (finding.fixes().isEmpty()) {
-                RemedyPart.command(finding).ifPresentOrElse(requests.run(), () -> open(finding));
-            } else if (finding.fixes().getFirst().choice()) {
-                open(finding);
-                opened.map(OpenedFinding::remedy).ifPresent(RemedyPart::focusChoices);
+            if (finding.fixes().isEmpty() || finding.fixes().getFirst().choice()) {
+                offer(row);
             } else {
                 applying.run(() -> Trial.of(now, finding).getFirst(), trial -> {
                     if (trial.isPlain()) {
                         requests.unseen().accept(trial.fix());
                         view.requestFocus();
                     } else {
-                        open(finding);
-                        opened.map(OpenedFinding::remedy).ifPresent(RemedyPart::focusChoices);
+                        offer(row);
                     }
                 });
             }
         });
+    }
+
+    /// Shows the fixes of a row with their effects, or the dialog that fixes it.
+    private void offer(Row row) {
+        Finding finding = row.finding();
+        if (finding.fixes().isEmpty()) {
+            RemedyPart.command(finding).ifPresentOrElse(requests.run(), () -> open(finding));
+        } else {
+            open(finding);
+            opened.map(OpenedFinding::remedy).ifPresent(RemedyPart::focusChoices);
+        }
     }
 
     private void apply(Fix fix) {
@@ -230,7 +237,7 @@ final class ProblemRows {
 
     private Optional<Integer> rowOf(Finding finding) {
         for (int i = 0; i < view.getItems().size(); i++) {
-            if (view.getItems().get(i) instanceof Row.Problem problem && problem.finding().key().equals(finding.key())) {
+            if (view.getItems().get(i) instanceof Row.Problem problem && problem.finding().id().equals(finding.id())) {
                 return Optional.of(i);
             }
         }

@@ -7,10 +7,7 @@ import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
-import javafx.scene.layout.ColumnConstraints;
-import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +36,7 @@ final class ProblemView {
     /// What can be done in a row.
     ///
     /// @param turn     opens or closes it
-    /// @param remedy   applies its remedy, or shows it first where something speaks against it
+    /// @param remedy   shows its fixes with their effects, or the dialog that fixes it; it changes nothing
     /// @param takeBack makes an accepted finding count again; empty: it cannot
     /// @param opened   what is shown below a row that is open
     record Acts(Consumer<Row> turn, Consumer<Row> remedy, Function<Row.Accepted, Optional<Runnable>> takeBack,
@@ -70,18 +67,14 @@ final class ProblemView {
         }
     }
 
-    private GridPane line(Row row) {
+    private FindingLine line(Row row) {
         boolean inside = row instanceof Row.Problem(_, Row.Place place) && place != Row.Place.ALONE;
         Severity severity = row instanceof Row.Group group ? group.severity() : row.finding().severity();
         HBox signs =
                 new HBox(arrow(row), row instanceof Row.Accepted ? Icons.of("mdi2c-check", "unknown-icon") : Severities.icon(severity, 15));
         signs.getStyleClass().add("problem-signs");
-        GridPane line = new GridPane();
-        line.getStyleClass().add("problem-line");
-        line.getColumnConstraints().setAll(fixed(inside ? 40 + INDENT : 40), growing(80, 448), fixed(104), growing(100, 320));
-        line.addRow(0, signs, Labels.wrapped(sentence(row), "problem-message"),
+        return new FindingLine(signs, inside ? 40 + INDENT : 40, Labels.wrapped(sentence(row), "problem-message"),
                 Labels.of(rules(row), row instanceof Row.Group ? "counted" : "mono", "muted"), remedy(row));
-        return line;
     }
 
     private Node arrow(Row row) {
@@ -112,7 +105,7 @@ final class ProblemView {
     private Node remedy(Row row) {
         return switch (row) {
             case Row.Accepted accepted -> new AcceptedWords(accepted.muted().reason(), accepted.terms(), acts.takeBack().apply(accepted));
-            case Row.Problem(_, Row.Place place) when place == Row.Place.FOLLOWS -> Labels.of("goes with the same remedy", "muted");
+            case Row.Problem(_, Row.Place place) when place == Row.Place.FOLLOWS -> Labels.of("resolved by the same fix", "muted");
             case Row.Problem(_, Row.Place place) when place == Row.Place.CAUSE -> new Label();
             case Row.Problem problem -> link(label(problem.finding()));
             case Row.Group group when group.cause() -> link(label(group.finding()));
@@ -122,11 +115,11 @@ final class ProblemView {
 
     private static String label(Finding finding) {
         return finding.fixes().stream().findFirst().map(fix -> label(finding, fix))
-                .orElseGet(() -> RemedyPart.command(finding).map(Command::text).orElse("What to do, or accept it…"));
+                .orElseGet(() -> RemedyPart.command(finding).map(Command::text).orElse("Fix manually or accept…"));
     }
 
     private static String label(Finding finding, Fix fix) {
-        return !fix.choice() ? fix.label() : finding.fixes().size() == 1 ? fix.label() + "…" : "Choose a remedy…";
+        return !fix.choice() || finding.fixes().size() == 1 ? fix.label() + "…" : "Choose a fix…";
     }
 
     private Hyperlink link(String text) {
@@ -137,16 +130,5 @@ final class ProblemView {
         link.setMinHeight(Region.USE_PREF_SIZE);
         link.setOnAction(_ -> act(acts.remedy()));
         return link;
-    }
-
-    private static ColumnConstraints fixed(double width) {
-        return new ColumnConstraints(width, width, width);
-    }
-
-    /// @param least keeps words readable: columns that are too wide all give up the same
-    private static ColumnConstraints growing(double least, double width) {
-        ColumnConstraints column = new ColumnConstraints(least, width, Double.MAX_VALUE);
-        column.setHgrow(Priority.ALWAYS);
-        return column;
     }
 }

@@ -104,7 +104,7 @@ public final class ProblemsPanel implements Panel {
 
     @Override
     public String title() {
-        return "Problems";
+        return "Findings";
     }
 
     @Override
@@ -199,7 +199,7 @@ public final class ProblemsPanel implements Panel {
     private void show(Judged judged) {
         say(false);
         CheckResult result = judged.result();
-        empty.setText(result.findings().isEmpty() && result.muted().isEmpty() ? "No problems found." : "Nothing passes the filter.");
+        empty.setText(result.findings().isEmpty() && result.muted().isEmpty() ? "No findings." : "No findings match the filter.");
         count.set(result.findings().size());
         filter.show(result);
         foot.show(judged);

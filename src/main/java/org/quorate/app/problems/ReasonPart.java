@@ -1,5 +1,7 @@
 package org.quorate.app.problems;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.layout.VBox;
 import org.quorate.app.control.Labels;
@@ -10,6 +12,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Names;
 import org.quorate.model.Term;
 import org.quorate.rules.RulePage;
+import org.quorate.text.Markdown;
 
 /// Why a finding matters, and from which facts it follows.
 final class ReasonPart extends VBox {
@@ -19,26 +22,22 @@ final class ReasonPart extends VBox {
     /// @param go shows an object
     ReasonPart(Judged judged, Finding finding, Consumer<ElementId> go) {
         getStyleClass().add("finding-part");
-        judged.checker().rules().page(finding.rule()).map(page -> page.why(finding)).ifPresent(why ->
-                getChildren().addAll(Labels.of("Why", "detail-head"), Labels.wrapped(plain(why), "why")));
+        Optional<String> why = judged.checker().rules().page(finding.rule()).map(page -> Markdown.plain(page.why(finding)));
+        why.ifPresent(text -> getChildren().addAll(Labels.of("Why", "detail-head"), Labels.wrapped(text, "why")));
+        List<String> evidence = finding.because().stream().filter(fact -> !why.orElse("").contains(fact)).toList();
         Names names = judged.names();
-        if (!finding.because().isEmpty() || !finding.subjects().isEmpty()) {
-            getChildren().add(Labels.of("Facts", "detail-head"));
-            finding.because().forEach(fact -> getChildren().add(new LinkedText(fact, names, go)));
+        if (!evidence.isEmpty() || !finding.subjects().isEmpty()) {
+            getChildren().add(Labels.of("Evidence", "detail-head"));
+            evidence.forEach(fact -> getChildren().add(new LinkedText(fact, names, go)));
             finding.subjects().stream().flatMap(id -> judged.design().topology().elements().find(id).stream()).limit(NAMED)
                     .forEach(element -> getChildren().add(new LinkedText(fact(element, names), names, go)));
         }
         judged.checker().rules().page(finding.rule()).map(RulePage::source).ifPresent(source ->
-                getChildren().add(Labels.wrapped("Source: " + plain(source), "muted", "source")));
+                getChildren().add(Labels.wrapped("Source: " + Markdown.plain(source), "muted", "source")));
     }
 
     private static String fact(Element element, Names names) {
         String summary = Summary.of(element);
         return "%s is %s%s".formatted(names.of(element), Term.of(element).withArticle(), summary.isEmpty() ? "" : " (" + summary + ")");
-    }
-
-    /// A page's text without its Markdown; lines are broken anew.
-    static String plain(String markdown) {
-        return markdown.replace("`", "").replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1").replaceAll("(?<!\n)\n(?![\n-])", " ");
     }
 }

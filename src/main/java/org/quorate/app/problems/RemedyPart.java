@@ -22,17 +22,21 @@ import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.text.Count;
+import org.quorate.text.Markdown;
 
 /// The remedies of a finding, each with what it changes and what goes and comes with it. One that brings something new is offered last.
 final class RemedyPart extends VBox {
 
     private static final int LINES = 8;
+    private static final List<Trait> FENCING =
+            List.of(Trait.NO_FENCE_DEVICE, Trait.UNCOVERED_NODE, Trait.FENCING_METHOD, Trait.INEFFECTIVE_DEVICE, Trait.WRONG_TARGET);
 
     private final Consumer<Fix> apply;
     /// those of all remedies, one over the other, so that a choice changes no height and moves nothing
     private final StackPane effects = new StackPane();
     private final Button button = Buttons.of("Apply", "mdi2c-check", this::apply);
     private Optional<Trial> chosen = Optional.empty();
+    private final Optional<Button> dialog;
     private boolean wantsFocus;
 
     /// @param apply   applies a remedy
@@ -43,21 +47,22 @@ final class RemedyPart extends VBox {
         getStyleClass().addAll("finding-part", "finding-choice");
         effects.setAlignment(Pos.TOP_LEFT);
         button.setId("apply-remedy");
+        dialog = command(finding).map(command -> Buttons.of(command.text(), () -> run.accept(command)));
+        dialog.ifPresent(open -> open.setId("open-fix-dialog"));
         if (finding.fixes().isEmpty()) {
-            Button show = command(finding).map(command -> Buttons.of(command.text(), () -> run.accept(command)))
-                    .orElseGet(() -> Buttons.of("Edit it in the inspector", "mdi2t-tune", inspect));
-            getChildren().addAll(Labels.wrapped("What to do", "strong"), Labels.wrapped(judged.checker().rules().page(finding.rule())
-                    .map(page -> page.fix(finding)).map(ReasonPart::plain).orElse("Only you know what is meant.")), show);
+            Button show = dialog.orElseGet(() -> Buttons.of("Edit in inspector", "mdi2t-tune", inspect));
+            getChildren().addAll(Labels.wrapped("Manual fix", "strong"), Labels.wrapped(judged.checker().rules().page(finding.rule())
+                    .map(page -> page.fix(finding)).map(Markdown::plain).orElse("This finding has no automatic fix.")), show);
         } else {
             getChildren().addAll(
-                    Labels.wrapped(finding.fixes().size() == 1 ? "Remedy: " + finding.fixes().getFirst().label() : "Remedies", "strong"),
-                    Labels.of("Trying it on a copy", "muted"));
+                    Labels.wrapped(finding.fixes().size() == 1 ? "Fix: " + finding.fixes().getFirst().label() : "Fixes", "strong"),
+                    Labels.of("Checking the effect…", "muted"));
         }
     }
 
     /// The command that mends a finding after a few questions, which a rule cannot ask.
     static Optional<Command> command(Finding finding) {
-        return finding.has(Trait.NO_FENCE_DEVICE) || finding.has(Trait.UNCOVERED_NODE) ? Optional.of(Command.FENCE_ALL)
+        return FENCING.stream().anyMatch(finding::has) && !finding.has(Trait.FENCE_RACE) ? Optional.of(Command.FENCE_ALL)
                 : Optional.of(Command.NUMBER_ADDRESSES).filter(_ -> finding.has(Trait.NEEDS_ADDRESSES));
     }
 
@@ -74,15 +79,16 @@ final class RemedyPart extends VBox {
         }
         boolean asks = trials.stream().anyMatch(trial -> trial.fix().choice());
         getChildren().clear();
-        getChildren().add(Labels.wrapped(trials.size() == 1 ? "Remedy: " + trials.getFirst().fix().label()
-                : asks ? "Which one is right?" : "Remedies", "strong"));
+        getChildren().add(Labels.wrapped(trials.size() == 1 ? "Fix: " + trials.getFirst().fix().label()
+                : asks ? "Choose a fix" : "Fixes", "strong"));
         ToggleGroup group = new ToggleGroup();
         if (trials.size() > 1) {
             trials.forEach(trial -> getChildren().add(choice(trial, group)));
         }
         HBox buttons = new HBox(button, Labels.of(Command.APPLY_FIX.keys().getFirst().getName(), "muted"));
+        dialog.ifPresent(buttons.getChildren()::add);
         buttons.getStyleClass().add("card-buttons");
-        effects.getChildren().setAll(Labels.wrapped("Choose one to see what it changes.", "muted"));
+        effects.getChildren().setAll(Labels.wrapped("Select a fix to preview its changes.", "muted"));
         trials.forEach(trial -> effects.getChildren().add(effectsOf(trial)));
         // below the longest of several remedies the button would often be out of view
         getChildren().addAll(trials.size() == 1 ? List.of(effects, buttons) : List.of(buttons, effects));
@@ -136,7 +142,7 @@ final class RemedyPart extends VBox {
             lines.getChildren().add(Labels.of("and %s".formatted(Count.of(trial.lines().size() - LINES, "more line")), "muted"));
         }
         effects.getChildren().addAll(lines,
-                sign(Icons.of("mdi2c-check-circle", "ok-icon"), trial.losses() + (trial.isHarmless() ? " None comes." : "")));
+                sign(Icons.of("mdi2c-check-circle", "ok-icon"), trial.losses() + (trial.isHarmless() ? " No new findings." : "")));
         if (!trial.isHarmless()) {
             effects.getChildren()
                     .add(sign(Severities.icon(trial.come().stream().map(Finding::severity).min(Severity::compareTo).orElseThrow(), 15),

@@ -51,7 +51,7 @@ sealed interface Row {
 
         @Override
         public String spoken() {
-            return "%s. %s%s".formatted(title, count(), open ? "" : ", folded");
+            return "%s. %s%s".formatted(title, count(), open ? "" : ", collapsed");
         }
     }
 
@@ -61,7 +61,7 @@ sealed interface Row {
 
         @Override
         public String key() {
-            return finding.key();
+            return finding.id().toString();
         }
 
         @Override
@@ -86,7 +86,7 @@ sealed interface Row {
 
         @Override
         public String key() {
-            return "accepted " + muted.finding().key();
+            return "accepted " + muted.finding().id();
         }
 
         @Override
@@ -97,7 +97,7 @@ sealed interface Row {
         /// `by storage team until 2030-03-01`
         String terms() {
             return muted.waiver().map(waiver -> (waiver.by().isEmpty() ? "" : "by " + waiver.by() + " ")
-                    + waiver.until().map(day -> "until " + Days.of(day)).orElse("for good")).orElse("");
+                    + waiver.until().map(day -> "until " + Days.of(day)).orElse("with no expiry date")).orElse("");
         }
 
         @Override

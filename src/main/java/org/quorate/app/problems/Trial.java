@@ -9,7 +9,6 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.rules.Correction;
-import org.quorate.text.Count;
 
 /// A remedy that was tried on a copy.
 ///
@@ -53,14 +52,14 @@ record Trial(Fix fix, List<ChangedLines.Line> lines, List<Finding> gone, List<Fi
         return isHarmless() && !fix.choice();
     }
 
-    /// `3 errors go: FEN-09, FEN-03, FEN-06.`
+    /// `Resolves 3 errors: FEN-09, FEN-03, FEN-06.`
     String losses() {
-        return counted(gone) + Count.form(gone.size(), " goes", " go") + ": " + ids(gone) + ".";
+        return "Resolves " + counted(gone) + ": " + ids(gone) + ".";
     }
 
-    /// `1 error comes: FEN-03.`
+    /// `Causes 1 error: FEN-03.`
     String gains() {
-        return counted(come) + Count.form(come.size(), " comes", " come") + ": " + ids(come) + ".";
+        return "Causes " + counted(come) + ": " + ids(come) + ".";
     }
 
     private static String ids(List<Finding> findings) {

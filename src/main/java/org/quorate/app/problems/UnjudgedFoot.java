@@ -28,7 +28,7 @@ final class UnjudgedFoot extends HBox {
     private final Consumer<MissingFact> open;
     private final Label count = Labels.of("Checking", "strong");
     private final Label reasons = new Label();
-    private final Hyperlink tell = new Hyperlink("Tell it…");
+    private final Hyperlink tell = new Hyperlink("Add missing data…");
     private List<MissingFact> facts = List.of();
 
     /// @param open shows the fields in which something can be told
@@ -55,9 +55,9 @@ final class UnjudgedFoot extends HBox {
         tell.setVisible(!facts.isEmpty() || !gaps().isEmpty());
     }
 
-    /// `10 rules could not judge`
+    /// `10 rules skipped`
     static String words(int unjudged) {
-        return unjudged == 0 ? "Every rule could judge" : Count.of(unjudged, "rule") + " could not judge";
+        return unjudged == 0 ? "No rules skipped" : Count.of(unjudged, "rule") + " skipped";
     }
 
     private List<Gap> gaps() {
@@ -77,11 +77,11 @@ final class UnjudgedFoot extends HBox {
                     ? Count.of(fact.rules().size(), "rule") : String.join(", ", fact.rules()), "muted"))));
         });
         if (AssumeNothingElse.none(session.design()) != session.design()) {
-            Hyperlink whole = new Hyperlink("The cluster has nothing but what was imported");
+            Hyperlink whole = new Hyperlink("Treat the import as complete");
             whole.setId("tell-rest");
             whole.setOnAction(_ -> {
                 card.getScene().getWindow().hide();
-                session.commit(Edit.of("Take what was imported for the whole cluster", AssumeNothingElse::none));
+                session.commit(Edit.of("Treat the import as complete", AssumeNothingElse::none));
             });
             card.getChildren().add(whole);
         }
@@ -91,7 +91,7 @@ final class UnjudgedFoot extends HBox {
                 session.commit(edit);
             });
             fields.show(gaps());
-            card.getChildren().addAll(Labels.of("What-if has to assume", "strong"), fields);
+            card.getChildren().addAll(Labels.of("Values assumed by what-if", "strong"), fields);
         }
         return card;
     }

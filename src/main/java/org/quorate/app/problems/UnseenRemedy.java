@@ -29,7 +29,7 @@ public final class UnseenRemedy implements Consumer<Fix> {
         List<ChangedLines.Line> lines = ChangedLines.between(before, session.design());
         if (!lines.isEmpty()) {
             notices.say(lines.stream().limit(LINES)
-                    .map(line -> "%s: %s %s".formatted(line.added() ? "New" : "Removed", line.owner(), line.text()))
+                    .map(line -> "%s: %s %s".formatted(line.added() ? "Added" : "Removed", line.owner(), line.text()))
                     .collect(Collectors.joining("\n"))
                     + (lines.size() > LINES ? "\nand " + Count.of(lines.size() - LINES, "more line") : ""));
         }

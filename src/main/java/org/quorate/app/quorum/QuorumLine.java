@@ -16,7 +16,7 @@ public record QuorumLine(String text, boolean isKnown, boolean isQuorate) {
         Votes votes = facts.votes();
         boolean isKnown = facts.origins().corosync();
         OptionalInt tolerated = QuorumTable.toleratedWithSbd(facts);
-        String text = votes.nodes().isEmpty() ? "No cluster nodes" : !isKnown ? "Quorum is not known without corosync.conf"
+        String text = votes.nodes().isEmpty() ? "No cluster nodes" : !isKnown ? "Quorum unknown: corosync.conf is missing"
                 : "Quorum needs %d of %s · %s".formatted(votes.quorum(), Count.of(votes.expected(), "vote"),
                         tolerated.isPresent() ? nodes(tolerated.getAsInt()) + " may fail" : "never quorate");
         return new QuorumLine(text, isKnown, tolerated.isPresent());

@@ -19,9 +19,9 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Meaning;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.task.Tasks;
-import org.quorate.app.words.Titles;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.quorum.QuorumTable;
+import org.quorate.text.Titles;
 
 /// Says whether the cluster is quorate, shows each vote as a block with the line of quorum, and what is left when one
 /// thing fails.
@@ -80,14 +80,14 @@ public final class QuorumPanel implements Panel {
         verdict.getStyleClass().add("verdict");
         verdict.setId("quorum-verdict");
         votes.getChildren().setAll(verdict, VoteBlocks.of(words.votes()), arithmetic(words));
-        losses.getChildren().setAll(Labels.of("If one of these fails", "column-title"));
+        losses.getChildren().setAll(Labels.of("Quorum after one failure", "column-title"));
         words.losses().forEach(loss -> losses.getChildren().add(loss(loss)));
         if (words.losses().isEmpty()) {
-            losses.getChildren().add(new Label("No failure of a single part takes a vote, as far as the design says."));
+            losses.getChildren().add(new Label("No single failure in this design removes a vote."));
         }
-        losses.getChildren().add(Labels.of("If so many fail at once", "column-title"));
+        losses.getChildren().add(Labels.of("Simultaneous node failures", "column-title"));
         words.counts().forEach(row -> losses.getChildren().add(row(row, new Label(row.lost()))));
-        options.getChildren().setAll(Labels.of("Options in force", "column-title"));
+        options.getChildren().setAll(Labels.of("Active quorum options", "column-title"));
         words.effects().forEach(effect -> options.getChildren().add(effect(effect)));
     }
 
@@ -115,7 +115,7 @@ public final class QuorumPanel implements Panel {
         // the same in each row: where there is little room, the reason gives way
         lost.setMinWidth(130);
         lost.setPrefWidth(130);
-        Label verdict = new Label(row.quorate() ? "stays quorate" : "loses quorum", Icons.verdict(row.quorate()));
+        Label verdict = new Label(row.quorate() ? "keeps quorum" : "loses quorum", Icons.verdict(row.quorate()));
         verdict.setMinWidth(Region.USE_PREF_SIZE);
         return new HBox(8, lost, verdict, Labels.wrapped(row.reason(), "muted"));
     }

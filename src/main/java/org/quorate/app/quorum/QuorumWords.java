@@ -37,18 +37,18 @@ public final class QuorumWords {
         if (votes.nodes().isEmpty()) {
             return "There are no cluster nodes yet.";
         }
-        return isQuorate() ? "Quorate: " + table.allowance() + (isKnown ? "." : ", if corosync.conf is as usual.")
-                : "Not quorate, even with all nodes: %d of %s.".formatted(votes.nodeVotes() + votes.device(), Count.of(votes.quorum(), "vote"));
+        return isQuorate() ? "Quorate: " + table.allowance() + (isKnown ? "." : ", assuming default corosync.conf settings.")
+                : "No quorum even with all nodes online: %d of the required %s.".formatted(votes.nodeVotes() + votes.device(), Count.of(votes.quorum(), "vote"));
     }
 
     /// Label and value, line by line.
     public List<List<String>> arithmetic() {
         List<List<String>> lines = new ArrayList<>();
-        lines.add(List.of("votes of nodes", Integer.toString(votes.nodeVotes())));
+        lines.add(List.of("node votes", Integer.toString(votes.nodeVotes())));
         if (votes.device() > 0) {
-            lines.add(List.of("votes of the device", Integer.toString(votes.device())));
+            lines.add(List.of("quorum device votes", Integer.toString(votes.device())));
         }
-        lines.add(List.of("expected", Integer.toString(votes.expected())));
+        lines.add(List.of("expected votes", Integer.toString(votes.expected())));
         lines.add(List.of("quorum", votes.twoNode() ? "1 (two_node)" : "floor(%d / 2) + 1 = %d".formatted(votes.expected(), votes.quorum())));
         return lines;
     }
@@ -68,19 +68,19 @@ public final class QuorumWords {
     public List<Effect> effects() {
         List<Effect> effects = new ArrayList<>();
         if (votes.twoNode()) {
-            effects.add(new Effect("two_node", "One vote is enough; fencing decides which of two nodes goes on."));
+            effects.add(new Effect("two_node", "One vote is enough for quorum. After a split, fencing decides which node continues."));
         }
         if (votes.waitForAll()) {
-            effects.add(new Effect("wait_for_all", "After a full stop, all nodes must be seen once before anything starts."));
+            effects.add(new Effect("wait_for_all", "After a full cluster stop, all nodes must be online together once before resources start."));
         }
         if (votes.tieBreaker()) {
-            effects.add(new Effect("auto_tie_breaker", "Half of the votes is enough for the side with " + votes.tieNode().orElse("the lowest node id") + "."));
+            effects.add(new Effect("auto_tie_breaker", "In an even split, quorum goes to the partition with " + votes.tieNode().orElse("the lowest node ID") + "."));
         }
         if (votes.lastManStanding()) {
-            effects.add(new Effect("last_man_standing", "Expected votes shrink when nodes leave one after another."));
+            effects.add(new Effect("last_man_standing", "Expected votes are reduced when nodes leave one at a time."));
         }
         if (effects.isEmpty()) {
-            effects.add(new Effect("no options", "More than half of the expected votes is needed."));
+            effects.add(new Effect("no options", "Quorum requires more than half of the expected votes."));
         }
         return effects;
     }

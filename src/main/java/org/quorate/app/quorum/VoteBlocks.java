@@ -76,16 +76,16 @@ public final class VoteBlocks extends Pane {
     public static VoteBlocks of(Votes votes) {
         int needed = Math.min(votes.nodeVotes(), votes.quorum());
         int fromDevice = Math.clamp(votes.quorum() - needed, 0, votes.device());
-        return new VoteBlocks(List.of(share(false, Look.FILLED, needed, "needed of nodes"), share(false, Look.OUTLINED, votes.nodeVotes() - needed, "spare of nodes"),
-                share(true, Look.FILLED, fromDevice, "needed of the quorum device"), share(true, Look.OUTLINED, votes.device() - fromDevice, "spare of the quorum device")),
+        return new VoteBlocks(List.of(share(false, Look.FILLED, needed, "required from nodes"), share(false, Look.OUTLINED, votes.nodeVotes() - needed, "spare from nodes"),
+                share(true, Look.FILLED, fromDevice, "required from the quorum device"), share(true, Look.OUTLINED, votes.device() - fromDevice, "spare from the quorum device")),
                 votes.quorum(), 16, 30, 5);
     }
 
     /// As they stand for a partition: what is here is filled, what is elsewhere outlined, what is dead crossed out.
     public static VoteBlocks of(Tally tally) {
-        return new VoteBlocks(List.of(share(false, Look.FILLED, sum(tally.here()), "of nodes here"), share(true, Look.FILLED, tally.device(), "of the quorum device here"),
-                share(false, Look.OUTLINED, sum(tally.apart()), "elsewhere"), share(true, Look.OUTLINED, tally.lacked(), "of the quorum device missing"),
-                share(false, Look.CROSSED, sum(tally.down()), "dead")), tally.votes().quorum(), 18, 14, 3);
+        return new VoteBlocks(List.of(share(false, Look.FILLED, sum(tally.here()), "from nodes in this partition"), share(true, Look.FILLED, tally.device(), "from the quorum device"),
+                share(false, Look.OUTLINED, sum(tally.apart()), "in other partitions"), share(true, Look.OUTLINED, tally.lacked(), "missing from the quorum device"),
+                share(false, Look.CROSSED, sum(tally.down()), "from nodes that are down")), tally.votes().quorum(), 18, 14, 3);
     }
 
     private static Share share(boolean device, Look look, int count, String words) {

@@ -140,7 +140,7 @@ public final class Autosave {
             try {
                 writing.run();
             } catch (IOException failed) {
-                System.getLogger(Autosave.class.getName()).log(System.Logger.Level.WARNING, "no recovery file: " + failed.getMessage());
+                System.getLogger(Autosave.class.getName()).log(System.Logger.Level.WARNING, "Could not write the recovery file: " + failed.getMessage());
             }
         }, writer);
     }

@@ -25,13 +25,13 @@ public record Leftover(String id, Optional<Path> original, Optional<FileState> b
 
     /// What the user calls the design.
     public String name() {
-        return original.map(file -> file.getFileName().toString()).orElse("a design without a file");
+        return original.map(file -> file.getFileName().toString()).orElse("an unsaved design");
     }
 
     /// The same where one of later edits has just been spoken of.
     String nameAfter(Leftover later) {
         return !name().equals(later.name()) ? name()
-                : original.map(file -> original.equals(later.original) ? "other, earlier changes to " + name() : file.toString())
-                        .orElse("another design without a file");
+                : original.map(file -> original.equals(later.original) ? "earlier changes to " + name() : file.toString())
+                        .orElse("another unsaved design");
     }
 }

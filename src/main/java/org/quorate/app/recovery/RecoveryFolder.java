@@ -69,7 +69,7 @@ public final class RecoveryFolder {
         try {
             delete(id);
         } catch (IOException stays) {
-            System.getLogger(RecoveryFolder.class.getName()).log(System.Logger.Level.WARNING, "a recovery file stays: " + stays.getMessage());
+            System.getLogger(RecoveryFolder.class.getName()).log(System.Logger.Level.WARNING, "Could not delete a recovery file: " + stays.getMessage());
         }
     }
 

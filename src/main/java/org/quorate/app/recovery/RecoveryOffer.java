@@ -65,8 +65,8 @@ public final class RecoveryOffer {
     }
 
     private void tell(RecoveryFolder.Unreadable lost) {
-        String text = "What was not saved%s cannot be restored as it is: %s\n\nCorrect that with a text editor, and it is offered at the next start:\n%s"
-                .formatted(lost.original().map(file -> " of " + file.getFileName()).orElse(""), lost.why(), lost.file());
+        String text = "Unsaved changes%s cannot be restored: %s\n\nFix this file in a text editor, then restart Quorate to restore it:\n%s"
+                .formatted(lost.original().map(file -> " to " + file.getFileName()).orElse(""), lost.why(), lost.file());
         if (dialogs.choose("Quorate did not close properly.", text, List.of("Not now", "Discard")).equals("Discard")) {
             folder.forget(lost.id());
         }
@@ -93,8 +93,8 @@ public final class RecoveryOffer {
 
     private void ask(Leftover leftover, List<Leftover> following) {
         String warning = leftover.original().filter(Files::notExists).isPresent() ? "\n\n" + leftover.name() + " has been deleted or moved since."
-                : isChanged(leftover) ? "\n\n" + leftover.name() + " has changed on disk since. Saving will ask which version counts." : "";
-        String next = following.isEmpty() ? "" : "\n\nAfter this you are asked about " + Names.listed(following.stream().map(other -> other.nameAfter(leftover)).distinct().toList(), 3) + ".";
+                : isChanged(leftover) ? "\n\n" + leftover.name() + " has changed on disk since. When you save, Quorate asks which version to keep." : "";
+        String next = following.isEmpty() ? "" : "\n\nNext, you can restore " + Names.listed(following.stream().map(other -> other.nameAfter(leftover)).distinct().toList(), 3) + ".";
         switch (dialogs.choose("Quorate did not close properly.", text(leftover) + warning + next, List.of("Restore", "Discard", "Not now"))) {
             case "Restore" -> restoreSomewhere(leftover);
             case "Discard" -> folder.forget(leftover);
@@ -115,14 +115,14 @@ public final class RecoveryOffer {
     private static String text(Leftover leftover) {
         int count = leftover.changes().size();
         if (leftover.original().isEmpty()) {
-            return "A design with %s that was never saved can be restored, as it was at %s. There is no other copy of it.".formatted(
+            return "You can restore a design with %s that was never saved. Its only copy is the recovery copy made at %s.".formatted(
                     Count.of(leftover.design().topology().elements().size(), "object"), CLOCK.format(leftover.written()));
         }
         if (count == 0) {
-            return "What was not saved of %s at %s can be restored.".formatted(leftover.name(), CLOCK.format(leftover.written()));
+            return "You can restore your unsaved changes to %s. Quorate made a recovery copy at %s.".formatted(leftover.name(), CLOCK.format(leftover.written()));
         }
         String changes = leftover.changes().reversed().stream().limit(NAMED).map(change -> "  " + change).collect(Collectors.joining("\n"));
-        return "%s to %s from %s can be restored:\n%s".formatted(Count.of(count, "change"), leftover.name(),
+        return "You can restore %s to the design %s. The recovery copy was saved at %s:\n%s".formatted(Count.of(count, "change"), leftover.name(),
                 CLOCK.format(leftover.written()), count > NAMED ? changes + "\n  and " + (count - NAMED) + " more" : changes);
     }
 

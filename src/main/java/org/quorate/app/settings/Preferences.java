@@ -50,23 +50,23 @@ public final class Preferences extends VBox {
         list();
         key.setId("preferences-key");
         key.setEditable(false);
-        key.setPromptText("Press the new key here");
+        key.setPromptText("Press the new shortcut");
         key.addEventFilter(KeyEvent.KEY_PRESSED, this::press);
         HBox.setHgrow(key, Priority.ALWAYS);
-        Button reset = Buttons.of("Default", this::reset);
+        Button reset = Buttons.of("Reset", this::reset);
         reset.setId("preferences-default");
         HBox change = new HBox(8, key, reset);
         change.disableProperty().bind(commands.getSelectionModel().selectedItemProperty().isNull());
         GridPane size = new GridPane(12, 8);
-        size.addRow(0, new Label("Size of everything"), scale(), Labels.of("from the next start", "muted"));
-        getChildren().addAll(size, Labels.of("Keys", "strong"), search, commands, change, remark);
+        size.addRow(0, new Label("Interface scale"), scale(), Labels.of("applies after a restart", "muted"));
+        getChildren().addAll(size, Labels.of("Keyboard shortcuts", "strong"), search, commands, change, remark);
     }
 
     private ComboBox<Double> scale() {
         ComboBox<Double> choice = new ComboBox<>();
         choice.setId("preferences-scale");
         choice.getItems().setAll(SCALES);
-        choice.setConverter(new ChoiceWords<>(scale -> scale == 0 ? "as the desktop has it" : Math.round(scale * 100) + " %"));
+        choice.setConverter(new ChoiceWords<>(scale -> scale == 0 ? "system default" : Math.round(scale * 100) + " %"));
         choice.setValue(settings.get().scale());
         choice.setOnAction(_ -> settings.set(settings.get().withScale(choice.getValue())));
         return choice;
@@ -94,24 +94,25 @@ public final class Preferences extends VBox {
             return;
         }
         if (!event.isShortcutDown() && !event.isAltDown() && !code.isFunctionKey() && code != KeyCode.INSERT && code != KeyCode.DELETE) {
-            remark.setText("This key alone is needed for typing: hold Ctrl or Alt too.");
+            remark.setText("A shortcut cannot be a key that types text. Combine the key with Ctrl or Alt.");
             return;
         }
         set(commands.getSelectionModel().getSelectedItem(), combination(event));
     }
 
     private void set(Command command, KeyCombination wanted) {
-        String before = keys.owner(wanted).filter(other -> other != command).map(other -> " It was the key of " + other.fullText() + ".")
+        String before = keys.owner(wanted).filter(other -> other != command)
+                .map(other -> " The shortcut was removed from " + other.fullText() + ".")
                 .orElse("");
         keys.set(command, wanted);
-        show(command.fullText() + " has the key " + wanted.getDisplayText() + "." + before);
+        show(command.fullText() + " now has the shortcut " + wanted.getDisplayText() + "." + before);
     }
 
     private void reset() {
         Command command = commands.getSelectionModel().getSelectedItem();
         keys.reset(command);
-        show(keys.of(command).equals(command.keys()) ? command.fullText() + " has its default keys."
-                : "Another command has the default key of " + command.fullText() + " now.");
+        show(keys.of(command).equals(command.keys()) ? command.fullText() + " has its default shortcuts."
+                : "Another command now uses the default shortcut of " + command.fullText() + ".");
     }
 
     private void show(String text) {

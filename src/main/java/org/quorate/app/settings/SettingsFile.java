@@ -39,7 +39,7 @@ public final class SettingsFile {
         try {
             write(next);
         } catch (IOException notKept) {
-            System.getLogger(SettingsFile.class.getName()).log(System.Logger.Level.WARNING, "settings are not kept: " + notKept.getMessage());
+            System.getLogger(SettingsFile.class.getName()).log(System.Logger.Level.WARNING, "Could not save the settings: " + notKept.getMessage());
         }
     }
 

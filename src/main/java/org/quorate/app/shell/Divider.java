@@ -32,7 +32,7 @@ final class Divider extends Region {
         this.size = new SimpleDoubleProperty(size);
         getStyleClass().addAll("divider", side.isVertical() ? "vertical" : "horizontal");
         setCursor(side.isVertical() ? Cursor.H_RESIZE : Cursor.V_RESIZE);
-        setAccessibleText("Divider");
+        setAccessibleText("Panel divider");
         addEventHandler(MouseEvent.MOUSE_PRESSED, this::press);
         addEventHandler(MouseEvent.MOUSE_DRAGGED, event -> set(sizeThen + (at(event) - pressedAt) * direction()));
         addEventHandler(MouseEvent.MOUSE_CLICKED, event -> {

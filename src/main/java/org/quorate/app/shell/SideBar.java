@@ -1,5 +1,6 @@
 package org.quorate.app.shell;
 
+import atlantafx.base.controls.Spacer;
 import java.util.List;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -60,11 +61,16 @@ final class SideBar extends StackPane {
         getChildren().setAll(fold ? rail : stack);
     }
 
-    private static VBox titled(Panel panel) {
+    private VBox titled(Panel panel) {
         Label title = new Label(panel.title());
         title.getStyleClass().setAll("dock-tab", "active");
         HBox strip = new HBox(title);
         strip.getStyleClass().add("tab-strip");
+        if (panel == firstPanel()) {
+            Button fold = Buttons.icon("fold-side", "mdi2c-chevron-left", "Collapse the side panels", () -> setFolded(true));
+            fold.setFocusTraversable(false);
+            strip.getChildren().addAll(new Spacer(), fold);
+        }
         VBox.setVgrow(panel.content(), Priority.ALWAYS);
         VBox box = new VBox(strip, panel.content());
         box.getStyleClass().add("dock");

@@ -36,7 +36,7 @@ final class TabDock extends VBox {
     private final HBox accessory = new HBox();
     private final StackPane content = new StackPane();
     private final ReadOnlyBooleanWrapper folded = new ReadOnlyBooleanWrapper();
-    private final Button fold = Buttons.icon("fold", "mdi2c-chevron-down", "Fold or unfold the panel", () -> setFolded(!folded.get()));
+    private final Button fold = Buttons.icon("fold", "mdi2c-chevron-down", "Collapse or expand the panel", () -> setFolded(!folded.get()));
     private final ReadOnlyObjectWrapper<Panel> shown = new ReadOnlyObjectWrapper<>();
     private boolean filled;
 

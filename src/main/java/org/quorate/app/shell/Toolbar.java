@@ -5,74 +5,55 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyDoubleProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Orientation;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
-import javafx.scene.control.Label;
-import javafx.scene.control.MenuButton;
-import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.Separator;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
-import org.controlsfx.control.SegmentedButton;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Hints;
-import org.quorate.app.control.Labels;
 
-/// The bar below the menus. What the window has no room for becomes smaller: the overlays one drop-down, the search field
-/// an icon; every command is in the menus too.
+/// The bar below the menus. What the window has no room for becomes smaller: the search field and the
+/// views become icons; every command is in the menus too.
 public final class Toolbar extends HBox {
 
-    private static final double ARRANGE_FITS = 1120;
-    private static final List<Command> OVERLAYS = List.of(Command.OVERLAY_NONE, Command.OVERLAY_POWER, Command.OVERLAY_NETWORK, Command.OVERLAY_FENCING,
-            Command.OVERLAY_QUORUM, Command.OVERLAY_PLACEMENT, Command.OVERLAY_SERVICES, Command.OVERLAY_FINDINGS);
+    private static final double ARRANGE_FITS = 1500;
+    private static final double SEARCH_FITS = 1380;
+    private static final double VIEW_NAMES_FIT = 1220;
 
     private final Actions actions;
-    private final SegmentedButton overlays;
-    private final MenuButton overlayMenu;
 
-    public Toolbar(Actions actions, ReadOnlyDoubleProperty zoom) {
+    /// @param arranging whether the present view has buttons for arranging
+    public Toolbar(Actions actions, ReadOnlyDoubleProperty zoom, Node views, ObservableValue<Boolean> arranging) {
         this.actions = actions;
         getStyleClass().add("toolbar");
+        setMinWidth(0);
         List<Node> arrange = buttons(Command.ALIGN_LEFT, Command.DISTRIBUTE_ACROSS, Command.SNAP);
-        overlays = overlays();
-        overlayMenu = overlayMenu();
         Button search = search();
         section(buttons(Command.NEW, Command.OPEN, Command.SAVE));
         section(buttons(Command.UNDO, Command.REDO));
         section(buttons(Command.CONNECT, Command.INSERT_NOTE));
-        Separator arrangeEnd = line();
-        getChildren().addAll(arrange);
-        getChildren().add(arrangeEnd);
-        if (!overlays.getButtons().isEmpty()) {
-            getChildren().addAll(Labels.of("Overlay", "muted"), overlays, overlayMenu, line());
-        }
+        getChildren().addAll(views, line());
         actions.find(Command.WHAT_IF_MODE).ifPresent(action -> getChildren().add(worded(action, "What-if")));
         actions.find(Command.EXPORT).ifPresent(action -> getChildren().add(worded(action, "Export")));
+        getChildren().addAll(arrange);
         getChildren().addAll(new Spacer(), search);
         getChildren().addAll(zoom(zoom).stream().toList());
+        Runnable showArrange = () -> arrange.forEach(button -> present(button, getWidth() >= ARRANGE_FITS && arranging.getValue()));
+        arranging.subscribe(showArrange);
         widthProperty().subscribe(width -> {
-            arrange.forEach(button -> present(button, width.doubleValue() >= ARRANGE_FITS));
-            present(arrangeEnd, width.doubleValue() >= ARRANGE_FITS);
-            search.setText(width.doubleValue() >= ARRANGE_FITS ? "Find or run" : "");
-            search.pseudoClassStateChanged(javafx.css.PseudoClass.getPseudoClass("icon-only"), width.doubleValue() < ARRANGE_FITS);
+            showArrange.run();
+            pseudoClassStateChanged(javafx.css.PseudoClass.getPseudoClass("narrow"), width.doubleValue() < VIEW_NAMES_FIT);
+            search.setText(width.doubleValue() >= SEARCH_FITS ? "Find or run" : "");
+            search.pseudoClassStateChanged(javafx.css.PseudoClass.getPseudoClass("icon-only"), width.doubleValue() < SEARCH_FITS);
         });
-    }
-
-    /// The overlays stand side by side where all their words fit.
-    @Override
-    protected void layoutChildren() {
-        double others = getManagedChildren().stream().filter(child -> child != overlays && child != overlayMenu)
-                .mapToDouble(child -> snapSizeX(Math.max(child.minWidth(-1), child.prefWidth(-1))) + getSpacing()).sum();
-        boolean fit = snappedLeftInset() + others + overlays.prefWidth(-1) + snappedRightInset() <= getWidth();
-        present(overlays, fit);
-        present(overlayMenu, !fit);
-        super.layoutChildren();
     }
 
     private void section(List<Node> buttons) {
@@ -125,49 +106,6 @@ public final class Toolbar extends HBox {
         return button;
     }
 
-    /// One is on, and stays on when it is clicked again; the arrow keys go from one to the next.
-    private SegmentedButton overlays() {
-        SegmentedButton group = new SegmentedButton();
-        group.getStyleClass().add("segments");
-        for (Command command : OVERLAYS) {
-            actions.find(command).ifPresent(action -> {
-                ToggleButton button = new ToggleButton(command.text());
-                button.setId("tool-" + command.id());
-                Hints.on(button, () -> hint(action));
-                button.getStyleClass().setAll("segment");
-                button.disableProperty().bind(action.enabledProperty().not());
-                group.getButtons().add(button);
-                action.onProperty().subscribe(on -> button.setSelected(on || button.isSelected()));
-                button.selectedProperty().subscribe(selected -> {
-                    if (selected && !action.onProperty().get()) {
-                        action.run();
-                    }
-                });
-                button.setOnAction(_ -> button.setSelected(true));
-            });
-        }
-        return group;
-    }
-
-    private MenuButton overlayMenu() {
-        MenuButton menu = new MenuButton();
-        menu.setId("tool-overlay");
-        for (Command command : OVERLAYS) {
-            actions.find(command).ifPresent(action -> {
-                RadioMenuItem item = new RadioMenuItem(command.text());
-                item.setOnAction(event -> action.run());
-                action.onProperty().subscribe(on -> {
-                    item.setSelected(on);
-                    if (on) {
-                        menu.setText(command.text());
-                    }
-                });
-                menu.getItems().add(item);
-            });
-        }
-        return menu;
-    }
-
     private Button search() {
         Button search = Buttons.of("Find or run", "mdi2m-magnify", () -> actions.run(Command.COMMAND_PALETTE));
         search.setId("tool-search");
@@ -179,9 +117,12 @@ public final class Toolbar extends HBox {
 
     private Optional<HBox> zoom(ReadOnlyDoubleProperty zoom) {
         return actions.find(Command.ZOOM_OUT).map(out -> {
-            Label percent = Labels.of("", "zoom-value");
-            zoom.subscribe(value -> percent.setText(Math.round(value.doubleValue() * 100) + " %"));
-            HBox group = new HBox(iconButton(out), percent, iconButton(actions.get(Command.ZOOM_IN)));
+            Button fit = Buttons.of("Fit", () -> actions.run(Command.FIT));
+            fit.setId("tool-fit");
+            fit.getStyleClass().addAll("flat", "zoom-value");
+            fit.setFocusTraversable(false);
+            Hints.on(fit, () -> "%s (now %d %%)  %s".formatted(Command.FIT.text(), Math.round(zoom.get() * 100), actions.get(Command.FIT).keyText()));
+            HBox group = new HBox(iconButton(out), fit, iconButton(actions.get(Command.ZOOM_IN)));
             group.getStyleClass().add("zoom");
             return group;
         });

@@ -62,6 +62,11 @@ public final class WindowFrame extends BorderPane {
         List.of(side, lower, right).forEach(region -> region.addEventHandler(KeyEvent.KEY_PRESSED, this::leave));
         sideLine.sizeProperty().subscribe(size -> sizeSide());
         side.foldedProperty().subscribe(folded -> sizeSide());
+        side.foldedProperty().subscribe((_, folded) -> {
+            if (folded && getScene() != null && isWithin(getScene().getFocusOwner(), side)) {
+                canvas.requestFocus();
+            }
+        });
         lowerLine.sizeProperty().subscribe(size -> sizeLower());
         lower.foldedProperty().subscribe(folded -> sizeLower());
         rightLine.sizeProperty().subscribe(width -> fix(right, width.doubleValue(), Side.RIGHT));
@@ -97,6 +102,7 @@ public final class WindowFrame extends BorderPane {
         }
         TabDock dock = new TabDock(panels, false);
         dock.fill();
+        dock.getStyleClass().add("mode-dock");
         fix(dock, 400, Side.RIGHT);
         middle.setTop(above);
         middle.setBottom(below);
@@ -121,6 +127,15 @@ public final class WindowFrame extends BorderPane {
         middle.setBottom(null);
         regions.setLeft(null);
         regions.setRight(dock);
+    }
+
+    /// Folds the panels at the left to their icons, or unfolds them.
+    public void foldSide(boolean fold) {
+        side.setFolded(fold);
+    }
+
+    public ReadOnlyBooleanProperty sideFoldedProperty() {
+        return side.foldedProperty();
     }
 
     /// Keeps panels below the canvas and at the right out of sight, by their ids.

@@ -1,5 +1,5 @@
 /// The window around the canvas and the panels: regions, tabs, toolbar, status bar. It knows panels and the canvas by the
-/// interfaces [Panel] and [CanvasSlot] only.
+/// interface [Panel] only.
 @NullMarked
 package org.quorate.app.shell;
 

@@ -5,15 +5,15 @@ package org.quorate.app.stack;
 /// Source: Pacemaker Explained, "Pacemaker Architecture"
 enum Daemon {
 
-    CONTROLD("controld", "speaks for the node; one of them is the DC"),
-    EXECD("execd", "starts, stops and watches services"),
-    SCHEDULERD("schedulerd", "decides what runs where"),
-    FENCED("fenced", "switches off nodes that are lost"),
-    BASED("based", "keeps the configuration, the same everywhere"),
-    ATTRD("attrd", "keeps the nodes' attributes"),
-    PACEMAKERD("pacemakerd", "starts the six above, and starts them again"),
-    COROSYNC("corosync", "counts who is there and carries the messages"),
-    REMOTED("pacemaker-remoted", "execd for machines without the rest");
+    CONTROLD("controld", "coordinates the node; one controld is elected DC"),
+    EXECD("execd", "starts, stops and monitors resources"),
+    SCHEDULERD("schedulerd", "decides where resources run"),
+    FENCED("fenced", "fences failed or unreachable nodes"),
+    BASED("based", "stores the CIB and syncs it between nodes"),
+    ATTRD("attrd", "manages node attributes"),
+    PACEMAKERD("pacemakerd", "starts and respawns the six daemons above"),
+    COROSYNC("corosync", "provides membership, quorum and messaging"),
+    REMOTED("pacemaker-remoted", "runs resources on remote and guest nodes");
 
     private final String word;
     private final String task;

@@ -97,10 +97,10 @@ record StackColumn(Node node, Optional<String> holder, List<Box> resources, Stri
         return node.machine().flatMap(facts.topology()::find).map(machine -> switch (machine) {
             case Host host -> "host " + host.name() + (host.watchdog().isPresent() ? ", watchdog" : "");
             case VirtualMachine _ when node.kind() == Node.Kind.GUEST ->
-                    holder(node, facts, placement).map(host -> "VM on " + host).orElse("VM that runs nowhere");
+                    holder(node, facts, placement).map(host -> "VM on " + host).orElse("stopped VM");
             case VirtualMachine vm -> "VM " + vm.name();
             default -> machine.name();
         }).orElse(node.kind() == Node.Kind.GUEST
-                ? holder(node, facts, placement).map(host -> "VM on " + host).orElse("VM that runs nowhere") : "machine not known");
+                ? holder(node, facts, placement).map(host -> "VM on " + host).orElse("stopped VM") : "host unknown");
     }
 }

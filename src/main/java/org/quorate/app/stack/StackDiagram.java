@@ -28,7 +28,7 @@ final class StackDiagram extends Pane {
     private static final double SMALL = 25;
     private static final double COROSYNC = 310;
     private static final double MACHINE = 370;
-    private static final List<String> LACKING = List.of("no corosync: no vote", "no controld: never the DC", "no fenced: fences nobody");
+    private static final List<String> LACKING = List.of("no corosync: no vote", "no controld: never the DC", "no fenced: cannot fence");
 
     private final Consumer<List<ElementId>> go;
     private final Consumer<Optional<Daemon>> point;

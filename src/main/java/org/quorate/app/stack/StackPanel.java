@@ -76,7 +76,7 @@ public final class StackPanel implements Panel {
             daemons.getChildren().add(row);
         });
         column.getStyleClass().add("stack");
-        column.getChildren().addAll(head, diagram, told, Labels.of("What each part does", "strong"), daemons);
+        column.getChildren().addAll(head, diagram, told, Labels.of("Daemons", "strong"), daemons);
         scroll.setId("stack");
         scroll.setFitToWidth(true);
         scroll.sceneProperty().subscribe(this::refresh);
@@ -140,7 +140,7 @@ public final class StackPanel implements Panel {
         Region bar = new Region();
         bar.getStyleClass().addAll("kind-bar", kind.style());
         head.getChildren().setAll(bar, Kinds.icon(kind, 26), new VBox(name, role));
-        name.setText(view.map(each -> each.selected().name()).orElse("No node yet"));
+        name.setText(view.map(each -> each.selected().name()).orElse("No nodes yet"));
         role.setText(view.map(each -> role(each.selected())).orElse("Drag a cluster node onto the canvas."));
         told.getChildren().clear();
         view.ifPresent(each -> {
@@ -161,11 +161,11 @@ public final class StackPanel implements Panel {
 
     private String role(Node node) {
         String where = StackColumn.holder(node, session.facts(), placement)
-                .map(holder -> node.kind() == Node.Kind.GUEST ? " on " + holder : " held by " + holder).orElse("");
+                .map(holder -> node.kind() == Node.Kind.GUEST ? " on " + holder : " connected through " + holder).orElse("");
         String kind = node.kind().term();
         String start = Character.toUpperCase(kind.charAt(0)) + kind.substring(1) + where;
-        return node.isClusterNode() ? start + ": it votes, can be the DC, and fences others."
-                : start + ": no vote, never the DC, fences nobody. It runs services like any other node.";
+        return node.isClusterNode() ? start + ": has a vote, can be the DC and can fence other nodes."
+                : start + ": runs resources, but has no vote, cannot be the DC and cannot fence other nodes.";
     }
 
     private void tell(StackView view, Facts facts) {
@@ -173,20 +173,20 @@ public final class StackPanel implements Panel {
             List<String> links = new ArrayList<>();
             int count = Math.max(1, facts.links().count());
             IntStream.range(0, count).forEach(link -> links
-                    .add(facts.links().network(link).flatMap(facts.topology()::find).map(Element::name).orElse("link " + link)));
+                    .add(facts.links().network(link).flatMap(facts.topology()::find).map(Element::name).orElse("Corosync link " + link)));
             String udp =
                     IntStream.range(0, count).mapToObj(link -> String.valueOf(facts.links().port(link))).collect(Collectors.joining(", "));
             tell("1", "%s, UDP %s".formatted(Names.listed(links), udp),
-                    "corosync counts who is there. Only its members vote: %s. Its limit is about 32 members."
+                    "Corosync tracks membership. Only cluster nodes vote: %s. Corosync supports about 32 nodes."
                             .formatted(Names.first(facts.nodes().clusterNodes().stream().map(Node::name).toList(), 4)));
         }
         List<String> ports =
                 facts.remotes().stream().filter(remote -> view.columns().stream().anyMatch(column -> column.node().equals(remote.node())))
                         .map(Remote::port).distinct().toList();
         if (!ports.isEmpty()) {
-            tell(view.connectionNote(), "TCP %s, with the key that all nodes share".formatted(Names.listed(ports)),
-                    "The cluster node that holds the connection starts, watches and stops services over there."
-                            + " It calls; the other side only answers.");
+            tell(view.connectionNote(), "TCP %s, authenticated with the shared authkey".formatted(Names.listed(ports)),
+                    "The cluster node that runs the connection starts, monitors and stops resources on the remote or guest node."
+                            + " The cluster node always opens the connection.");
         }
     }
 

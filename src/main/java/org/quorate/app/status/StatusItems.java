@@ -123,14 +123,14 @@ public final class StatusItems {
 
     private void show(CheckResult result) {
         int silent = result.unjudged().size();
-        show(UNJUDGED, silent == 0 ? Line.NONE : line(Count.of(silent, "rule") + " could not judge", "mdi2h-help-circle-outline", "unknown-icon", "problems"));
+        show(UNJUDGED, silent == 0 ? Line.NONE : line(Count.of(silent, "rule") + " skipped", "mdi2h-help-circle-outline", "unknown-icon", "problems"));
         List<String> words = new ArrayList<>();
         for (Severity severity : Severity.values()) {
             if (result.count(severity) > 0) {
                 words.add(severity.counted(result.count(severity)));
             }
         }
-        show(PROBLEMS, words.isEmpty() ? line("No problems", "mdi2c-check-circle", "ok-icon", "problems")
+        show(PROBLEMS, words.isEmpty() ? line("No findings", "mdi2c-check-circle", "ok-icon", "problems")
                 : line(String.join(", ", words), Severities.code(result.findings().getFirst().severity()), Severities.style(result.findings().getFirst().severity()), "problems"));
     }
 
@@ -178,7 +178,7 @@ public final class StatusItems {
         }
         int selected = selection.ids().size();
         int all = session.design().topology().elements().size();
-        objects.setText(link.get().map(words -> "1 link selected: " + words)
+        objects.setText(link.get().map(words -> "1 diagram line selected: " + words)
                 .orElse(selected > 0 ? selected + " of " + all + " objects selected" : Count.of(all, "object")));
         objects.setGraphic(layers);
     }

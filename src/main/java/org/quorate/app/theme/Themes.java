@@ -50,7 +50,7 @@ public final class Themes {
     }
 
     private List<String> sheets() {
-        return List.of(ColourSheet.of(theme.get().palette()), sheet("base.css"), sheet("shell.css"), sheet("panels.css"));
+        return List.of(ColourSheet.of(theme.get().palette()), sheet("base.css"), sheet("shell.css"), sheet("panels.css"), sheet("tables.css"));
     }
 
     private static String sheet(String name) {

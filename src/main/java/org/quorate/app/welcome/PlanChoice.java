@@ -25,7 +25,7 @@ import org.quorate.rules.Checker;
 /// Asks for the numbers of a new cluster. Beside them stand its picture and what the rules would find.
 public final class PlanChoice {
 
-    private static final String DRAW = "Draw it";
+    private static final String DRAW = "Create";
     private static final int SAID = 3;
 
     private final Dialogs dialogs;
@@ -50,7 +50,7 @@ public final class PlanChoice {
     public Optional<Design> ask() {
         VBox outcome = new VBox(12, picture, verdict);
         outcome.getStyleClass().add("plan-outcome");
-        VBox content = new VBox(14, Labels.wrapped("Say what it has. You can change all of it on the canvas afterwards.", "muted"),
+        VBox content = new VBox(14, Labels.wrapped("Describe the cluster. You can change everything on the canvas later.", "muted"),
                 new HBox(28, form, outcome));
         look();
         while (dialogs.choose("Plan a cluster", content, List.of(DRAW, "Cancel")).equals(DRAW)) {

@@ -38,28 +38,29 @@ final class PlanForm extends GridPane {
     private static final Pattern IPV4 = Pattern.compile("((?:\\d{1,3}\\.){3})\\d{1,3}");
 
     private final List<ObservableValue<?>> answers = new ArrayList<>();
-    private final TextField name = text("name", "Name of the cluster", "cluster1");
+    private final TextField name = text("name", "Cluster name", "cluster1");
+    private final Spinner<Integer> sites = count(new Parameter("sites", "Sites", 0, 0, 8));
     private final Spinner<Integer> racks = count(new Parameter("racks", "Racks", 3, 0, 16));
     private final Spinner<Integer> feeds = count(new Parameter("feeds", "Power feeds", 2, 0, 2));
     private final Spinner<Integer> nodes = count(new Parameter("nodes", "Cluster nodes", 3, 1, 32));
     private final Spinner<Integer> remotes = count(new Parameter("remotes", "Remote nodes", 0, 0, 32));
     private final Spinner<Integer> guests = count(new Parameter("guests", "Guest nodes", 0, 0, 64));
     private final TextField firstNode = text("first-node", "First address of the cluster nodes", "10.0.0.11");
-    private final TextField secondLink = text("second-link", "First address on the second link", "10.0.1.11");
+    private final TextField secondLink = text("second-link", "First address on the second Corosync link", "10.0.1.11");
     private final TextField firstRemote = text("first-remote", "First address of the remote nodes", "10.0.0.61");
     private final TextField firstGuest = text("first-guest", "First address of the guest nodes", "10.0.0.101");
-    private final TextField floating = text("floating", "Floating address", "10.0.0.200");
-    private final TextField firstController = text("first-controller", "First address of the management controllers", "10.0.9.11");
-    private final TextField user = text("user", "User of the management controllers", "fencing");
-    private final TextField arbiterHost = text("quorum-host", "Host of the quorum device", "qnetd1");
+    private final TextField floating = text("floating", "Floating IP address", "10.0.0.200");
+    private final TextField firstController = text("first-controller", "First BMC address", "10.0.9.11");
+    private final TextField user = text("user", "BMC user", "fencing");
+    private final TextField arbiterHost = text("quorum-host", "qnetd host", "qnetd1");
     private final ComboBox<Optional<Plan.Service>> service = new ComboBox<>();
-    private final CheckBox linked = box("linked", "A second corosync link", true);
-    private final CheckBox floats = box("floats", "A floating address", false);
-    private final CheckBox controllers = box("controllers", "Fence hosts by their controllers (IPMI)", true);
-    private final CheckBox watchdogs = box("watchdogs", "Fence hosts by their watchdogs (SBD)", true);
-    private final CheckBox arbiter = box("quorum-device", "A quorum device outside the racks", false);
-    private final Label needed = Labels.of("these numbers need one", "muted");
-    private final Label unsafe = Labels.of("only with a quorum device", "muted");
+    private final CheckBox linked = box("linked", "Second Corosync link", true);
+    private final CheckBox floats = box("floats", "Floating IP address", false);
+    private final CheckBox controllers = box("controllers", "BMC fencing (IPMI)", true);
+    private final CheckBox watchdogs = box("watchdogs", "Watchdog fencing (SBD)", true);
+    private final CheckBox arbiter = box("quorum-device", "Quorum device outside the racks", false);
+    private final Label needed = Labels.of("needed to keep quorum", "muted");
+    private final Label unsafe = Labels.of("requires a quorum device", "muted");
     private boolean arbiterChosen;
     /// how the last whole address of the first cluster node began
     private String network = "";
@@ -70,12 +71,13 @@ final class PlanForm extends GridPane {
         service.setId("plan-service");
         service.getItems().add(Optional.empty());
         Stream.of(Plan.Service.values()).map(Optional::of).forEach(service.getItems()::add);
-        service.setConverter(new ChoiceWords<>(chosen -> chosen.map(Plan.Service::title).orElse("None yet")));
+        service.setConverter(new ChoiceWords<>(chosen -> chosen.map(Plan.Service::title).orElse("None")));
         service.getSelectionModel().selectFirst();
         service.setMaxWidth(Double.MAX_VALUE);
         service.addEventFilter(KeyEvent.KEY_TYPED, typed -> nextService(typed.getCharacter()));
         answers.add(service.valueProperty());
         row("Name", name);
+        row("Sites", sites, Labels.of("rooms or data centres", "muted"));
         row("Racks", racks);
         row("Power feeds", feeds, Labels.of("each with a PDU in every rack", "muted"));
         row("Cluster nodes", nodes, from(firstNode));
@@ -85,17 +87,17 @@ final class PlanForm extends GridPane {
         setColumnSpan(service, 2);
         guests.valueProperty().subscribe(count -> runs.setText(count == 0 ? "Service" : "Service in each guest"));
         service.valueProperty()
-                .subscribe(chosen -> floats.setText("A floating address" + (chosen.isEmpty() ? "" : " beside the first service")));
+                .subscribe(chosen -> floats.setText("Floating IP address" + (chosen.isEmpty() ? "" : " for the first service")));
         setHalignment(floating, HPos.RIGHT);
         option(floats, floating);
         option(linked, from(secondLink));
         option(controllers, from(firstController));
-        detail("Their user", user, controllers);
+        detail("BMC user", user, controllers);
         Map.of(floats, floating, linked, secondLink, controllers, firstController)
                 .forEach((box, field) -> field.disableProperty().bind(box.selectedProperty().not()));
         option(watchdogs, unsafe);
         option(arbiter, needed);
-        detail("Its host, by name or address", arbiterHost, arbiter);
+        detail("qnetd host (name or address)", arbiterHost, arbiter);
         feeds.disableProperty().bind(racks.valueProperty().isEqualTo(0));
         firstRemote.disableProperty().bind(remotes.valueProperty().isEqualTo(0));
         firstGuest.disableProperty().bind(guests.valueProperty().isEqualTo(0));
@@ -104,7 +106,7 @@ final class PlanForm extends GridPane {
         watchdogs.disableProperty().bind(unsafe.visibleProperty());
         firstNode.textProperty().subscribe(this::followNetwork);
         arbiter.setOnAction(_ -> arbiterChosen = true);
-        Stream.of(racks, nodes).forEach(count -> count.valueProperty().subscribe(_ -> proposeArbiter()));
+        Stream.of(sites, racks, nodes).forEach(count -> count.valueProperty().subscribe(_ -> proposeArbiter()));
     }
 
     /// The addresses that were in the network of the cluster nodes stay in it.
@@ -128,7 +130,7 @@ final class PlanForm extends GridPane {
 
     /// Until somebody has said otherwise, there is a quorum device where the numbers need one.
     private void proposeArbiter() {
-        needed.setVisible(Plan.needsQuorumDevice(racks.getValue(), nodes.getValue()));
+        needed.setVisible(Stream.of(sites, racks).anyMatch(places -> Plan.needsQuorumDevice(places.getValue(), nodes.getValue())));
         if (!arbiterChosen) {
             arbiter.setSelected(needed.isVisible());
         }
@@ -140,7 +142,8 @@ final class PlanForm extends GridPane {
     }
 
     Plan plan() {
-        return new Plan(name.getText(), racks.getValue(), feeds.getValue(), machines(nodes, firstNode), wanted(linked, secondLink),
+        return new Plan(name.getText(), sites.getValue(), racks.getValue(), feeds.getValue(), machines(nodes, firstNode),
+                wanted(linked, secondLink),
                 machines(remotes, firstRemote), machines(guests, firstGuest), service.getValue(), wanted(floats, floating),
                 wanted(controllers, firstController), user.getText(), watchdogs.isSelected(), wanted(arbiter, arbiterHost));
     }

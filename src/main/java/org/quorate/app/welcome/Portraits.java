@@ -51,7 +51,7 @@ public final class Portraits {
             Files.move(fresh, place(file), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException notKept) {
             System.getLogger(Portraits.class.getName()).log(System.Logger.Level.WARNING,
-                    "no picture is kept of " + file + ": " + notKept.getMessage());
+                    "Could not save a thumbnail of " + file + ": " + notKept.getMessage());
         }
     }
 

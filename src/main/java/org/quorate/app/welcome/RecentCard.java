@@ -57,11 +57,11 @@ final class RecentCard extends StackPane {
     private static HBox facts(Path file, Optional<Portraits.Portrait> known) {
         HBox line = new HBox(6, Labels.of(when(file), "muted"), new Spacer());
         if (known.filter(portrait -> !portrait.isOf(file)).isPresent()) {
-            line.getChildren().add(Labels.of("changed elsewhere", "muted"));
+            line.getChildren().add(Labels.of("changed on disk", "muted"));
         }
         known.filter(portrait -> portrait.isOf(file)).ifPresent(portrait -> {
             if (portrait.errors() + portrait.warnings() == 0) {
-                line.getChildren().addAll(Icons.verdict(true), new Label("no problems"));
+                line.getChildren().addAll(Icons.verdict(true), new Label("no findings"));
             }
             if (portrait.errors() > 0) {
                 line.getChildren().addAll(Severities.icon(Severity.ERROR, 14), new Label(Long.toString(portrait.errors())));
@@ -75,7 +75,7 @@ final class RecentCard extends StackPane {
     }
 
     private static HBox gone(Runnable find, Runnable remove) {
-        HBox line = new HBox(6, new Label("is gone"), new Spacer(), Buttons.of("Find…", find), Buttons.of("Remove", remove));
+        HBox line = new HBox(6, new Label("not found"), new Spacer(), Buttons.of("Locate…", find), Buttons.of("Remove", remove));
         line.getChildren().forEach(each -> ((Region) each).setMinWidth(Region.USE_PREF_SIZE));
         line.setAlignment(Pos.CENTER_LEFT);
         return line;

@@ -50,7 +50,7 @@ public final class TemplateChoice {
         HBox content = new HBox(16, list, form);
         content.setPrefWidth(780);
         content.setMinWidth(Region.USE_PREF_SIZE);
-        return dialogs.choose("A new design from a template", content, java.util.List.of(CREATE, "Cancel")).equals(CREATE)
+        return dialogs.choose("New design from template", content, java.util.List.of(CREATE, "Cancel")).equals(CREATE)
                 ? Optional.of(create(list.getSelectionModel().getSelectedItem(), counts)) : Optional.empty();
     }
 

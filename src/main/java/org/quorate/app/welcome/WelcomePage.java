@@ -79,8 +79,8 @@ public final class WelcomePage extends ScrollPane {
         setId("welcome");
         getStyleClass().add("welcome");
         setFitToWidth(true);
-        left = new VBox(brand(), start(Command.PLAN, "say what it has, and it is drawn", true), start(Command.NEW, "an empty canvas", false),
-                start(Command.OPEN, "a design from a file", false), importing());
+        left = new VBox(brand(), start(Command.PLAN, "generate a design from a short form", true), start(Command.NEW, "start with an empty canvas", false),
+                start(Command.OPEN, "open a design file", false), importing());
         left.getStyleClass().add("welcome-column");
         left.setMinWidth(LEFT);
         left.setMaxWidth(LEFT);
@@ -117,8 +117,8 @@ public final class WelcomePage extends ScrollPane {
         if (!files.isEmpty()) {
             right.getChildren().addAll(recentHead, recentCards);
         }
-        Label remark = Labels.of("no errors and no warnings in any of them; set the numbers, and the picture follows", "muted");
-        HBox head = new HBox(24, Labels.of("Begin with a cluster that works", "welcome-section"), remark);
+        Label remark = Labels.of("No template has errors or warnings. Change the numbers to update the preview.", "muted");
+        HBox head = new HBox(24, Labels.of("Start from a template", "welcome-section"), remark);
         head.setAlignment(Pos.BASELINE_LEFT);
         right.getChildren().addAll(head, templateCards, footer);
     }
@@ -171,9 +171,9 @@ public final class WelcomePage extends ScrollPane {
         drop.setGraphic(new FontIcon("mdi2t-tray-arrow-down"));
         VBox target = new VBox(drop, Labels.of("or a support archive", "muted"));
         target.getStyleClass().add("welcome-drop");
-        Button choose = start(Command.IMPORT, "reads two files, touches nothing", false);
+        Button choose = start(Command.IMPORT, "reads two files, changes nothing", false);
         choose.getStyleClass().add("flat");
-        VBox box = new VBox(choose, Labels.of("On one of its nodes:", "muted"), commands, target);
+        VBox box = new VBox(choose, Labels.of("Run on any cluster node:", "muted"), commands, target);
         box.getStyleClass().add("welcome-import");
         return box;
     }
@@ -188,7 +188,7 @@ public final class WelcomePage extends ScrollPane {
     }
 
     private static HBox footer(Actions actions) {
-        HBox footer = new HBox(8, Labels.of("Works without a cluster and without a network.", "muted"), new Spacer());
+        HBox footer = new HBox(8, Labels.of("Quorate needs no cluster and no network connection.", "muted"), new Spacer());
         Map<Command, String> themes = new LinkedHashMap<>();
         themes.put(Command.THEME_LIGHT, "Light");
         themes.put(Command.THEME_DARK, "Dark");

@@ -10,6 +10,7 @@ import org.quorate.app.canvas.state.Probe;
 import org.quorate.app.control.Popups;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Tasks;
+import org.quorate.app.view.Views;
 import org.quorate.app.whatif.events.EventMenu;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.drawing.Prospect;
@@ -18,22 +19,23 @@ import org.quorate.drawing.StandingsReading;
 import org.quorate.layout.Arrangement;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.Snapshot;
 
 /// Takes the pointer on the canvas in what-if, and says how everything stands at the moment that is looked at.
 final class CanvasProbe implements Probe {
 
     private final DesignSession session;
     private final Playthrough playthrough;
-    private final CanvasView canvas;
+    private final Views views;
     private final HoverPreview preview;
     private final EventMenu menu;
     private @Nullable Arrangement read;
     private Standings standings = Standings.NONE;
 
-    CanvasProbe(DesignSession session, Playthrough playthrough, CanvasView canvas, Tasks tasks, EventMenu menu) {
+    CanvasProbe(DesignSession session, Playthrough playthrough, CanvasView canvas, Views views, Tasks tasks, EventMenu menu) {
         this.session = session;
         this.playthrough = playthrough;
-        this.canvas = canvas;
+        this.views = views;
         this.menu = menu;
         preview = new HoverPreview(playthrough, canvas, tasks);
     }
@@ -46,17 +48,22 @@ final class CanvasProbe implements Probe {
     void show() {
         preview.forget();
         read = null;
-        canvas.probe(Optional.of(this));
+        views.probe(Optional.of(this));
     }
 
     void leave() {
         preview.forget();
-        canvas.probe(Optional.empty());
+        views.probe(Optional.empty());
     }
 
     @Override
     public Prospect prospect(Picture picture) {
         return new Prospect(standings(picture), preview.standings(picture.arrangement()));
+    }
+
+    @Override
+    public Optional<Snapshot> step() {
+        return playthrough.snapshot();
     }
 
     private Standings standings(Picture picture) {
@@ -90,7 +97,7 @@ final class CanvasProbe implements Probe {
     public void menu(ElementId element, double screenX, double screenY) {
         ContextMenu shown = new ContextMenu();
         shown.getItems().addAll(menu.of(element));
-        Popups.closeAtClickOn(canvas, shown);
-        shown.show(canvas, screenX, screenY);
+        Popups.closeAtClickOn(views, shown);
+        shown.show(views, screenX, screenY);
     }
 }

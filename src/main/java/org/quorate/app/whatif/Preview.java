@@ -32,7 +32,7 @@ record Preview(String sentence, Arrangement arrangement, Optional<Standings> sta
     private static String words(Outcome outcome) {
         int fenced = (int) outcome.fenced().stream().filter(Outcome.Fencing::possible).count();
         int stuck = outcome.fenced().size() - fenced;
-        int lost = outcome.lost().size();
+        long lost = outcome.lost().stream().filter(Outcome.Fate::isListed).count();
         List<String> parts = new ArrayList<>(List.of(outcome.isQuorate() ? "quorum kept" : "quorum lost"));
         if (fenced > 0) {
             parts.add(Count.of(fenced, "node") + " fenced");
@@ -40,7 +40,7 @@ record Preview(String sentence, Arrangement arrangement, Optional<Standings> sta
         if (stuck > 0) {
             parts.add(Count.of(stuck, "node") + " cannot be fenced");
         }
-        parts.add((lost == 0 ? "nothing" : Count.of(lost, "resource")) + " lost");
+        parts.add(lost == 0 ? "no resource stays stopped" : Count.of(lost, "resource stays", "resources stay") + " stopped");
         return String.join(", ", parts);
     }
 }

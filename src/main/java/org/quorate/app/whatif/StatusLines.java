@@ -40,15 +40,15 @@ final class StatusLines {
     private Line votes(Votes votes, VoteState state) {
         Optional<PartitionVotes> best = state.partitions().stream().max(Comparator.comparing(PartitionVotes::quorate).thenComparing(PartitionVotes::votes));
         int all = votes.nodeVotes() + votes.device();
-        return best.map(partition -> line("%s: %d of %s left, quorum %d".formatted(partition.quorate() ? "Quorate" : "Quorum lost", partition.votes(), Count.of(all, "vote"), partition.quorum()),
-                "mdi2s-scale-balance", partition.quorate() ? "ok-icon" : "error-icon")).orElseGet(() -> line("Quorum lost: no cluster node is left", "mdi2s-scale-balance", "error-icon"));
+        return best.map(partition -> line("%s: %d of %s, %d required".formatted(partition.quorate() ? "Quorate" : "Quorum lost", partition.votes(), Count.of(all, "vote"), partition.quorum()),
+                "mdi2s-scale-balance", partition.quorate() ? "ok-icon" : "error-icon")).orElseGet(() -> line("Quorum lost: all cluster nodes are down", "mdi2s-scale-balance", "error-icon"));
     }
 
     private Line fencing(List<Target> targets) {
         long stuck = targets.stream().filter(target -> target.progress() == Progress.SETTLED && !target.fencing().possible()).count();
         long waiting = targets.stream().filter(target -> target.progress() != Progress.SETTLED).count();
         if (targets.isEmpty()) {
-            return line("No node has to be fenced", "mdi2s-shield-outline", "ok-icon");
+            return line("No node needs fencing", "mdi2s-shield-outline", "ok-icon");
         }
         if (stuck > 0) {
             return line(stuck > 1 && stuck == targets.size() ? "None of the %d lost nodes can be fenced".formatted(stuck) : some(stuck, targets.size(), "cannot be fenced", "cannot be fenced"), "mdi2s-shield-off-outline", "error-icon");

@@ -35,7 +35,7 @@ final class WhatIfBar extends HBox {
         this.playthrough = playthrough;
         setId("what-if-bar");
         getStyleClass().addAll("notice-bar", "what-if-bar");
-        Button out = Buttons.of("Leave", "mdi2c-close", leave);
+        Button out = Buttons.of("Exit what-if", "mdi2c-close", leave);
         out.setId("what-if-leave");
         sentence.getStyleClass().add("what-if-sentence");
         sentence.setRowValignment(VPos.CENTER);
@@ -72,7 +72,7 @@ final class WhatIfBar extends HBox {
         boolean wide = getWidth() >= WIDE;
         List<Tried> tried = tried();
         int hidden = Math.max(0, tried.size() - (wide ? MOST : MOST_WHERE_NARROW));
-        sentence.getChildren().setAll(Labels.of(tried.isEmpty() ? "What if something fails%s?".formatted(playthrough.isFromNow() ? " now" : "") : playthrough.isFromNow() ? "As the cluster stands, what if" : "What if", "strong"));
+        sentence.getChildren().setAll(Labels.of(tried.isEmpty() ? "What if something fails%s?".formatted(playthrough.isFromNow() ? " now" : "") : playthrough.isFromNow() ? "From the imported status, what if" : "What if", "strong"));
         if (hidden > 0) {
             sentence.getChildren().add(earlier(tried.subList(0, hidden)));
         }
@@ -83,7 +83,7 @@ final class WhatIfBar extends HBox {
             sentence.getChildren().add(chip(each, each.equals(tried.getLast()) ? "?" : ""));
         });
         if (wide || tried.isEmpty()) {
-            Label hint = new Label(tried.isEmpty() ? "Click anything on the canvas to fail it. The design is not changed." : "Click anything on the canvas to fail it too. Estimated by the built-in engine.");
+            Label hint = new Label(tried.isEmpty() ? "Click an object to simulate its failure. The design is not changed." : "Click another object to add its failure. Results are estimates.");
             hint.getStyleClass().addAll("muted", "what-if-hint");
             sentence.getChildren().add(hint);
         }
@@ -93,7 +93,7 @@ final class WhatIfBar extends HBox {
         Button chip = Buttons.of(playthrough.engine().words().phrase(each.event()) + after, "mdi2c-close", () -> playthrough.remove(each.instant(), each.event()));
         chip.setContentDisplay(ContentDisplay.RIGHT);
         chip.getStyleClass().addAll("small", "what-if-chip");
-        chip.setAccessibleText("Take out: " + playthrough.engine().words().phrase(each.event()));
+        chip.setAccessibleText("Remove event: " + playthrough.engine().words().phrase(each.event()));
         return chip;
     }
 
@@ -102,7 +102,7 @@ final class WhatIfBar extends HBox {
         menu.setId("what-if-earlier");
         menu.getStyleClass().add("small");
         hidden.forEach(each -> {
-            MenuItem item = new MenuItem("Take out: " + playthrough.engine().words().phrase(each.event()));
+            MenuItem item = new MenuItem("Remove event: " + playthrough.engine().words().phrase(each.event()));
             item.setMnemonicParsing(false);
             item.setOnAction(_ -> playthrough.remove(each.instant(), each.event()));
             menu.getItems().add(item);

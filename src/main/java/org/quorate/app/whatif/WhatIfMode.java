@@ -2,6 +2,7 @@ package org.quorate.app.whatif;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -15,6 +16,7 @@ import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
 import org.quorate.app.action.MenuName;
 import org.quorate.app.canvas.CanvasView;
+import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
@@ -27,6 +29,7 @@ import org.quorate.app.shell.Panel;
 import org.quorate.app.shell.WindowFrame;
 import org.quorate.app.status.StatusItems;
 import org.quorate.app.task.Tasks;
+import org.quorate.app.view.Views;
 import org.quorate.app.whatif.consequences.Advisor;
 import org.quorate.app.whatif.consequences.ConsequencesPanel;
 import org.quorate.app.whatif.consequences.SecondOpinion;
@@ -40,6 +43,7 @@ import org.quorate.app.whatif.weakpoints.SweepTask;
 import org.quorate.app.whatif.weakpoints.WeakPointsPanel;
 import org.quorate.drawing.StandingsReading;
 import org.quorate.finding.Finding;
+import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Scenario;
@@ -52,6 +56,7 @@ public final class WhatIfMode implements Mode {
     private final Selection selection;
     private final Actions actions;
     private final CanvasView canvas;
+    private final Views views;
     private final WindowFrame frame;
     private final Playthrough playthrough;
     private final WhatIfBar bar;
@@ -66,9 +71,11 @@ public final class WhatIfMode implements Mode {
     private final ScenarioEdits saving;
     private final WhatIfKeys keys;
     private final StatusPanel status;
+    private final WhyPanel why;
     private final ObjectProperty<List<Finding>> doubts = new SimpleObjectProperty<>(List.of());
     private final BooleanProperty seeks = new SimpleBooleanProperty();
     private final Derived<Meaning, List<Finding>> sought;
+    private Map<String, String> ownAgents = Map.of();
     private Consumer<Panel> open = _ -> { };
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private boolean on;
@@ -77,7 +84,7 @@ public final class WhatIfMode implements Mode {
     private long enteredAt;
 
     /// @param doubting finds what puts the predictions in doubt, in the background
-    public WhatIfMode(DesignSession session, Selection selection, Tasks tasks, Actions actions, CanvasView canvas, WindowFrame frame, Dialogs dialogs,
+    public WhatIfMode(DesignSession session, Selection selection, Tasks tasks, Actions actions, CanvasView canvas, Views views, WindowFrame frame, Dialogs dialogs,
                       Function<Meaning, List<Finding>> doubting) {
         sought = new Derived<>(session, _ -> session.meaning(), doubting, tasks.background(), tasks.foreground(), Duration.ofMillis(10), seeks);
         sought.listen(() -> doubts.set(sought.value().orElse(List.of())));
@@ -85,11 +92,12 @@ public final class WhatIfMode implements Mode {
         this.selection = selection;
         this.actions = actions;
         this.canvas = canvas;
+        this.views = views;
         this.frame = frame;
         playthrough = new Playthrough(session, tasks);
         timeline = new TimelineBar(playthrough);
         EventMenu events = new EventMenu(session, playthrough, dialogs);
-        probe = new CanvasProbe(session, playthrough, canvas, tasks, events);
+        probe = new CanvasProbe(session, playthrough, canvas, views, tasks, events);
         sweep = new SweepTask(session, tasks, playthrough, dialogs);
         weakPoints = new WeakPointsPanel(playthrough, sweep, new DoubtNote(doubts));
         saving = new ScenarioEdits(session, playthrough, dialogs);
@@ -99,8 +107,9 @@ public final class WhatIfMode implements Mode {
         consequences = new ConsequencesPanel(playthrough, opinion, advisor, this::inspect, saving::ask, session::commit, new DoubtNote(doubts));
         status = new StatusPanel(session, selection, tasks, () -> prediction(session), elements -> {
             selection.set(elements);
-            canvas.reveal(elements);
+            views.reveal(elements);
         });
+        why = new WhyPanel(session, selection, playthrough, tasks, this::inspect);
         bar = new WhatIfBar(playthrough, this::leave, events.button());
         keys = new WhatIfKeys(frame, timeline, this::leave);
         playthrough.listen(this::show);
@@ -179,7 +188,7 @@ public final class WhatIfMode implements Mode {
 
     @Override
     public boolean isBusy() {
-        return playthrough.isBusy() || probe.isBusy() || scenarios.isBusy() || status.isBusy();
+        return playthrough.isBusy() || probe.isBusy() || scenarios.isBusy() || status.isBusy() || why.isBusy();
     }
 
     /// What crm_mon prints at the moment that is looked at.
@@ -205,7 +214,7 @@ public final class WhatIfMode implements Mode {
     private void inspect(ElementId element) {
         leave();
         selection.set(element);
-        canvas.reveal(List.of(element));
+        views.reveal(List.of(element));
         actions.run(Command.PANEL_INSPECTOR);
     }
 
@@ -220,7 +229,7 @@ public final class WhatIfMode implements Mode {
         if (on) {
             entered = session.design();
             enteredAt = session.revision();
-            open = frame.lend(bar, timeline, List.of(consequences, weakPoints, scenarios, status));
+            lend();
             probe.show();
             playthrough.play(List.of());
             sweep.refresh();
@@ -237,10 +246,28 @@ public final class WhatIfMode implements Mode {
         listeners.forEach(Runnable::run);
     }
 
+    /// If the whole design is in view, the timeline leaves it room. The zoom stays.
+    private void lend() {
+        CanvasModel model = canvas.model();
+        Rect design = model.picture().arrangement().bounds();
+        boolean wasInView = views.shown() == canvas && model.shows(design);
+        timeline.giveWay(0);
+        open = frame.lend(bar, timeline, List.of(consequences, weakPoints, scenarios, status, why));
+        if (wasInView) {
+            frame.applyCss();
+            frame.layout();
+            timeline.giveWay(model.missingHeight(design));
+            frame.layout();
+            if (!model.shows(design)) {
+                model.reveal(design);
+            }
+        }
+    }
+
     /// Nothing edits the design meanwhile; undo and redo reach what was done in the mode, such as saving a scenario, and no further.
     private boolean isAllowed(Command command) {
         return command.menu() != MenuName.INSERT && command.menu() != MenuName.ARRANGE && switch (command) {
-            case CUT, PASTE, DUPLICATE, DUPLICATE_SEVERAL, RENAME, DELETE, APPLY_FIX, FENCE_ALL, NUMBER_ADDRESSES -> false;
+            case CUT, PASTE, DUPLICATE, DUPLICATE_SEVERAL, FILL_DOWN, FILL_SERIES, RENAME, DELETE, APPLY_FIX, FENCE_ALL, NUMBER_ADDRESSES -> false;
             case UNDO -> session.design() != entered;
             case REDO -> session.revision() != enteredAt;
             default -> true;
@@ -249,7 +276,9 @@ public final class WhatIfMode implements Mode {
 
     /// What is tried stays as long as the same objects are there.
     private void changed(Design before, Design after) {
-        boolean meaning = before.topology() != after.topology();
+        Map<String, String> agents = session.meaning().ownAgents();
+        boolean meaning = before.topology() != after.topology() || !agents.equals(ownAgents);
+        ownAgents = agents;
         if (on && meaning) {
             if (before.topology().elements().equals(after.topology().elements())) {
                 playthrough.playAgain();

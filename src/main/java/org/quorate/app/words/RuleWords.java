@@ -15,7 +15,7 @@ public final class RuleWords {
 
     public static String of(CibRule rule) {
         if (rule.reference().isPresent()) {
-            return "as rule " + rule.reference().get();
+            return "same as rule " + rule.reference().get();
         }
         List<String> effects = new ArrayList<>();
         rule.score().ifPresent(score -> effects.add("score " + score));

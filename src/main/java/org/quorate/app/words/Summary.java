@@ -27,6 +27,7 @@ import org.quorate.model.Score;
 import org.quorate.model.Tag;
 import org.quorate.model.Template;
 import org.quorate.model.TicketConstraint;
+import org.quorate.text.Count;
 import org.quorate.model.Unmodelled;
 
 /// What a part of a cluster's configuration says, in one line beside its name.
@@ -42,7 +43,7 @@ public final class Summary {
             case Template template -> agent(template.agent());
             case Bundle bundle -> bundle.container().engine() + " × " + bundle.replicas();
             case Clone clone -> clone.isPromotable() ? "promotable" : "clone";
-            case Group group -> group.members().size() + " in order";
+            case Group group -> Count.of(group.members().size(), "member");
             case LocationConstraint location -> location(location);
             case ColocationConstraint colocation -> colocation.resource() + (colocation.weight() < 0 ? " apart from " : " with ") + colocation.with()
                     + score(colocation.score());
@@ -80,7 +81,7 @@ public final class Summary {
             case LocationConstraint.Sets(List<ResourceSet> sets) -> sets(sets, ", ");
         };
         return subject + switch (location.place()) {
-            case LocationConstraint.OnNode(String node, Score score) -> (score.orZero() < 0 ? " off " : " on ") + node + ", score " + score.text();
+            case LocationConstraint.OnNode(String node, Score score) -> (score.orZero() < 0 ? " avoids " : " prefers ") + node + ", score " + score.text();
             case LocationConstraint.ByRules(var rules) -> rules.isEmpty() ? "" : ": " + rules.stream().map(RuleWords::of).collect(Collectors.joining("; "));
         };
     }
@@ -104,7 +105,7 @@ public final class Summary {
     /// A set with what distinguishes it from others: "a, b · role Promoted".
     public static String of(ResourceSet set) {
         if (set.reference().isPresent()) {
-            return "as set " + set.reference().get();
+            return "same as set " + set.reference().get();
         }
         String members = set.resources().isEmpty() ? "no resource" : String.join(", ", set.resources());
         return joined(members, RuleWords.pairs(set.options()));
@@ -112,7 +113,7 @@ public final class Summary {
 
     /// When a set of pairs applies, and whether it stands for another one; empty when always and for itself.
     public static String of(NvSet set) {
-        return joined(set.reference().map(id -> "as set " + id).orElse(""), set.rule().map(rule -> "where " + RuleWords.conditions(rule)).orElse(""),
+        return joined(set.reference().map(id -> "same as set " + id).orElse(""), set.rule().map(rule -> "where " + RuleWords.conditions(rule)).orElse(""),
                 set.score().map(score -> "score " + score).orElse(""));
     }
 

@@ -62,7 +62,7 @@ final class Building {
                 if (XmlText.isName(name)) {
                     with(name, value);
                 } else {
-                    leftOut.add(LeftOut.of("An attribute is left out: XML can have none of the name \"" + printable(name) + "\"."));
+                    leftOut.add(LeftOut.of("The attribute \"" + printable(name) + "\" is omitted: its name is not valid in XML."));
                 }
             });
             return this;
@@ -93,7 +93,7 @@ final class Building {
         }
         String kept = value.codePoints().filter(XmlText::canHold).collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
         String lost = value.codePoints().filter(c -> !XmlText.canHold(c)).distinct().mapToObj("U+%04X"::formatted).collect(Collectors.joining(", "));
-        leftOut.add(LeftOut.of("Characters of " + name + " \"" + printable(value) + "\" are left out: XML cannot hold " + lost + "."));
+        leftOut.add(LeftOut.of("Characters of " + name + " \"" + printable(value) + "\" are omitted: XML cannot contain " + lost + "."));
         return kept;
     }
 
@@ -127,7 +127,7 @@ final class Building {
     Optional<XmlElement> fragment(String xml) {
         Optional<XmlElement> element = parsed(xml);
         if (element.isEmpty()) {
-            leftOut.add(LeftOut.of("A part that is kept as XML is left out, because it is not well-formed: " + printable(xml)));
+            leftOut.add(LeftOut.of("Preserved XML is omitted, because it is not well-formed: " + printable(xml)));
         }
         return element;
     }
@@ -159,7 +159,7 @@ final class Building {
         List<String> secrets = written.all().flatMap(element -> element.attribute("value").stream()).map(SecretPlaceholder::parse)
                 .flatMap(Optional::stream).map(Value.Secret::name).distinct().sorted().toList();
         if (!secrets.isEmpty()) {
-            all.add(LeftOut.of("Secrets are left out; QUORATE-SECRET(NAME) stands for each of " + String.join(", ", secrets) + "."));
+            all.add(LeftOut.of("Secret values are omitted. Replace QUORATE-SECRET(NAME) with the value of " + String.join(", ", secrets) + "."));
         }
         return all;
     }

@@ -51,7 +51,7 @@ final class ConfigurationOutline {
         Stream.concat(CibSections.all().stream(), topology.all(Unmodelled.class).map(Unmodelled::section)).distinct()
                 .forEach(each -> children.put(each, children(each)));
         section.filter(wanted -> !children.containsKey(wanted)).ifPresent(wanted -> {
-            throw new IllegalArgumentException(wanted + " is no section of a CIB; there are " + String.join(", ", children.keySet()));
+            throw new IllegalArgumentException(wanted + " is not a CIB section. Use one of: " + String.join(", ", children.keySet()));
         });
         List<String> used = children.keySet().stream().filter(each -> !children.getOrDefault(each, List.of()).isEmpty()).toList();
         Set<String> names = section.map(Set::of).orElseGet(() -> CibSections.written(used, topology.cluster().sections()));

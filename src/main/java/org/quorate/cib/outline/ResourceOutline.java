@@ -116,7 +116,7 @@ final class ResourceOutline {
         bundle.network().ifPresent(network -> usual.add(network(bundle.name(), network)));
         bundle.storage().ifPresent(storage -> usual.add(storage(bundle.name(), storage)));
         bundle.child().ifPresent(child -> taken(child, Primitive.class).ifPresentOrElse(usual::add, () -> building.leaveOut(bundle.id(),
-                "The resource %s in bundle %s is left out: there is no such primitive, or it stands elsewhere.".formatted(child, bundle.name()))));
+                "Resource %s in bundle %s is omitted: the primitive does not exist or already has another parent.".formatted(child, bundle.name()))));
         return new XmlElement("bundle", building.attributes().with("id", bundle.name()).with("description", bundle.description())
                 .with(bundle.foreign()).map(), building.children(usual, bundle.foreign()));
     }
@@ -155,7 +155,7 @@ final class ResourceOutline {
         for (String member : group.members()) {
             Optional<XmlElement> element = taken(member, Primitive.class);
             if (element.isEmpty()) {
-                building.leaveOut(group.id(), "Member %s of group %s is left out: there is no such primitive, or it stands elsewhere.".formatted(member, group.name()));
+                building.leaveOut(group.id(), "Member %s of group %s is omitted: the primitive does not exist or already has another parent.".formatted(member, group.name()));
             }
             element.ifPresent(usual::add);
         }
@@ -167,7 +167,7 @@ final class ResourceOutline {
     private Optional<XmlElement> clone(Clone clone) {
         Optional<XmlElement> child = taken(clone.child(), Primitive.class).or(() -> taken(clone.child(), Group.class));
         if (child.isEmpty()) {
-            building.leaveOut(clone.id(), "Clone %s is left out: there is no primitive or group %s, or it stands elsewhere.".formatted(clone.name(), clone.child()));
+            building.leaveOut(clone.id(), "Clone %s is omitted: the primitive or group %s does not exist or already has another parent.".formatted(clone.name(), clone.child()));
             return Optional.empty();
         }
         List<XmlElement> usual = Stream.concat(child.stream(), sets(clone.name(), clone.instanceAttributes(), clone.metaAttributes()).stream()).toList();

@@ -22,7 +22,7 @@ final class DelaysPerNode implements Rewriting.Step {
             return List.of(element);
         }
         rewriting.lose(element, place,
-                "pcmk_delay_base=%s is left out: before 2.1.2 Pacemaker knows no delay for each node, and would not wait."
+                "pcmk_delay_base=%s is omitted: Pacemaker before 2.1.2 does not support per-node delays and would not wait."
                         .formatted(value));
         return List.of();
     }

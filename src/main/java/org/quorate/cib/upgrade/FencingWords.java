@@ -26,7 +26,7 @@ final class FencingWords implements Rewriting.Step {
             return List.of(element);
         }
         String old = OLD.getOrDefault(name, name);
-        rewriting.tell(element, place, "The property %s is written %s, its name until Pacemaker 3.0.".formatted(name, old));
+        rewriting.tell(element, place, "The property %s is written as %s, its name until Pacemaker 3.0.".formatted(name, old));
         return List.of(rewriting.with(element, "name", old));
     }
 }

@@ -32,7 +32,7 @@ final class GoneOptions implements Rewriting.Step {
             case "nvpair" -> pair(element, place);
             case "date_spec" -> List.of(date(element, place));
             case "fencing-level" -> element.attribute("index").filter(index -> index.matches("0*[1-9]\\d+")).isPresent()
-                    ? dropped(element, place, "The fencing level " + element.attribute("index").orElse(""), "9 is the highest. Give it a lower one before") : List.of(element);
+                    ? dropped(element, place, "Fencing level " + element.attribute("index").orElse(""), "the highest level is 9. Use a lower index") : List.of(element);
             default -> List.of(element);
         };
     }
@@ -41,7 +41,7 @@ final class GoneOptions implements Rewriting.Step {
         if (!date.attributes().containsKey("moon")) {
             return date;
         }
-        rewriting.lose(date, place, "The phase of the moon is left out of a date: Pacemaker 3.0 no longer follows it. Name the days before.");
+        rewriting.lose(date, place, "The moon phase is omitted from a date specification: Pacemaker 3.0 does not support it. Specify the days instead.");
         return rewriting.without(date, "moon");
     }
 
@@ -51,7 +51,7 @@ final class GoneOptions implements Rewriting.Step {
         boolean ofResource = place.isIn("meta_attributes", RESOURCES) && name.equals("restart-type");
         boolean ofOperation = place.isIn("meta_attributes", OPERATIONS) && (name.equals("can_fail") || name.equals("role_after_failure"));
         if (place.isIn("cluster_property_set") && name.equals("remove-after-stop") || ofResource || ofOperation) {
-            return dropped(pair, place, name, "Pacemaker 3.0 no longer knows it");
+            return dropped(pair, place, name, "Pacemaker 3.0 does not support it");
         } else if (meant.attribute("value").isEmpty() && (meant != pair || pair.attribute("id-ref").isEmpty())) {
             return dropped(pair, place, name, "it has no value");
         }
@@ -64,7 +64,7 @@ final class GoneOptions implements Rewriting.Step {
         if (name.isEmpty()) {
             return pair;
         }
-        rewriting.tell(pair, place, name.get() + " is written with its own value: Pacemaker 3.0 shares none between names.");
+        rewriting.tell(pair, place, name.get() + " is written with its own value: Pacemaker 3.0 cannot share a value between different names.");
         Map<String, String> attributes = new LinkedHashMap<>();
         attributes.put("id", rewriting.newId(pair.attribute("id-ref").orElse("") + "-" + name.get().replaceAll("[^A-Za-z0-9_.-]", "")));
         attributes.put("name", name.get());
@@ -76,17 +76,17 @@ final class GoneOptions implements Rewriting.Step {
         String name = pair.attribute("name").orElse("");
         if (PROPERTIES.containsKey(name)) {
             String current = PROPERTIES.getOrDefault(name, name);
-            rewriting.tell(pair, place, "%s is written %s.".formatted(name, current));
+            rewriting.tell(pair, place, "%s is written as %s.".formatted(name, current));
             return rewriting.with(pair, "name", current);
         } else if (name.equals("stonith-action") && pair.attribute("value").equals(Optional.of("poweroff"))) {
-            rewriting.tell(pair, place, "The value poweroff of stonith-action is written off.");
+            rewriting.tell(pair, place, "stonith-action=poweroff is written as stonith-action=off.");
             return rewriting.with(pair, "value", "off");
         }
         return pair;
     }
 
     private List<XmlElement> dropped(XmlElement element, Rewriting.Place place, String what, String why) {
-        rewriting.lose(element, place, "%s is left out: %s.".formatted(what, why));
+        rewriting.lose(element, place, "%s is omitted: %s.".formatted(what, why));
         return List.of();
     }
 }

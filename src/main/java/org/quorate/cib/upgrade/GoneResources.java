@@ -34,16 +34,16 @@ final class GoneResources implements Rewriting.Step {
     public List<XmlElement> apply(XmlElement element, Rewriting.Place place) {
         return switch (element.name()) {
             case "template", "primitive" -> isOfGoneClass(element) || element.attribute("template").filter(templates::contains).isPresent()
-                    ? dropped(element, place, "resources of its class are gone since Pacemaker 3.0. Give it an agent of systemd or OCF before") : List.of(element);
+                    ? dropped(element, place, "Pacemaker 3.0 does not support its resource class. Use a systemd or OCF agent") : List.of(element);
             case "bundle" -> element.children().stream().anyMatch(child -> child.name().equals("rkt"))
-                    ? dropped(element, place, "rkt containers are gone since Pacemaker 3.0. Move it to podman before") : List.of(element);
+                    ? dropped(element, place, "Pacemaker 3.0 does not support rkt containers. Use podman") : List.of(element);
             case "group", "clone", "master" -> element.children().stream().noneMatch(child -> child.name().matches("primitive|group"))
                     && element.attribute("id").isPresent() && place.isIn("resources|clone|master") && lostContent(element)
-                    ? dropped(element, place, "nothing is left in it") : List.of(element);
+                    ? dropped(element, place, "all its members are omitted") : List.of(element);
             case "resource_ref" -> isGone(element, "id") ? List.of() : List.of(element);
             case "resource_set" -> lostContent(element) && element.children().isEmpty() ? List.of() : List.of(element);
             case "rsc_location", "rsc_ticket", "rsc_colocation", "rsc_order" -> speaksOfGone(element)
-                    ? dropped(element, place, "what it speaks of is left out") : List.of(element);
+                    ? dropped(element, place, "it refers to an omitted object") : List.of(element);
             default -> List.of(element);
         };
     }
@@ -70,7 +70,7 @@ final class GoneResources implements Rewriting.Step {
         String id = element.attribute("id").orElse("");
         gone.add(id);
         source(element).all().filter(inner -> inner.name().equals("primitive")).flatMap(inner -> inner.attribute("id").stream()).forEach(gone::add);
-        rewriting.lose(element, place, "%s is left out: %s.".formatted(id, why));
+        rewriting.lose(element, place, "%s is omitted: %s.".formatted(id, why));
         return List.of();
     }
 }

@@ -21,7 +21,7 @@ final class Influence implements Rewriting.Step {
         if (!element.name().equals("rsc_colocation") || element.attribute(INFLUENCE).isEmpty()) {
             return List.of(element);
         }
-        rewriting.lose(element, place, "influence is left out: Pacemaker 2.0 does not know it.");
+        rewriting.lose(element, place, "influence is omitted: Pacemaker 2.0 does not support it.");
         return List.of(rewriting.without(element, INFLUENCE));
     }
 }

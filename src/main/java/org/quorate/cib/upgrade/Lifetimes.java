@@ -27,10 +27,10 @@ final class Lifetimes implements Rewriting.Step {
         String id = element.attribute("id").orElse("");
         XmlElement without = rewriting.with(element, element.children().stream().filter(child -> !child.name().equals("lifetime")).toList());
         if (!element.name().equals("rsc_location")) {
-            rewriting.lose(element, place, "The lifetime of %s is left out: Pacemaker 3.0 has none there, and the constraint always counts.".formatted(id));
+            rewriting.lose(element, place, "The lifetime of %s is omitted: Pacemaker 3.0 does not support it here, so the constraint always applies.".formatted(id));
             return List.of(without);
         }
-        rewriting.tell(element, place, "The lifetime of %s is written as a part of its rule.".formatted(id));
+        rewriting.tell(element, place, "The lifetime of %s is written as part of its rule.".formatted(id));
         return List.of(withRule(without, lifetime.get(), id));
     }
 

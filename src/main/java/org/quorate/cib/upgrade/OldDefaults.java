@@ -48,7 +48,7 @@ final class OldDefaults implements Rewriting.Step {
         if (RESOURCE.containsKey(name)) {
             boolean failure = name.equals("default-resource-failure-stickiness");
             if (failure && !pair.attribute("value").equals(Optional.of("-INFINITY"))) {
-                rewriting.lose(pair, place, written + " is left out: migration-threshold takes its place.");
+                rewriting.lose(pair, place, written + " is omitted: migration-threshold replaces it.");
                 return List.of();
             }
             moved(pair, place, resourceDefaults, RESOURCE.getOrDefault(name, name), failure ? Optional.of("1") : Optional.empty(), "rsc_defaults");
@@ -61,7 +61,7 @@ final class OldDefaults implements Rewriting.Step {
     }
 
     private void moved(XmlElement pair, Rewriting.Place place, Map<String, XmlElement> defaults, String name, Optional<String> value, String section) {
-        rewriting.tell(pair, place, "%s is written %s in %s.".formatted(pair.attribute("name").orElse(""), name, section));
+        rewriting.tell(pair, place, "%s is written as %s in %s.".formatted(pair.attribute("name").orElse(""), name, section));
         XmlElement renamed = rewriting.with(pair, "name", name);
         defaults.putIfAbsent(name, value.map(text -> rewriting.with(renamed, "value", text)).orElse(renamed));
     }

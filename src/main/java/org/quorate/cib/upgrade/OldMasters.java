@@ -20,10 +20,10 @@ final class OldMasters implements Rewriting.Step {
     @Override
     public List<XmlElement> apply(XmlElement element, Rewriting.Place place) {
         if (element.name().equals("master") && place.isIn("resources")) {
-            rewriting.tell(element, place, "%s is written as a clone that is promotable.".formatted(element.attribute("id").orElse("")));
+            rewriting.tell(element, place, "%s is written as a promotable clone.".formatted(element.attribute("id").orElse("")));
             return List.of(clone(element));
         } else if (place.isIn("bundle") && element.attributes().containsKey("masters")) {
-            rewriting.tell(element, place, "masters is written promoted-max.");
+            rewriting.tell(element, place, "masters is written as promoted-max.");
             return List.of(element.attributes().containsKey("promoted-max") ? rewriting.without(element, "masters")
                     : rewriting.renamed(element, "masters", "promoted-max"));
         }

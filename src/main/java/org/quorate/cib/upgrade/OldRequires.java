@@ -51,7 +51,7 @@ final class OldRequires implements Rewriting.Step {
         }
         operation.attributes().keySet().forEach(meta::remove);
         if (!meta.isEmpty()) {
-            rewriting.tell(operation, place, "%s of an operation stands among its options, no longer among its parameters."
+            rewriting.tell(operation, place, "%s is moved from the operation's instance attributes to its meta attributes."
                     .formatted(String.join(", ", meta.keySet())));
             children.add(new XmlElement("meta_attributes", Map.of("id", rewriting.newId(operation.attribute("id").orElse("") + "-meta_attributes")),
                     List.copyOf(meta.values())));
@@ -74,10 +74,10 @@ final class OldRequires implements Rewriting.Step {
                 .anyMatch(pair -> isNamed(pair, REQUIRES));
         String name = resource.attribute("id").orElse("");
         if (own || counts.isEmpty()) {
-            rewriting.lose(resource, place, "requires of operations of %s is left out: it has no effect.".formatted(name));
+            rewriting.lose(resource, place, "The requires option on operations of %s is omitted: it has no effect.".formatted(name));
             return resource;
         }
-        rewriting.tell(resource, place, "requires of an operation of %s is written as that of the resource.".formatted(name));
+        rewriting.tell(resource, place, "The requires option on an operation of %s is moved to the resource's meta attributes.".formatted(name));
         String id = rewriting.newId(name + "-meta_attributes");
         XmlElement pair = new XmlElement("nvpair", attributes(rewriting.newId(id + "-requires"), counts.get()), List.of());
         List<XmlElement> children = new ArrayList<>(resource.children());

@@ -27,7 +27,7 @@ final class OldRights implements Rewriting.Step {
         } else if (place.isIn("acl_user", "acls") && element.name().equals("role_ref")) {
             return List.of(new XmlElement("role", element.attributes(), List.of()));
         } else if (place.isIn("acls") && element.name().equals("acl_user")) {
-            rewriting.tell(element, place, "The rights of " + element.attribute("id").orElse("a user") + " are written in the form of Pacemaker 1.1.12.");
+            rewriting.tell(element, place, "The ACLs of " + element.attribute("id").orElse("a user") + " are converted to the syntax of Pacemaker 1.1.12 and later.");
             return user(element);
         }
         return List.of(element);

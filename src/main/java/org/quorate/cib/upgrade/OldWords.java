@@ -43,7 +43,7 @@ final class OldWords implements Rewriting.Step {
         if (!place.isIn("nodes") || !node.attribute("type").equals(Optional.of("normal"))) {
             return node;
         }
-        rewriting.tell(node, place, "The type of node %s is written member.".formatted(node.attribute("uname").orElse("")));
+        rewriting.tell(node, place, "The type of node %s is written as member.".formatted(node.attribute("uname").orElse("")));
         return rewriting.with(node, "type", "member");
     }
 
@@ -53,7 +53,7 @@ final class OldWords implements Rewriting.Step {
         if (place.isIn("cluster_property_set")) {
             boolean gone = name.equals("cluster-infrastructure") && PLATFORMS.contains(value) || name.equals("expected-quorum-votes")
                     || name.equals("notification-agent") || name.equals("notification-recipient") || name.matches("default[-_]migration[-_]threshold");
-            return gone ? dropped(pair, place, "since Pacemaker 2.0 it means nothing") : renamed(pair, place, PROPERTIES);
+            return gone ? dropped(pair, place, "it has no effect since Pacemaker 2.0") : renamed(pair, place, PROPERTIES);
         } else if (place.isIn("instance_attributes", RESOURCE)) {
             return name.equals("pcmk_arg_map") ? argumentMap(pair, place, value) : renamed(pair, place, PARAMETERS);
         } else if (place.isIn("meta_attributes", RESOURCE)) {
@@ -64,9 +64,9 @@ final class OldWords implements Rewriting.Step {
 
     private List<XmlElement> argumentMap(XmlElement pair, Rewriting.Place place, String value) {
         if (!value.startsWith("port:") || value.contains(",")) {
-            return dropped(pair, place, "since Pacemaker 2.0 it means nothing");
+            return dropped(pair, place, "it has no effect since Pacemaker 2.0");
         }
-        rewriting.tell(pair, place, "The parameter pcmk_arg_map is written pcmk_host_argument.");
+        rewriting.tell(pair, place, "The parameter pcmk_arg_map is written as pcmk_host_argument.");
         return List.of(rewriting.with(rewriting.with(pair, "name", "pcmk_host_argument"), "value", value.substring("port:".length())));
     }
 
@@ -77,13 +77,13 @@ final class OldWords implements Rewriting.Step {
             if (!first) {
                 return List.of();
             }
-            rewriting.tell(pair, place, name + " means nothing since Pacemaker 2.0; the resource is disabled in its place: use a bundle.");
+            rewriting.tell(pair, place, name + " is not supported since Pacemaker 2.0, so the resource is disabled. Use a bundle instead.");
             return List.of(rewriting.with(rewriting.with(pair, "name", "target-role"), "value", "Stopped"));
         } else if (name.matches("resource[-_]failure[-_]stickiness")) {
             if (!value.equals("-INFINITY")) {
-                return dropped(pair, place, "migration-threshold takes its place");
+                return dropped(pair, place, "migration-threshold replaces it");
             }
-            rewriting.tell(pair, place, name + " is written migration-threshold.");
+            rewriting.tell(pair, place, name + " is written as migration-threshold.");
             return List.of(rewriting.with(rewriting.with(pair, "name", "migration-threshold"), "value", "1"));
         }
         return List.of(pair);
@@ -95,12 +95,12 @@ final class OldWords implements Rewriting.Step {
             return List.of(pair);
         }
         String current = names.getOrDefault(name, name);
-        rewriting.tell(pair, place, "%s is written %s.".formatted(name, current));
+        rewriting.tell(pair, place, "%s is written as %s.".formatted(name, current));
         return List.of(rewriting.with(pair, "name", current));
     }
 
     private List<XmlElement> dropped(XmlElement pair, Rewriting.Place place, String why) {
-        rewriting.lose(pair, place, "%s is left out: %s.".formatted(pair.attribute("name").orElse(""), why));
+        rewriting.lose(pair, place, "%s is omitted: %s.".formatted(pair.attribute("name").orElse(""), why));
         return List.of();
     }
 
@@ -108,7 +108,7 @@ final class OldWords implements Rewriting.Step {
         XmlElement changed = constraint;
         for (String attribute : List.of("score-attribute", "score-attribute-mangle")) {
             if (changed.attribute(attribute).isPresent()) {
-                rewriting.lose(constraint, place, attribute + " is left out: it never had an effect.");
+                rewriting.lose(constraint, place, attribute + " is omitted: it never had an effect.");
                 changed = rewriting.without(changed, attribute);
             }
         }

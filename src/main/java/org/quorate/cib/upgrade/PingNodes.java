@@ -23,7 +23,7 @@ final class PingNodes implements Rewriting.Step {
     public List<XmlElement> apply(XmlElement element, Rewriting.Place place) {
         if (element.name().equals("node") && place.isIn("nodes") && element.attribute("type").equals(Optional.of("ping"))) {
             String name = element.attribute("uname").orElse("");
-            rewriting.tell(element, place, "%s is written as a member on which nothing may run: Pacemaker 3.0 has no ping nodes.".formatted(name));
+            rewriting.tell(element, place, "%s is written as a member node that cannot run resources: Pacemaker 3.0 does not support ping nodes.".formatted(name));
             bans.add(ban(name));
             return List.of(rewriting.with(element, "type", "member"));
         } else if (element.name().equals("configuration") && !bans.isEmpty()) {

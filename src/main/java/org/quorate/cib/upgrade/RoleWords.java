@@ -67,13 +67,13 @@ final class RoleWords implements Rewriting.Step {
             return pair;
         }
         String current = limits.getOrDefault(name, name);
-        rewriting.tell(pair, place, "%s is written %s.".formatted(name, current));
+        rewriting.tell(pair, place, "%s is written as %s.".formatted(name, current));
         return rewriting.with(pair, "name", current);
     }
 
     private String told(XmlElement element, Rewriting.Place place, String role) {
         String current = roles.getOrDefault(role, role);
-        rewriting.tell(element, place, "The role %s is written %s.".formatted(role, current));
+        rewriting.tell(element, place, "The role %s is written as %s.".formatted(role, current));
         return current;
     }
 }

@@ -26,7 +26,7 @@ final class SeveralRules implements Rewriting.Step {
     public List<XmlElement> apply(XmlElement element, Rewriting.Place place) {
         List<XmlElement> rules = element.children().stream().filter(child -> child.name().equals("rule")).toList();
         if (element.name().equals("rsc_location") && rules.size() > 1) {
-            rewriting.tell(element, place, "%s is written as %d constraints: Pacemaker 3.0 reads one rule in each.".formatted(
+            rewriting.tell(element, place, "%s is written as %d constraints: Pacemaker 3.0 allows only one rule per constraint.".formatted(
                     element.attribute("id").orElse(""), rules.size()));
             return split(element, rules);
         }

@@ -2,10 +2,11 @@ package org.quorate.cli.output;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Gap;
 import org.quorate.finding.Finding;
@@ -23,8 +24,8 @@ import org.quorate.simulate.whatif.WhatIf;
 /// @param gaps    what it had to assume
 public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> gaps) {
 
-    /// `check` has them all
-    private static final int MOST_DOUBTS = 8;
+    /// `--verbose` lists all.
+    private static final int MOST_DOUBTS = 3;
 
     /// @param doubts from [#seek]
     public static Caveats of(CompletableFuture<List<Finding>> doubts, WhatIf whatIf, List<Outcome> outcomes) {
@@ -37,22 +38,53 @@ public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> 
         return CompletableFuture.supplyAsync(() -> Doubts.of(checker, Rules.standard(), design, facts));
     }
 
-    /// Writes a prediction for people between what is to be read before and after it.
-    void around(PrintStream out, Runnable prediction) {
-        if (refusal.isPresent()) {
-            out.println(Terminal.line("No node comes up, since %s.".formatted(refusal.get())));
-            return;
-        }
+    /// Prints the verdict if the cluster does not start.
+    ///
+    /// @return whether it was printed, so that there is no prediction
+    boolean printRefusal(TextOutput out) {
+        refusal.ifPresent(reason -> out.line(Style.BAD, "No node comes online. %s.".formatted(reason)));
+        return refusal.isPresent();
+    }
+
+    /// Whether nothing can change the answer.
+    boolean isEmpty() {
+        return doubts.isEmpty() && gaps.stream().allMatch(Caveats::isRoutine);
+    }
+
+    /// Prints what can change the answer. It belongs directly below the verdict.
+    void printWarnings(TextOutput out) {
         if (!doubts.isEmpty()) {
-            out.println(Doubts.heading(doubts.size()) + ".");
-            doubts.stream().limit(MOST_DOUBTS).forEach(doubt -> out.printf("  %-10s %s%n", doubt.rule(), Terminal.line(doubt.message())));
-            if (doubts.size() > MOST_DOUBTS) {
-                out.printf("  and %d more, which 'quorate check' lists%n", doubts.size() - MOST_DOUBTS);
+            int shown = out.isVerbose() ? doubts.size() : Math.min(MOST_DOUBTS, doubts.size());
+            out.line(Style.WARNING, Doubts.heading(doubts.size()) + ".");
+            doubts.stream().limit(shown).forEach(doubt -> out.field("  " + doubt.rule() + "  ", doubt.message()));
+            if (shown < doubts.size()) {
+                out.field("  ", "Use --verbose to list %d more.".formatted(doubts.size() - shown));
             }
-            out.println();
         }
-        prediction.run();
-        gaps.forEach(gap -> out.printf("  %-10s %s%n", "assumed", Terminal.line(gap.text())));
+        gaps.stream().filter(gap -> !isRoutine(gap)).forEach(gap -> assume(out, gap.text() + "."));
+    }
+
+    /// Prints closing remarks, followed by the routine assumptions.
+    void printFooter(TextOutput out, List<String> sentences) {
+        String text = Stream.concat(sentences.stream(), gaps.stream().filter(Caveats::isRoutine).map(gap -> gap.text() + "."))
+                .collect(Collectors.joining(" "));
+        if (!text.isEmpty()) {
+            out.paragraph();
+            out.line(Style.DIM, text);
+        }
+    }
+
+    /// The order of fencing is a distribution's default, not missing input.
+    private static boolean isRoutine(Gap gap) {
+        return gap.option().equals("concurrent-fencing");
+    }
+
+    static void warn(TextOutput out, String sentences) {
+        out.line(Style.WARNING, "Warning: " + sentences);
+    }
+
+    static void assume(TextOutput out, String sentences) {
+        out.field("Assumption: ", sentences);
     }
 
     /// Writes the fields of a prediction for programs.

@@ -26,7 +26,7 @@ public record Checked(String name, Design design, Rules rules, CheckResult resul
                       List<ToolVerdict> verdicts, Optional<Checked> ifNothingElse, boolean isBuilt) {
 
     /// Whether it was read from the files of a cluster, and not from a design file.
-    boolean isImported() {
+    public boolean isImported() {
         return places instanceof ImportedLines;
     }
 
@@ -34,7 +34,7 @@ public record Checked(String name, Design design, Rules rules, CheckResult resul
     List<Finding> deciding() {
         return Stream.concat(result.findings().stream(), ifNothingElse.filter(_ -> isBuilt).stream()
                 .flatMap(whole -> whole.result.findings().stream())
-                .map(each -> each.withMessage(each.message() + " (If the cluster has nothing else.)")))
+                .map(each -> each.withMessage(each.message() + " (Applies if the cluster has nothing else.)")))
                 .toList();
     }
 

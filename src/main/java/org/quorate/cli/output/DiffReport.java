@@ -5,11 +5,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.Consequence;
@@ -20,81 +18,33 @@ import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.export.change.ValueChange;
 import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
-import org.quorate.text.Count;
-import org.quorate.text.Names;
 
 /// What a comparison has found, for people and for programs.
 public final class DiffReport {
 
-    private static final int MOST_CAUSES = 20;
-
     private final Comparison comparison;
     private final Map<Consequence, List<ObjectChange>> reasons;
-    private final List<String> lines = new ArrayList<>();
 
     public DiffReport(Comparison comparison, Map<Consequence, List<ObjectChange>> reasons) {
         this.comparison = comparison;
         this.reasons = reasons;
     }
 
-    /// When the cluster is the same.
-    public static String nothing(Comparison comparison) {
-        return comparison.sameness() + (comparison.elsewhere() == 0 ? ""
-                : " " + Count.of(comparison.elsewhere(), "object stands", "objects stand") + " elsewhere on the canvas.");
+    public void print(TextOutput out) {
+        new DiffText(comparison, reasons, out).print();
     }
 
-    public String text() {
-        section("What Pacemaker does", comparison.moves().stream().map(DiffReport::told).toList());
-        section("What gets worse", consequences(false));
-        section("What gets better", consequences(true));
-        section("Unsafe on the way", comparison.hazards().stream().map(Hazard::told).toList());
-        section("What changes", comparison.changes().stream().flatMap(change -> lines(change).stream()).toList());
-        section("Beside the cluster", comparison.paperwork().stream().flatMap(change -> lines(change).stream()).toList());
-        lines.add(comparison.isSame() ? nothing(comparison)
-                : "%d to add, %d to change, %d to remove.".formatted(count(Kind.ADDED), count(Kind.CHANGED), count(Kind.REMOVED)));
-        return lines.stream().map(Terminal::line).collect(Collectors.joining("\n", "", "\n"));
+    /// Returns the text for a file, which never has colour.
+    public String text(Display display) {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        print(new TextOutput(new PrintStream(text, true, StandardCharsets.UTF_8), display.withoutColour()));
+        return text.toString(StandardCharsets.UTF_8);
     }
 
     /// An object, and its old and new values below it.
     public static List<String> lines(ObjectChange change) {
         return Stream.concat(Stream.of(change.kind().sign() + " " + change.title()),
                 change.values().stream().map(value -> "    " + told(change, value))).toList();
-    }
-
-    private void section(String title, List<String> content) {
-        if (!content.isEmpty()) {
-            lines.add(title);
-            content.forEach(line -> lines.add("  " + line));
-            lines.add("");
-        }
-    }
-
-    private long count(Kind kind) {
-        return comparison.changes().stream().filter(change -> change.kind() == kind).count();
-    }
-
-    private static String told(ResourceMove move) {
-        return "> %-8s %s  ( %s )%s".formatted(move.kind().word(), move.resource(), move.places(),
-                move.why().map(cause -> "  after " + cause).orElse(""));
-    }
-
-    private List<String> consequences(boolean gains) {
-        List<String> texts = new ArrayList<>();
-        comparison.consequences().stream().filter(consequence -> consequence.isGain() == gains).forEach(consequence -> {
-            boolean ofBoth = !consequence.before().isEmpty() && !consequence.now().isEmpty();
-            String said = ofBoth ? "" : consequence.before().isEmpty() ? ": " + consequence.now() : ": no longer: " + consequence.before();
-            texts.add("%-8s %s%s".formatted(consequence.severity().map(Severity::word).orElse(""), consequence.topic(), said).strip());
-            if (ofBoth) {
-                texts.addAll(List.of("    before  " + consequence.before(), "    now     " + consequence.now()));
-            }
-            List<ObjectChange> causes = reasons.getOrDefault(consequence, List.of());
-            if (causes.size() > MOST_CAUSES) {
-                texts.add("    because of some or all of " + Names.listed(causes.stream().map(ObjectChange::title).toList(), 3));
-            } else {
-                causes.forEach(change -> texts.add("    because of " + change.title()));
-            }
-        });
-        return texts;
     }
 
     private static String told(ObjectChange change, ValueChange value) {

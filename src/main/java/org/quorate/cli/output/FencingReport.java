@@ -2,20 +2,24 @@ package org.quorate.cli.output;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Verdict;
 import org.quorate.model.FencingLevel;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
 /// The fencing matrix, for people and for programs.
 final class FencingReport {
 
-    private static final int WIDEST = 60;
+    private static final int NAMED = 6;
+    private static final int MOST_LIMITS = 4;
 
     private final FencingMatrix matrix;
 
@@ -23,42 +27,96 @@ final class FencingReport {
         this.matrix = matrix;
     }
 
-    /// A line for each way to fence a node, one below the other; a line for the guest nodes that are fenced alike.
-    void text(PrintStream out) {
-        if (matrix.rows().isEmpty()) {
-            out.println("Fencing: there is no node that could be fenced");
-            return;
-        }
-        out.println("Fencing, in the order in which it is tried:");
-        List<List<String>> lines = new ArrayList<>();
-        matrix.byDevice().forEach(row -> lines(row, lines));
-        int nodes = width(lines, 0);
-        int ways = width(lines, 1);
-        lines.forEach(line -> out.println(Terminal.line("  %s  %s  %s".formatted(padded(line.get(0), nodes), padded(line.get(1), ways), line.get(2)))));
-        Map<String, List<String>> guests = matrix.withHost().collect(Collectors.groupingBy(row -> row.verdict().text(), LinkedHashMap::new,
-                Collectors.mapping(row -> row.node().name(), Collectors.toList())));
-        guests.forEach((verdict, names) -> out.println(Terminal.line("  %s, by recovery of the VM: %s".formatted(SweepReport.some(names), verdict))));
-        matrix.openOrder().ifPresent(text -> out.println(Terminal.line("  " + text)));
+    /// Returns a sentence that names the nodes that cannot be fenced; empty if there are none.
+    Optional<String> unfenceable() {
+        return Optional.of(nodes(Verdict.Kind.IMPOSSIBLE)).filter(nodes -> !nodes.isEmpty())
+                .map(nodes -> Names.listed(nodes, NAMED) + " cannot be fenced.");
     }
 
-    private static void lines(FencingMatrix.ByDevice row, List<List<String>> lines) {
+    private List<String> nodes(Verdict.Kind kind) {
+        return matrix.rows().stream().filter(row -> row.verdict().kind() == kind).map(row -> row.node().name()).toList();
+    }
+
+    /// Returns how many nodes can be fenced, followed by the fencing levels and devices that have a condition or cannot work.
+    List<String> summary(boolean isVerbose) {
+        int all = matrix.rows().size();
+        if (all == 0) {
+            return List.of("The design has no node to fence.");
+        }
+        List<String> unknown = nodes(Verdict.Kind.UNKNOWN);
+        int conditional = nodes(Verdict.Kind.CONDITIONAL).size();
+        int possible = nodes(Verdict.Kind.WORKS).size() + conditional;
+        List<String> lines = new ArrayList<>();
+        if (possible + unknown.size() < all) {
+            lines.add("%d of %s cannot be fenced.".formatted(all - possible - unknown.size(), Count.of(all, "node")));
+        } else if (possible > 0) {
+            lines.add((possible < all ? "%d of %d nodes".formatted(possible, all) : all == 1 ? "The node" : all == 2 ? "Both nodes" : "All %d nodes".formatted(all))
+                    + " can be fenced" + (conditional > 0 ? ", %d of them only under the conditions below.".formatted(conditional) : "."));
+        }
+        if (!unknown.isEmpty()) {
+            lines.add("The design lacks data to confirm that %s can be fenced.".formatted(Names.listed(unknown, NAMED)));
+        }
+        List<String> limits = limits();
+        int shown = isVerbose || limits.size() <= MOST_LIMITS + 1 ? limits.size() : MOST_LIMITS;
+        lines.addAll(limits.subList(0, shown));
+        if (shown < limits.size()) {
+            lines.add("Use --verbose to list %d more limits.".formatted(limits.size() - shown));
+        }
+        return lines;
+    }
+
+    /// @param verdict empty if SBD on the remote node is the only condition
+    private record Limit(String method, Optional<String> verdict) {
+
+        static Limit of(FencingMatrix.Way way) {
+            boolean needsSbd = way.verdict().reasons().stream().allMatch(reason -> reason.cause() == Verdict.Cause.NEEDS_SBD_THERE);
+            return new Limit(way.level().map(level -> "Level " + level.index()).orElseGet(() -> "Device " + devices(way)),
+                    needsSbd ? Optional.empty() : Optional.of(predicate(way.verdict())));
+        }
+
+        private static String predicate(Verdict verdict) {
+            List<String> reasons = verdict.reasons().stream().filter(reason -> reason.cause().kind() == verdict.kind()).map(Verdict.Reason::text).toList();
+            return verdict.isPossible() ? "works only if " + Names.listed(reasons) : "cannot work: " + String.join("; ", reasons);
+        }
+
+        String text(List<String> nodes) {
+            return "%s of %s %s.".formatted(method, Names.listed(nodes, NAMED), verdict
+                    .orElseGet(() -> "requires SBD and a watchdog on " + Count.form(nodes.size(), "that node", "those nodes")));
+        }
+    }
+
+    private List<String> limits() {
+        Map<Limit, List<String>> limits = new LinkedHashMap<>();
+        matrix.byDevice().filter(FencingMatrix.ByDevice::enabled).forEach(row -> row.ways().stream()
+                .filter(way -> way.verdict().kind() == Verdict.Kind.CONDITIONAL || !way.verdict().isPossible())
+                .forEach(way -> limits.computeIfAbsent(Limit.of(way), _ -> new ArrayList<>()).add(row.node().name())));
+        return limits.entrySet().stream().map(each -> each.getKey().text(each.getValue())).toList();
+    }
+
+    /// A line for each way to fence a node, one below the other; a line for the guest nodes that are fenced alike.
+    void printTable(TextOutput out) {
+        TextTable table = new TextTable("NODE", "LEVEL", "FENCE DEVICES", "RESULT");
+        matrix.byDevice().forEach(row -> rows(row, table));
+        matrix.withHost().collect(Collectors.groupingBy(row -> row.verdict().text(), LinkedHashMap::new,
+                Collectors.mapping(row -> row.node().name(), Collectors.toList())))
+                .forEach((verdict, names) -> table.row(Ranges.of(names), "-", "recovery of the VM", verdict));
+        out.paragraph();
+        table.print(out);
+        matrix.openOrder().ifPresent(out::line);
+    }
+
+    private static void rows(FencingMatrix.ByDevice row, TextTable table) {
         if (row.ways().isEmpty() || !row.enabled()) {
-            lines.add(List.of(row.node().name(), "", row.verdict().text()));
+            table.row(row.node().name(), "-", "-", row.verdict().text());
             return;
         }
         for (FencingMatrix.Way way : row.ways()) {
-            String devices = way.cells().stream().map(FencingMatrix.Cell::device).collect(Collectors.joining(" + "));
-            lines.add(List.of(way == row.ways().getFirst() ? row.node().name() : "", way.level().map(level -> level.index() + ": ").orElse("") + devices, way.verdict().text()));
+            table.row(way == row.ways().getFirst() ? row.node().name() : "", way.level().map(FencingLevel::index).orElse("-"), devices(way), way.verdict().text());
         }
     }
 
-    /// A longer text makes its own line longer, and not all of them.
-    private static int width(List<List<String>> lines, int column) {
-        return lines.stream().mapToInt(line -> Terminal.line(line.get(column)).length()).filter(length -> length <= WIDEST).max().orElse(0);
-    }
-
-    private static String padded(String text, int width) {
-        return text + " ".repeat(Math.max(0, width - Terminal.line(text).length()));
+    private static String devices(FencingMatrix.Way way) {
+        return way.cells().stream().map(FencingMatrix.Cell::device).collect(Collectors.joining(" + "));
     }
 
     void json(JsonGenerator json) throws IOException {

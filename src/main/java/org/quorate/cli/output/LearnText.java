@@ -41,8 +41,8 @@ record LearnText(PrintStream out) implements LearnReport {
             }
         }
         out.println();
-        line("quorate learn %s -o mine.yaml   writes the design to begin with".formatted(folder.argument()));
-        line("quorate learn %s mine.yaml      says which goals it meets".formatted(folder.argument()));
+        line("quorate learn %s -o mine.yaml   writes the starting design".formatted(folder.argument()));
+        line("quorate learn %s mine.yaml      checks your design against the goals".formatted(folder.argument()));
     }
 
     private void paragraph(String before, String text) {
@@ -64,11 +64,12 @@ record LearnText(PrintStream out) implements LearnReport {
     }
 
     private void goals(Lesson lesson, Design start, Score score) {
+        line("%s, %d of %d points, %s".formatted(score.isSolved() ? "Solved" : "Not solved", score.points(), score.of(),
+                Count.of(score.changes(), "change")));
+        out.println();
         Checklist.of(lesson, score).forEach(item -> line(
                 (item.isMet() ? "met      " : "NOT MET  ") + item.text()
                         + (item.instead().isEmpty() ? "" : " (%s)".formatted(item.instead()))));
-        line("%s, %d of %d points, %s".formatted(score.isSolved() ? "Solved" : "Not solved", score.points(), score.of(),
-                Count.of(score.changes(), "change")));
         if (score.isSolved()) {
             lesson.questions().forEach(question -> paragraph("", question.question().strip() + " " + answer(lesson, start, question)));
             paragraph("", lesson.end());
@@ -89,6 +90,8 @@ record LearnText(PrintStream out) implements LearnReport {
         List<String> goals = LearnReport.goals(designs);
         String columns = "%-" + Math.max("design".length(), designs.stream().mapToInt(each -> each.file().length()).max().orElse(0))
                 + "s  %-14s  %10s  %s";
+        line("%s: solved by %d of %d.".formatted(lesson.title(), designs.stream().filter(Scored::isSolved).count(), designs.size()));
+        out.println();
         line(columns.formatted("design", "result", "points", "goals missed"));
         for (Scored each : designs) {
             line(each.score().map(score -> columns.formatted(each.file(), score.isSolved() ? "solved" : "not solved",
@@ -96,11 +99,9 @@ record LearnText(PrintStream out) implements LearnReport {
                             .map(String::valueOf).collect(Collectors.joining(" "))))
                     .orElseGet(() -> columns.formatted(each.file(), each.trouble(), "", "")).stripTrailing());
         }
-        out.println();
-        line("%s: solved by %d of %d.".formatted(lesson.title(), designs.stream().filter(Scored::isSolved).count(), designs.size()));
         if (!missed.isEmpty()) {
             out.println();
-            line("goal  missed by  (the most missed first)");
+            line("goal  missed by  (most missed first)");
             missed.forEach(each -> line("%4d  %9d  %s".formatted(goals.indexOf(each.goal()) + 1, each.times(), each.goal())));
         }
     }

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.quorate.simulate.explain.Explanation;
 import org.quorate.simulate.whatif.EventWords;
 import org.quorate.simulate.whatif.FateReason;
 import org.quorate.simulate.whatif.Outcome;
@@ -15,7 +16,7 @@ import org.quorate.simulate.whatif.TimelineStep;
 import org.quorate.simulate.whatif.Warning;
 
 /// Outcomes for programs, in the documented form: that of the last step; with several steps all of them besides.
-public final class OutcomeJson implements OutcomeReport {
+public final class OutcomeJson {
 
     private final EventWords words;
     private final Caveats caveats;
@@ -25,11 +26,14 @@ public final class OutcomeJson implements OutcomeReport {
         this.caveats = caveats;
     }
 
-    @Override
-    public void write(ScenarioRun run, PrintStream out) throws IOException {
+    /// @param why the explanation that `--why` asks for
+    public void write(ScenarioRun run, Optional<Explanation> why, PrintStream out) throws IOException {
         Json.write(out, json -> {
             json.writeStartObject();
             caveats.json(json);
+            if (why.isPresent()) {
+                ExplanationJson.write(json, why.get());
+            }
             outcome(json, run.outcomes().getLast());
             if (run.outcomes().size() > 1) {
                 json.writeArrayFieldStart("steps");

@@ -1,138 +1,165 @@
 package org.quorate.cli.output;
 
-import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
-import org.quorate.model.Intentions;
-import org.quorate.simulate.whatif.EventWords;
+import org.quorate.model.ElementId;
+import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Outcome.Turn;
+import org.quorate.simulate.whatif.Outcome.Death;
+import org.quorate.simulate.whatif.Outcome.PartitionOutcome;
 import org.quorate.simulate.whatif.ScenarioRun;
-import org.quorate.simulate.whatif.TimelineStep;
+import org.quorate.simulate.whatif.ScenarioRun.Check;
+import org.quorate.simulate.whatif.ServiceImpact;
+import org.quorate.simulate.whatif.Warning;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
 
-/// Outcomes for people.
-public final class OutcomeText implements OutcomeReport {
+/// Prints the result of `simulate`: the verdict, the warnings that affect it, and then the details.
+public final class OutcomeText {
 
+    private static final int NAMED = 8;
+
+    private final Facts facts;
     private final WhatIf whatIf;
-    private final EventWords words;
     private final Caveats caveats;
-    private final Intentions intentions;
+    private final TextOutput out;
 
-    public OutcomeText(WhatIf whatIf, Caveats caveats, Intentions intentions) {
-        this.intentions = intentions;
+    public OutcomeText(Facts facts, WhatIf whatIf, Caveats caveats, TextOutput out) {
+        this.facts = facts;
         this.whatIf = whatIf;
-        words = whatIf.words();
         this.caveats = caveats;
+        this.out = out;
     }
 
-    @Override
-    public void write(ScenarioRun run, PrintStream out) {
-        caveats.around(out, () -> run.outcomes().forEach(outcome -> {
-            if (outcome.events().isEmpty()) {
-                rest(outcome, out);
-            } else {
-                write(outcome, out);
-            }
-        }));
-        if (caveats.refusal().isPresent()) {
+    public void write(ScenarioRun run) {
+        if (caveats.printRefusal(out)) {
             return;
         }
-        run.checks().forEach(check -> line(out, check.isMet() ? "met" : "NOT MET", check.expected() + check.actual().map(actual -> ", but " + actual).orElse("")));
+        List<Outcome> outcomes = run.outcomes();
+        scenario(run);
+        if (outcomes.size() == 1) {
+            step("", outcomes.getFirst(), true, () -> {
+                warnings("", outcomes.getFirst());
+                caveats.printWarnings(out);
+            });
+        } else {
+            sequence(outcomes);
+        }
+        out.paragraph();
+        expectations(run.checks());
+        Outcome last = outcomes.getLast();
+        boolean isEstimate = last.engine().equals(Assignment.BUILT_IN);
+        boolean hasTimes = outcomes.stream().anyMatch(outcome -> !outcome.events().isEmpty() && outcome.settled() > 0);
+        caveats.printFooter(out, Stream.of(hasTimes ? "Times are estimates." : isEstimate ? "Placement is an estimate." : "",
+                isEstimate ? "" : "Placement computed by " + last.placedBy() + ".").filter(text -> !text.isEmpty()).toList());
     }
 
-    /// where everything runs before anything happens
-    private static void rest(Outcome outcome, PrintStream out) {
-        out.println("at rest");
-        partitions(outcome, out);
-        Map<String, List<String>> nodes = new LinkedHashMap<>();
-        outcome.partitions().forEach(partition -> partition.nodes().forEach(node -> nodes.put(node, new ArrayList<>())));
-        outcome.fates().forEach(fate -> fate.to().ifPresent(node -> nodes.computeIfAbsent(node, _ -> new ArrayList<>())
-                .add(fate.instance() + (fate.role().after() ? " (promoted)" : ""))));
-        nodes.forEach((node, runs) -> line(out, "runs", "%s: %s".formatted(node, runs.isEmpty() ? "nothing" : String.join(", ", runs))));
-        alike(outcome.fates(Turn.IDLE).toList(), Turn.IDLE).forEach(fates -> line(out, "stopped",
-                fates.stream().map(Outcome.Fate::instance).collect(Collectors.joining(", ")) + because(fates)));
-        line(out, "engine", outcome.placedBy());
-    }
-
-    private static void partitions(Outcome outcome, PrintStream out) {
-        outcome.partitions().forEach(partition -> line(out, "partition", "%s: %s%s (%s)".formatted(String.join(", ", partition.nodes()),
-                partition.quorate() ? "quorate" : "not quorate", partition.acts() && !partition.quorate() ? ", goes on all the same" : "", partition.reason().text())));
-        if (outcome.partitions().isEmpty()) {
-            line(out, "partition", "no cluster node is left");
+    private void scenario(ScenarioRun run) {
+        long missed = run.checks().stream().filter(check -> !check.isMet()).count();
+        String all = Count.of(run.checks().size(), "expectation");
+        if (missed > 0) {
+            out.line(Style.BAD, "Scenario \"%s\" failed: %d of %s not met.".formatted(run.scenario().name(), missed, all));
+        } else if (!run.checks().isEmpty()) {
+            out.line(Style.GOOD, "Scenario \"%s\" passed: %s met.".formatted(run.scenario().name(), all));
         }
     }
 
-    private void write(Outcome outcome, PrintStream out) {
-        out.println(Terminal.line(outcome.events().stream().map(words::of).collect(Collectors.joining(", "))));
-        Map<Part, List<String>> dead = new LinkedHashMap<>();
-        outcome.dead().forEach(death -> death.cause().ifPresent(cause -> dead.computeIfAbsent(cause, _ -> new ArrayList<>()).add(words.of(death.part()))));
-        dead.forEach((cause, parts) -> line(out, "dead", "%s, because of %s".formatted(String.join(", ", parts), words.of(cause))));
-        partitions(outcome, out);
-        outcome.fenced().forEach(fencing -> line(out, fencing.possible() ? "fenced" : "unfenced", fenced(fencing)));
-        for (Turn turn : List.of(Turn.MOVED, Turn.MIGRATED, Turn.RESTARTED, Turn.STARTED, Turn.PROMOTED, Turn.DEMOTED, Turn.ENDED, Turn.BLOCKED, Turn.LOST)) {
-            alike(turn == Turn.LOST ? byReplica(outcome.fates(turn).toList()) : outcome.fates(turn).toList(), turn)
-                    .forEach(fates -> line(out, turn.name().toLowerCase(Locale.ROOT), fates(turn, fates)));
+    private void expectations(List<Check> checks) {
+        TextTable table = new TextTable("RESULT", "EXPECTATION");
+        checks.forEach(check -> table.row(check.isMet() ? Style.PLAIN : Style.BAD, check.isMet() ? "met" : "NOT MET",
+                check.expected() + check.actual().map(", but "::concat).orElse("")));
+        table.print(out);
+    }
+
+    private void sequence(List<Outcome> outcomes) {
+        ServiceImpact end = ServiceImpact.of(whatIf, outcomes.getLast());
+        out.line(end.isRecovered() ? Style.BOLD : Style.BAD, "After %d steps, %s.".formatted(outcomes.size(), end.endState()));
+        for (int i = 0; i < outcomes.size(); i++) {
+            warnings("Step %d: ".formatted(i + 1), outcomes.get(i));
         }
-        outcome.warnings().forEach(warning -> line(out, "warning", warning.text()));
-        outcome.timeline().forEach(step -> line(out, time(step), step.text() + (step.origin().isEmpty() ? "" : " [" + step.origin() + "]")));
-        outcome.lateness(intentions).ifPresent(text -> line(out, "too slow", text));
-        line(out, "engine", outcome.placedBy());
-    }
-
-    /// Replaces the container, address, connection and service of a lost bundle replica by one entry.
-    private List<Outcome.Fate> byReplica(List<Outcome.Fate> lost) {
-        Set<String> instances = lost.stream().map(Outcome.Fate::instance).collect(Collectors.toSet());
-        return lost.stream().flatMap(fate -> whatIf.replicaOf(fate.instance()).filter(replica -> instances.contains(replica.container()))
-                .map(replica -> Stream.of(fate).filter(_ -> fate.instance().equals(replica.container()))
-                        .map(_ -> new Outcome.Fate("replica %d of %s%s".formatted(replica.number(), replica.bundle(),
-                                replica.service().map(" (%s)"::formatted).orElse("")), fate.from(), fate.to(), fate.turn(), fate.reason(),
-                                fate.role())))
-                .orElseGet(() -> Stream.of(fate))).toList();
-    }
-
-    /// those that have the same reason, and leave the same node where it is named
-    private static Collection<List<Outcome.Fate>> alike(List<Outcome.Fate> fates, Turn turn) {
-        boolean leaves = turn == Turn.MOVED || turn == Turn.MIGRATED || turn == Turn.ENDED || turn == Turn.BLOCKED || turn == Turn.LOST;
-        Map<List<Optional<?>>, List<Outcome.Fate>> alike = new LinkedHashMap<>();
-        fates.forEach(fate -> alike.computeIfAbsent(List.of(leaves ? fate.from() : Optional.empty(), fate.reason()), _ -> new ArrayList<>()).add(fate));
-        return alike.values();
-    }
-
-    private static String fates(Turn turn, List<Outcome.Fate> alike) {
-        boolean ends = turn == Turn.BLOCKED || turn == Turn.LOST || turn == Turn.ENDED;
-        Outcome.Fate first = alike.getFirst();
-        String which = alike.stream().map(fate -> fate.instance() + (ends ? "" : " on " + fate.to().orElse("") + (fate.role().after() && turn != Turn.PROMOTED ? " (promoted)" : ""))).collect(Collectors.joining(", "));
-        String left = ends ? ", which ran on " + first.from().orElse("") : turn == Turn.MOVED || turn == Turn.MIGRATED ? ", from " + first.from().orElse("") : "";
-        return which + left + because(alike);
-    }
-
-    private static String because(List<Outcome.Fate> alike) {
-        return alike.getFirst().reason().map(reason -> ": " + reason.text(alike.size())).orElse("");
-    }
-
-    private static String fenced(Outcome.Fencing fencing) {
-        if (!fencing.possible()) {
-            return "%s cannot be fenced: %s".formatted(fencing.node(), fencing.why());
+        caveats.printWarnings(out);
+        for (int i = 0; i < outcomes.size(); i++) {
+            out.paragraph();
+            step("Step %d: ".formatted(i + 1), outcomes.get(i), i == 0 || outcomes.get(i - 1).isQuorate(), () -> {});
         }
-        return "%s by %s%s%s: %s".formatted(fencing.node(), fencing.doer(), fencing.level().map(level -> ", level " + level).orElse(""),
-                fencing.by().isPresent() && !fencing.devices().isEmpty() ? " (" + String.join(", ", fencing.devices()) + ")" : "", fencing.why());
     }
 
-    private static String time(TimelineStep step) {
-        return String.format(Locale.ROOT, "%.1f s", step.typical() / 1000.0);
+    private void step(String prefix, Outcome outcome, boolean hadQuorum, Runnable warnings) {
+        if (outcome.events().isEmpty()) {
+            PlacementText placement = new PlacementText(whatIf, outcome, out);
+            placement.printVerdict();
+            warnings.run();
+            quorum(outcome, "held by ");
+            placement.printTables();
+            return;
+        }
+        ServiceImpact impact = ServiceImpact.of(whatIf, outcome);
+        out.line(!impact.isRecovered() ? Style.BAD : impact.needsAttention() ? Style.WARNING : Style.GOOD, prefix + impact.verdict());
+        warnings.run();
+        if (impact.isRecovered() || out.isVerbose()) {
+            impact.lostRedundancy().forEach(out::line);
+        }
+        // A service that stays stopped misses every goal, so the verdict has said it already.
+        if (impact.stopped().isEmpty() || out.isVerbose()) {
+            impact.goals().forEach(goal -> out.field("Goal:   ", goal.text()));
+        }
+        quorum(outcome, hadQuorum ? "kept by " : "regained by ");
+        down(outcome);
+        new OutcomeTables(outcome, impact, out).print();
     }
 
-    private static void line(PrintStream out, String word, String text) {
-        out.printf("  %-10s %s%n", word, Terminal.line(text));
+    private void warnings(String prefix, Outcome outcome) {
+        List<String> unfenced = outcome.fenced().stream().filter(each -> !each.possible()).map(Outcome.Fencing::node).toList();
+        if (!unfenced.isEmpty()) {
+            Caveats.warn(out, prefix + Names.listed(unfenced, NAMED)
+                    + " cannot be fenced. Recovery is blocked until an administrator confirms the fencing.");
+        }
+        outcome.warnings().stream().map(Warning::text).forEach(text -> Caveats.warn(out, prefix + text));
+    }
+
+    private void quorum(Outcome outcome, String verb) {
+        out.field("Quorum: ", outcome.partitions().isEmpty() ? "LOST (all cluster nodes are down)"
+                : outcome.partitions().stream().map(partition -> partition(partition, verb)).collect(Collectors.joining("; ")));
+    }
+
+    private static String partition(PartitionOutcome partition, String verb) {
+        return "%s%s (%s)%s".formatted(partition.quorate() ? verb : "LOST on ", Names.listed(partition.nodes(), NAMED),
+                partition.reason().text(),
+                partition.acts() && !partition.quorate() ? ", but resources continue (no-quorum-policy=ignore)" : "");
+    }
+
+    /// Lists the nodes that are down, and other objects that also fail. A node represents its host.
+    private void down(Outcome outcome) {
+        Set<ElementId> dead = outcome.dead().stream().map(Death::part).filter(part -> part.aspect() == Part.Aspect.WHOLE).map(Part::element)
+                .collect(Collectors.toSet());
+        List<Node> nodes = facts.nodes().all().stream()
+                .filter(node -> dead.contains(node.element()) || node.machine().filter(dead::contains).isPresent()).toList();
+        Set<ElementId> named = nodes.stream().flatMap(node -> Stream.concat(Stream.of(node.element()), node.machine().stream()))
+                .collect(Collectors.toSet());
+        List<String> names = Stream.concat(nodes.stream().map(Node::name), outcome.dead().stream()
+                .filter(death -> death.cause().isPresent() && death.part().aspect() == Part.Aspect.WHOLE
+                        && !named.contains(death.part().element()))
+                .map(death -> whatIf.words().of(death.part()))).toList();
+        if (!names.isEmpty()) {
+            out.field("Down:   ", Names.first(names, out.isVerbose() ? names.size() : 2 * NAMED));
+        }
+        if (out.isVerbose()) {
+            Map<Part, List<String>> byCause = new LinkedHashMap<>();
+            outcome.dead().forEach(death -> death.cause()
+                    .ifPresent(cause -> byCause.computeIfAbsent(cause, _ -> new ArrayList<>()).add(whatIf.words().of(death.part()))));
+            TextTable table = new TextTable("CAUSE", "ALSO FAILS");
+            byCause.forEach((cause, parts) -> table.row(whatIf.words().of(cause), String.join(", ", parts)));
+            out.paragraph();
+            table.print(out);
+        }
     }
 }

@@ -2,15 +2,14 @@ package org.quorate.cli.output;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.text.Count;
+import org.quorate.text.Titles;
 
 /// The quorum table, for people and for programs.
 final class QuorumReport {
@@ -23,21 +22,33 @@ final class QuorumReport {
         table = QuorumTable.of(facts);
     }
 
-    /// Losses that leave the same are said together.
-    void text(PrintStream out) {
+    String summary() {
         if (votes.nodeVotes() == 0 && table.byLoss().isEmpty()) {
-            out.println("Quorum: there is no cluster node that could vote");
-            return;
+            return "The design has no voting cluster node.";
         }
-        String device = votes.device() > 0 ? " and %d of the quorum device".formatted(votes.device()) : "";
-        out.printf("Quorum: %s of cluster nodes%s, %d expected, %d needed; %s%n", Count.of(votes.nodeVotes(), "vote"), device, votes.expected(), votes.quorum(), table.allowance());
-        Map<String, List<String>> lost = table.byLoss().stream().collect(Collectors.groupingBy(QuorumReport::left, LinkedHashMap::new,
-                Collectors.mapping(QuorumTable.Row::lost, Collectors.toList())));
-        lost.forEach((left, what) -> out.println("  " + Terminal.line(left + " after " + String.join(", ", what))));
+        String device = votes.device() > 0 ? " (%d from the quorum device)".formatted(votes.device()) : "";
+        int all = votes.nodeVotes() + votes.device();
+        String expected = all == votes.expected() ? "" : ", %d expected".formatted(votes.expected());
+        return "%s%s%s, %d required. %s".formatted(Count.of(all, "vote"), device, expected, votes.quorum(), tolerance());
     }
 
-    private static String left(QuorumTable.Row row) {
-        return "%s, %s left".formatted(row.quorate() ? "quorate" : "no quorum", Count.of(row.left(), "vote"));
+    private String tolerance() {
+        if (table.tolerated().isEmpty()) {
+            return "No quorum even with all nodes online.";
+        }
+        int nodes = table.tolerated().getAsInt();
+        return nodes > 0 ? "Tolerates the loss of %s.".formatted(Count.of(nodes, "cluster node"))
+                : "Does not tolerate the loss of a cluster node%s.".formatted(table.lastIsReset() ? ", because SBD resets the last of two" : "");
+    }
+
+    /// Losses that leave the same are said together.
+    void printTable(TextOutput out) {
+        TextTable text = new TextTable("VOTES LEFT", "QUORUM", "AFTER THE FAILURE OF");
+        table.byLoss().stream().collect(Collectors.groupingBy(row -> List.of(Integer.toString(row.left()), row.quorate() ? "kept" : "LOST"),
+                LinkedHashMap::new, Collectors.mapping(row -> Titles.brief(row.lost()), Collectors.joining(", "))))
+                .forEach((left, lost) -> text.row(left.getFirst(), left.getLast(), lost));
+        out.paragraph();
+        text.print(out);
     }
 
     void json(JsonGenerator json) throws IOException {

@@ -5,14 +5,20 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.maintenance.RollingUpdate.Step;
 import org.quorate.simulate.whatif.Outcome.Fate;
 import org.quorate.simulate.whatif.Outcome.Turn;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 /// A rolling update, for people and for programs.
 public final class RollingReport {
+
+    private static final int NAMED = 3;
 
     private final RollingUpdate update;
     private final Caveats caveats;
@@ -22,40 +28,63 @@ public final class RollingReport {
         this.caveats = caveats;
     }
 
-    public void text(PrintStream out) {
-        caveats.around(out, () -> steps(out));
-    }
-
-    private void steps(PrintStream out) {
+    public void text(TextOutput out) {
+        if (caveats.printRefusal(out)) {
+            return;
+        }
+        out.line(update.isHarmless() ? Style.GOOD : Style.BAD, verdict());
+        update.steps().stream().filter(step -> !step.unfenceable().isEmpty()).forEach(step -> Caveats.warn(out,
+                "While %s is out of service, %s cannot be fenced.".formatted(step.node().name(), Names.listed(step.unfenceable(), NAMED))));
+        caveats.printWarnings(out);
+        TextTable table = new TextTable("STEP", "NODE", "QUORUM", "RESOURCES").firstColumnRight();
         int number = 1;
         for (Step step : update.steps()) {
-            out.println(Terminal.line("%d. %s, %s".formatted(number++, step.node().name(), step.node().kind().term())));
-            line(out, "moves", step.moved());
-            line(out, "promotes", step.promoted());
-            line(out, "stops", step.stopped().stream().filter(fate -> fate.turn() != Turn.BLOCKED).toList());
-            line(out, "blocked", step.stopped().stream().filter(fate -> fate.turn() == Turn.BLOCKED).toList());
-            line(out, "meanwhile", step.meanwhile());
-            line(out, "then moves", step.movedBack());
+            List<String> lines = resources(step, out.isVerbose());
+            table.row(step.isHarmless() ? Style.PLAIN : Style.BAD, Integer.toString(number++),
+                    step.node().name() + (step.node().isClusterNode() ? "" : " (remote)"),
+                    !step.out().isQuorate() ? "LOST" : step.endsQuorum().isEmpty() ? "kept" : "kept, no spare vote", lines.getFirst());
+            lines.stream().skip(1).forEach(line -> table.row("", "", "", line));
         }
-        if (update.steps().size() > 1) {
-            update.cautions().forEach(caution -> out.println(Terminal.line(caution)));
-            out.println(RollingUpdate.ORDER);
-        }
+        out.paragraph();
+        table.print(out);
+        caveats.printFooter(out, update.steps().size() < 2 ? List.of()
+                : Stream.concat(update.cautions().stream(), Stream.of(RollingUpdate.ORDER)).toList());
     }
 
-    private static void line(PrintStream out, String word, List<Fate> fates) {
-        if (!fates.isEmpty()) {
-            line(out, word, fates.stream().map(RollingReport::told).collect(Collectors.joining(", ")));
+    private String verdict() {
+        if (update.steps().isEmpty()) {
+            return "The design has no node to upgrade.";
         }
+        List<String> stopped = update.steps().stream().flatMap(step -> step.stopped().stream()).filter(Fate::isListed)
+                .map(Fate::resourceLabel).distinct().toList();
+        List<String> noQuorum = update.steps().stream().filter(step -> !step.out().isQuorate()).map(step -> step.node().name()).toList();
+        long restarted = update.steps().stream().flatMap(step -> Stream.concat(step.moved().stream(), step.movedBack().stream()))
+                .filter(fate -> fate.turn() != Turn.MIGRATED).map(Fate::resource).distinct().count();
+        return "A rolling upgrade of %s %s and %s.%s".formatted(Count.of(update.steps().size(), "node"),
+                noQuorum.isEmpty() ? "keeps quorum" : "loses quorum (without %s)".formatted(Names.listed(noQuorum, NAMED)),
+                stopped.isEmpty() ? "leaves no resource stopped"
+                        : "leaves %s stopped for a whole step".formatted(Names.listed(stopped, NAMED)),
+                restarted == 0 ? "" : " %s briefly to move.".formatted(Count.of(restarted, "resource stops", "resources stop")));
+    }
+
+    private static List<String> resources(Step step, boolean isVerbose) {
+        List<String> lines = Stream.of(line("Stopped", step.stopped().stream().filter(fate -> fate.turn() != Turn.BLOCKED).toList()),
+                line("Blocked", step.stopped().stream().filter(fate -> fate.turn() == Turn.BLOCKED).toList()), line("Moved", step.moved()),
+                line("Promoted", step.promoted()), line("Moved when the node returns", step.movedBack())).flatMap(Optional::stream)
+                .toList();
+        return Stream.concat(lines.isEmpty() ? Stream.of("No change") : lines.stream(),
+                Stream.of("While this node is upgraded, %s.".formatted(step.meanwhile())).filter(_ -> isVerbose)).toList();
+    }
+
+    private static Optional<String> line(String label, List<Fate> fates) {
+        return fates.isEmpty() ? Optional.empty()
+                : Optional.of(
+                        label + ": " + fates.stream().filter(Fate::isListed).map(RollingReport::told).collect(Collectors.joining(", ")));
     }
 
     private static String told(Fate fate) {
-        return fate.instance() + fate.to().map(node -> (fate.turn() == Turn.PROMOTED ? " on " : " to ") + node).orElse("")
+        return fate.label() + fate.to().map(node -> (fate.turn() == Turn.PROMOTED ? " on " : " to ") + node).orElse("")
                 + (fate.turn() == Turn.MIGRATED ? " (live)" : "");
-    }
-
-    private static void line(PrintStream out, String word, String text) {
-        out.printf("   %-10s %s%n", word, Terminal.line(text));
     }
 
     public void json(PrintStream out) throws IOException {

@@ -101,7 +101,7 @@ public final class SarifReport implements CheckReport {
         }
         for (String id : results.stream().map(Result::rule).distinct().filter(rule -> !pages.containsKey(rule)).toList()) {
             json.writeStartObject();
-            describe(json, id, id.equals(GithubReport.NOT_READABLE) ? "The input can be read" : id + " accepts the configuration",
+            describe(json, id, id.equals(GithubReport.NOT_READABLE) ? "The input cannot be read" : id + " reports a problem in the configuration",
                     Severity.ERROR);
             json.writeEndObject();
         }

@@ -68,7 +68,7 @@ public record Choice<T>(List<RecordForm<? extends Record>> forms) implements For
         List<String> keys = forms.stream().map(RecordForm::tellingKey).toList();
         Optional<String> joined = keys.stream().filter(key -> mapping.entries().stream().anyMatch(entry -> entry.name().startsWith(key + ":"))).findFirst();
         if (joined.isPresent()) {
-            return " A blank is missing behind the colon of %s:.".formatted(joined.get());
+            return " Add a space after the colon of %s:.".formatted(joined.get());
         }
         return mapping.entries().stream().map(entry -> Similar.hint(entry.name(), keys)).filter(hint -> !hint.isEmpty()).findFirst().orElse("");
     }

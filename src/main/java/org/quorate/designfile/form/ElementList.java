@@ -32,7 +32,7 @@ public record ElementList<T extends Element>(Form<? extends T> items) implements
     /// of the format, from which on there are short forms
     private static final int VERSION = 2;
     private static final Schema DESCRIPTION =
-            Schema.of("description", "What the items below have where they do not say it themselves, up to the next `defaults`.");
+            Schema.of("description", "Default values for the following items, up to the next `defaults`.");
     /// keys whose values have no braces
     private static final Set<String> COUNTED =
             Set.of("address", "addresses", "ip", "server", "remote-addr", "remote-node", "node", "members", "outlet");
@@ -53,7 +53,7 @@ public record ElementList<T extends Element>(Form<? extends T> items) implements
             Optional<Node> defaults = defaults(item);
             if (defaults.isPresent()) {
                 if (reading.version() < VERSION) {
-                    reading.problem(item, "%s is known from version %d of the format on: write quorate: %d in the first line."
+                    reading.problem(item, "%s requires format version %d. Set 'quorate: %d' in the first line."
                             .formatted(DEFAULTS, VERSION, VERSION));
                     return Optional.empty();
                 }
@@ -86,7 +86,8 @@ public record ElementList<T extends Element>(Form<? extends T> items) implements
     private void refuseUnknownKeys(Mapping defaults, String list, Reading reading) {
         Set<String> known = items instanceof Keyed keyed ? keyed.keysOfAnyKind(defaults) : defaults.names();
         defaults.entries().stream().filter(entry -> !known.contains(entry.name())).forEach(entry -> reading.problem(entry.key(),
-                "%s is no key of an item of %s.%s".formatted(Shown.text(entry.name()), list, OtherWords.hint(entry.name(), known))));
+                "%s is not a valid key for an item of %s.%s".formatted(Shown.text(entry.name()), list,
+                        OtherWords.hint(entry.name(), known))));
     }
 
     private Optional<String> rangeKey(Mapping item, List<T> read) {
@@ -119,7 +120,8 @@ public record ElementList<T extends Element>(Form<? extends T> items) implements
         Optional<NameRange> range = NameRange.in(name);
         if (range.isEmpty() || !range.get().isUsable()) {
             reading.problem(item.value(key).orElseThrow(), range.map(NameRange::refusal).orElseGet(
-                    () -> "%s is no range of names; write node1..node2, or an id beside what is one name.".formatted(Shown.text(name))));
+                    () -> "%s is not a valid name range. Use the form node1..node2, or add an id for a single name."
+                            .formatted(Shown.text(name))));
             return List.of();
         }
         List<Node> made = List.copyOf(range.get().applied(completed(item, common, keyed.keys(item)), key));
@@ -135,7 +137,7 @@ public record ElementList<T extends Element>(Form<? extends T> items) implements
         List<String> lacking = full.entries().stream().filter(entry -> !open.isEmpty() && texts(entry.value()).anyMatch(open::contains))
                 .map(Entry::name).toList();
         if (!lacking.isEmpty() && !name.isEmpty()) {
-            reading.problem(item, "%s has no number in its name for the {n} of the defaults in line %d; write its own %s here."
+            reading.problem(item, "%s has no number in its name to replace {n} in the defaults on line %d. Specify %s for this item."
                     .formatted(Shown.text(name), common.place().line(), Names.listed(lacking)));
         }
         refuseUncounted(full, open, reading);
@@ -145,7 +147,7 @@ public record ElementList<T extends Element>(Form<? extends T> items) implements
     /// @param said what has its message already
     private static void refuseUncounted(Node item, Set<Scalar> said, Reading reading) {
         counted(item).filter(text -> UNCOUNTED.matcher(text.text()).find() && !said.contains(text))
-                .forEach(left -> reading.problem(left, ("%s has no number: {n} and {n+10} count in defaults, and where the name is a range "
+                .forEach(left -> reading.problem(left, ("%s cannot be expanded: {n} and {n+10} work only in defaults or with a name range "
                         + "such as node1..node2.").formatted(Shown.text(left.text()))));
     }
 

@@ -26,7 +26,7 @@ import org.quorate.model.ElementId;
 public final class Forms {
 
     /// A text, as it stands there: what YAML would take for a number or truth value is a text, too.
-    public static final Form<String> TEXT = scalar("a text", text -> Optional.of(text), Scalar::text,
+    public static final Form<String> TEXT = scalar("text", text -> Optional.of(text), Scalar::text,
             Schema.TEXT);
 
     public static final Form<Integer> WHOLE_NUMBER = scalar("a whole number", Forms::integer, Scalar::bare, Schema.type("integer"));

@@ -49,7 +49,7 @@ record Identity(Class<? extends Element> kind, String nameKey, String descriptio
         }
         Optional<ElementId> natural = name.flatMap(present -> NaturalId.of(kind, present));
         if (name.isPresent() && natural.isEmpty()) {
-            reading.problem(from, "id is missing: the name \"%s\" cannot serve as one.".formatted(Shown.text(name.get())));
+            reading.problem(from, "id is missing, and the name \"%s\" is not a valid ID. Add an id.".formatted(Shown.text(name.get())));
         }
         return natural;
     }
@@ -67,7 +67,7 @@ record Identity(Class<? extends Element> kind, String nameKey, String descriptio
     @Override
     public void describe(ObjectSchema schema, Definitions definitions) {
         schema.property(nameKey, description, Forms.TEXT.schema(definitions));
-        schema.property("id", "The permanent id, which no rename changes. It is left out where it follows from the name: "
+        schema.property("id", "The permanent ID, which renaming does not change. Omit it if it can be derived from the name: "
                 + NaturalId.of(kind, "NAME").orElseThrow() + ".", Forms.reference().schema(definitions));
         schema.require(nameKey);
     }

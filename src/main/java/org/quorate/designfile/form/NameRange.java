@@ -64,8 +64,8 @@ record NameRange(String text, List<String> parts, Set<Integer> numbered, boolean
 
     String refusal() {
         return first > last
-                ? "%s counts down; write the smaller number first.".formatted(Shown.text(text))
-                : "%s stands for more than %d elements, which no design needs.".formatted(Shown.text(text), MOST);
+                ? "The range %s counts down. Put the smaller number first.".formatted(Shown.text(text))
+                : "The range %s exceeds the limit of %d objects.".formatted(Shown.text(text), MOST);
     }
 
     /// The item once for each name, with `{n}` replaced by its number, and `{n+10}` by ten more.

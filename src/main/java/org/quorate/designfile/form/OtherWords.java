@@ -62,7 +62,7 @@ final class OtherWords {
     static String hint(String word, Collection<String> free) {
         int colon = word.indexOf(':');
         if (colon > 0 && free.contains(word.substring(0, colon))) {
-            return " A blank is missing behind the colon of %s:.".formatted(word.substring(0, colon));
+            return " Add a space after the colon of %s:.".formatted(word.substring(0, colon));
         }
         Optional<String> known = BY_WORD.getOrDefault(word.toLowerCase(Locale.ROOT), List.of()).stream().filter(free::contains).findFirst();
         return known.map(key -> " Did you mean " + key + "?").orElseGet(() -> Similar.hint(word, free));

@@ -33,6 +33,7 @@ public final class Reading {
     private final Map<String, List<Member>> members = new HashMap<>();
     private final String leftOut;
     private final int version;
+    private int neededVersion;
 
     public Reading(Problems problems) {
         this(problems, 0, "");
@@ -64,7 +65,7 @@ public final class Reading {
 
     /// Something else stands there than what is expected.
     public void unexpected(Node at, String what, String expected) {
-        problem(at, "%s is %s; %s is expected.".formatted(what, Shown.of(at), expected));
+        problem(at, "%s is %s; expected %s.".formatted(what, Shown.of(at), expected));
     }
 
     void element(ElementId id, Class<? extends Element> kind, Node at) {
@@ -73,8 +74,8 @@ public final class Reading {
             twins.put(id, kind);
             boolean isByName = other.kind() == kind
                     && Stream.of(at, other.node()).noneMatch(each -> each instanceof Mapping item && item.value("id").isPresent());
-            problem(at, (isByName ? "The %2$s in line %3$d has the same name; another name is to be written here."
-                    : "The id %s belongs to the %s in line %d; another id is to be written here (id: ...).")
+            problem(at, (isByName ? "The %2$s on line %3$d has the same name. Use a different name."
+                    : "The ID %s is already used by the %s on line %d. Specify a different one (id: ...).")
                     .formatted(id, Kinds.word(other.kind()), other.node().place().line()));
         }
     }
@@ -92,10 +93,10 @@ public final class Reading {
                 continue;
             }
             if (met == null) {
-                problems.error(reference.place(), "%s names %s, which is no %s of this design.%s".formatted(reference.what(), reference.id(),
+                problems.error(reference.place(), "%s refers to %s, but no %s has that name.%s".formatted(reference.what(), reference.id(),
                         reference.kinds().words(), Similar.hint(reference.id().value(), idsOf(reference.kinds()))));
             } else if (!reference.kinds().has(met.kind())) {
-                problems.error(reference.place(), "%s names %s, which is a %s; a %s is expected."
+                problems.error(reference.place(), "%s refers to %s, which is a %s; expected a %s."
                         .formatted(reference.what(), reference.id(), Kinds.word(met.kind()), reference.kinds().words()));
             }
         }
@@ -103,6 +104,16 @@ public final class Reading {
 
     public int version() {
         return version;
+    }
+
+    /// Records that a key or value of this format version was read.
+    public void needsVersion(int introducedIn) {
+        neededVersion = Math.max(neededVersion, introducedIn);
+    }
+
+    /// The highest version that was recorded, or 0.
+    public int neededVersion() {
+        return neededVersion;
     }
 
     void members(String list, List<Member> items) {

@@ -131,7 +131,7 @@ public final class RecordForm<R extends Record> implements Form<R>, Keyed {
             if (!known.contains(entry.name())) {
                 Set<String> free = new LinkedHashSet<>(known);
                 mapping.entries().forEach(each -> free.remove(each.name()));
-                reading.problem(entry.key(), "%s is no key of %s.%s".formatted(Shown.text(entry.name()), called(mapping),
+                reading.problem(entry.key(), "%s is not a valid key for %s.%s".formatted(Shown.text(entry.name()), called(mapping),
                         OtherWords.hint(entry.name(), free)));
             }
         }

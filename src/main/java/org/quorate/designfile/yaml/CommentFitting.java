@@ -215,8 +215,8 @@ public final class CommentFitting {
         }
         if (moved) {
             problems.warning(comment.place(), depth == 0
-                    ? "This comment moves to the end of the file, for what it stands at is not written."
-                    : "This comment moves to what it stands in, for what it stands at is not written.");
+                    ? "This comment moves to the end of the file, because its entry is not saved."
+                    : "This comment moves to the parent entry, because its own entry is not saved.");
         }
         if (depth == 0) {
             foot.add(comment.text());

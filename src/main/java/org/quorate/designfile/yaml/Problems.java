@@ -64,7 +64,7 @@ public final class Problems {
         return problems.stream().distinct()
                 .sorted(Comparator.comparingInt(FileProblem::line).thenComparingInt(FileProblem::column))
                 .map(problem -> problem.line() < Integer.MAX_VALUE ? problem
-                        : new FileProblem(problem.severity(), 0, 0, "There is more; only the first " + LIMIT + " are listed."))
+                        : new FileProblem(problem.severity(), 0, 0, "There are more messages. Only the first " + LIMIT + " are listed."))
                 .toList();
     }
 }

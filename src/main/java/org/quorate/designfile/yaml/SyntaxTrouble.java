@@ -34,23 +34,23 @@ final class SyntaxTrouble {
         if (pasted.isPresent()) {
             return pasted.get();
         } else if (problem.contains("mapping values are not allowed")) {
-            return "A key cannot stand here; a text with \": \" in it is put in quotes.";
+            return "A key is not allowed here. If a value contains \": \", put it in quotes.";
         } else if (problem.contains("(TAB)")) {
-            return "A tab cannot indent; blanks do.";
+            return "YAML does not allow tabs for indentation. Use spaces.";
         } else if (problem.contains("unexpected end of stream") && context.contains("quoted scalar")) {
-            return "The file ends within a text in quotes.";
+            return "The file ends inside a quoted value. Add the closing quote.";
         } else if (problem.contains("expected <block end>") && isAfterQuote(wrong.getProblemMark())) {
-            return "A text in quotes ends before this place, and something follows; an apostrophe within '...' is written twice, or the text is put in \"...\".";
+            return "Unexpected text after a closing quote. Inside '...', write an apostrophe twice, or use \"...\" instead.";
         } else if (problem.contains("expected <block end>")) {
-            return "The indentation does not match that of the lines above, or a list and keys are mixed.";
+            return "The indentation does not match the lines above, or list items and keys are mixed.";
         } else if (context.contains("flow") && isAtNumber(wrong.getProblemMark())) {
-            return "A text with {n} in it is put in quotes within brackets: \"" + numbered(wrong.getProblemMark()) + "\".";
+            return "Inside brackets, a value with {n} needs quotes: \"" + numbered(wrong.getProblemMark()) + "\".";
         } else if (context.contains("flow")) {
-            return "A list or mapping in brackets is not closed, or a comma is missing, before this place.";
+            return "A closing bracket or a comma is missing before this position.";
         } else if (problem.contains(NO_COLON)) {
-            return "Here is a line without a key; a colon is expected.";
+            return "This line has no key. Expected 'key: value'.";
         }
-        return "This is not YAML: " + (context.isEmpty() ? problem : context + ", " + problem) + ".";
+        return "The YAML is not valid: " + (context.isEmpty() ? problem : context + ", " + problem) + ".";
     }
 
     /// What comes along from a web page, in the line of the mark or the one above it.
@@ -59,11 +59,11 @@ final class SyntaxTrouble {
             return Optional.empty();
         }
         if (behind(mark).startsWith("```")) {
-            return Optional.of("``` belongs to Markdown, not to a design; remove the line.");
+            return Optional.of("``` is Markdown, not YAML. Remove the line.");
         }
         List<String> lines = List.of(before(mark).split("\n", -1)).reversed();
         return IntStream.range(0, Math.min(2, lines.size())).filter(up -> NO_BREAK.matcher(lines.get(up)).lookingAt())
-                .mapToObj(up -> "Line %d has a no-break space (U+00A0); type a plain blank there.".formatted(mark.getLine() + 1 - up))
+                .mapToObj(up -> "Line %d has a no-break space (U+00A0). Replace it with a normal space.".formatted(mark.getLine() + 1 - up))
                 .findFirst();
     }
 

@@ -61,7 +61,7 @@ public final class YamlReader {
     ///     leave a document, with the first of them.
     public static Optional<Document> read(String text, Problems problems) {
         if (text.length() > MAX_CHARACTERS) {
-            problems.error(Place.NONE, "The file has more than %d million characters, which no design needs.".formatted(MAX_CHARACTERS / 1_000_000));
+            problems.error(Place.NONE, "The file exceeds the limit of %d million characters.".formatted(MAX_CHARACTERS / 1_000_000));
             return Optional.empty();
         }
         try {
@@ -70,9 +70,9 @@ public final class YamlReader {
             problems.error(place(SyntaxTrouble.mark(wrong)), SyntaxTrouble.sentence(wrong));
         } catch (ReaderException wrong) {
             problems.error(CommentScan.place(text, wrong.getPosition()),
-                    "The character U+%04X cannot stand in a text file; in quotes, write it as \\u%04X.".formatted(wrong.getCodePoint(), wrong.getCodePoint()));
+                    "The character U+%04X is not allowed in YAML. Write it as \\u%04X in double quotes.".formatted(wrong.getCodePoint(), wrong.getCodePoint()));
         } catch (YAMLException wrong) {
-            problems.error(Place.NONE, "This is not YAML: " + wrong.getMessage() + ".");
+            problems.error(Place.NONE, "The YAML is not valid: " + wrong.getMessage() + ".");
         } catch (Refused refused) {
             problems.error(refused.place, refused.getMessage());
         }
@@ -94,7 +94,7 @@ public final class YamlReader {
                 Place place = place(wrong.getProblemMark());
                 int open = mending.openQuote(place.line());
                 if (open > 0 && open < place.line()) {
-                    problems.error(new Place(open, mending.lines().get(open - 1).lastIndexOf('"') + 1), "A text in quotes begins here and does not end in its line.");
+                    problems.error(new Place(open, mending.lines().get(open - 1).lastIndexOf('"') + 1), "This quote is not closed on the same line. Add the closing quote.");
                     mending = mending.quoted(open);
                     continue;
                 }
@@ -132,7 +132,7 @@ public final class YamlReader {
         Node root = node(0);
         parser.getEvent();
         if (!parser.checkEvent(Event.ID.StreamEnd)) {
-            throw new Refused(place(parser.peekEvent().getStartMark()), "A second document starts here; a design file has one.");
+            throw new Refused(place(parser.peekEvent().getStartMark()), "A second YAML document starts here. A design file must have only one.");
         }
         return unusable ? Optional.empty() : Optional.of(new Document(root, CommentScan.of(text, scalars)));
     }
@@ -141,10 +141,10 @@ public final class YamlReader {
         Event event = parser.getEvent();
         Place place = place(event.getStartMark());
         if (depth > MAX_DEPTH) {
-            throw new Refused(place, "Collections are nested more than %d deep, which no design needs.".formatted(MAX_DEPTH));
+            throw new Refused(place, "Lists and mappings are nested deeper than the limit of %d levels.".formatted(MAX_DEPTH));
         }
         if (++nodes > MAX_NODES) {
-            throw new Refused(place, "The file has more than %d million values, which no design needs.".formatted(MAX_NODES / 1_000_000));
+            throw new Refused(place, "The file exceeds the limit of %d million values.".formatted(MAX_NODES / 1_000_000));
         }
         refuseAnchorsAndTags((NodeEvent) event, place);
         return switch (event) {
@@ -157,9 +157,9 @@ public final class YamlReader {
 
     private void refuseAnchorsAndTags(NodeEvent event, Place place) {
         if (event instanceof AliasEvent) {
-            unusable(place, "A design has no aliases: *%s is to be replaced by what it stands for.".formatted(event.getAnchor()));
+            unusable(place, "YAML aliases are not supported. Replace *%s with its value.".formatted(event.getAnchor()));
         } else if (event.getAnchor() != null) {
-            unusable(place, "A design has no anchors: &%s is to be removed.".formatted(event.getAnchor()));
+            unusable(place, "YAML anchors are not supported. Remove &%s.".formatted(event.getAnchor()));
         }
         @Nullable String tag = switch (event) {
             case ScalarEvent scalar -> scalar.getTag();
@@ -167,7 +167,7 @@ public final class YamlReader {
             default -> null;
         };
         if (tag != null) {
-            unusable(place, "A design has no tags: %s is to be removed.".formatted(tag));
+            unusable(place, "YAML tags are not supported. Remove %s.".formatted(tag));
         }
     }
 
@@ -197,14 +197,14 @@ public final class YamlReader {
             Node key = node(depth + 1);
             Node value = node(depth + 1);
             if (!(key instanceof Scalar scalar)) {
-                unusable(key.place(), "A key is a text, not a collection.");
+                unusable(key.place(), "A key must be text, not a list or mapping.");
                 continue;
             }
             @Nullable Place first = seen.putIfAbsent(scalar.text(), scalar.place());
             if (first == null) {
                 entries.add(new Entry(scalar, value));
             } else {
-                problems.error(scalar.place(), "%s stands twice; first in line %d.".formatted(scalar.text(), first.line()));
+                problems.error(scalar.place(), "%s appears twice. The first occurrence is on line %d.".formatted(scalar.text(), first.line()));
             }
         }
         parser.getEvent();

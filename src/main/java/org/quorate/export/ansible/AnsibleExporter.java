@@ -45,7 +45,7 @@ public final class AnsibleExporter implements Exporter {
     public ExportResult export(Design design, ExportOptions options) {
         if (options.section().isPresent() || !options.select().isEmpty()) {
             throw new IllegalArgumentException(
-                    "a playbook is exported as a whole: the role removes what it does not find; --section and --select are for cib");
+                    "A playbook must be exported whole, because the role removes whatever is not listed. Remove --section and --select.");
         }
         PcsVersion version = PcsVersion.of(options.target(), design.info().pcs());
         boolean chosen = options.target().isPresent() || design.info().pcs().isPresent();
@@ -63,8 +63,8 @@ public final class AnsibleExporter implements Exporter {
         head(text, plan, rest);
         sbd.flatMap(RoleSbd::summary).ifPresent(sentence -> comment(text, sentence));
         options.findings().forEach(finding -> comment(text, "Error in the design: " + finding));
-        leftOut.forEach(left -> comment(text, "Left out or changed: " + left.message()));
-        text.line("- name: Form and configure the cluster");
+        leftOut.forEach(left -> comment(text, "Omitted or changed: " + left.message()));
+        text.line("- name: Set up and configure the cluster");
         text.line("  hosts: all");
         text.line("  vars:");
         cluster(plan, variables, sbd).forEach((name, value) -> text.entry("    ", name, value));
@@ -86,7 +86,7 @@ public final class AnsibleExporter implements Exporter {
     }
 
     private static void head(AnsibleText text, PcsPlan plan, List<Part> rest) {
-        comment(text, "ansible-playbook -i INVENTORY THIS-FILE, where INVENTORY has the cluster nodes in this order: "
+        comment(text, "ansible-playbook -i INVENTORY THIS-FILE, where INVENTORY lists the cluster nodes in this order: "
                 + plan.nodes().stream().map(PcsPlan.Member::name).collect(Collectors.joining(", ")));
         comment(text, "The role assigns node ids in inventory order. The ids can decide which partition keeps quorum.");
         comment(text, "For the RHEL family. On SUSE the role uses crmsh and ignores parts of this configuration, so the play stops there.");
@@ -97,15 +97,16 @@ public final class AnsibleExporter implements Exporter {
         if (!rest.isEmpty()) {
             comment(text, "The role has no variables for some or all of these, so a task after the role adds them: "
                     + rest.stream().map(Part::title).distinct().collect(Collectors.joining("; ")) + ".");
-            comment(text, "Each run of the role removes for a moment what that task adds. Resources that need it stop until then.");
+            comment(text, "Each run of the role briefly removes what that task adds. Dependent resources stop until it is added again.");
         }
         List<String> joining = Stream.concat(plan.remotes().stream().map(PcsPlan.Remote::name), plan.guests().stream()).toList();
         if (!joining.isEmpty()) {
-            comment(text, "Put /etc/pacemaker/authkey of a cluster node on " + String.join(", ", joining)
-                    + " too, and start pacemaker_remote there.");
+            comment(text, "Copy /etc/pacemaker/authkey from a cluster node to " + String.join(", ", joining)
+                    + ", and start pacemaker_remote there.");
         }
         plan.setup().flatMap(Setup::device).ifPresent(device -> comment(text,
-                "corosync-qnetd and pcsd have to run on " + device.host() + " before; the role's ha_cluster_qnetd sets them up."));
+                "corosync-qnetd and pcsd must already be running on " + device.host()
+                        + ". The role's ha_cluster_qnetd variable sets them up."));
         plan.remoteWatchdogs().ifPresent(sentence -> comment(text, sentence));
     }
 
@@ -223,7 +224,7 @@ public final class AnsibleExporter implements Exporter {
                 crm_diff --no-version --original before.xml --new work.xml >diff.xml || [[ $? == 1 ]]
                 if [[ -s diff.xml ]]; then cibadmin --patch --xml-file diff.xml; fi""");
         text.line("""
-                - name: Add what the role has no variables for
+                - name: Add settings that the role does not support
                   run_once: true
                   ansible.builtin.shell:
                     executable: /bin/bash

@@ -277,7 +277,7 @@ final class RoleVariables {
         Map<String, Object> subject = switch (location.subject()) {
             case LocationConstraint.Named(String resource) -> map("id", resource);
             case LocationConstraint.Pattern(String regex) -> map("pattern", regex);
-            case LocationConstraint.Sets _ -> throw new IllegalStateException("pcs is not asked for sets in " + location.name());
+            case LocationConstraint.Sets _ -> throw new IllegalStateException("pcs does not support resource sets in " + location.name());
         };
         List<String> options = words("resource-discovery", location.discovery());
         return switch (location.place()) {

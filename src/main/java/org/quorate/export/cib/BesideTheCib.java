@@ -14,8 +14,8 @@ final class BesideTheCib {
     static List<LeftOut> of(Topology topology) {
         List<LeftOut> leftOut = new ArrayList<>();
         topology.quorumDevice().ifPresent(device -> leftOut.add(LeftOut.of(device.id(),
-                "The quorum device " + device.name() + " is left out: it stands in corosync.conf.")));
-        topology.cluster().sbd().ifPresent(_ -> leftOut.add(LeftOut.of("SBD is left out: it is set up in /etc/sysconfig/sbd.")));
+                "Quorum device " + device.name() + ": it belongs in corosync.conf, not in the CIB.")));
+        topology.cluster().sbd().ifPresent(_ -> leftOut.add(LeftOut.of("SBD settings: they belong in /etc/sysconfig/sbd, not in the CIB.")));
         return leftOut;
     }
 }

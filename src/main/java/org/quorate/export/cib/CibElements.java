@@ -69,7 +69,7 @@ public record CibElements(XmlElement root, List<LeftOut> leftOut, Function<XmlEl
 
     /// of the innermost object that the change is in
     private static LeftOut told(CibOutline outline, Upgrade.Change change) {
-        return change.about().stream().flatMap(element -> outline.origin(element).stream()).findFirst()
-                .map(id -> LeftOut.of(id, change.message())).orElseGet(() -> LeftOut.of(change.message()));
+        return new LeftOut(change.about().stream().flatMap(element -> outline.origin(element).stream()).findFirst(), change.message(),
+                change.isLoss());
     }
 }

@@ -34,10 +34,10 @@ public final class CibExporter implements Exporter {
     @Override
     public Optional<String> caution(ExportOptions options) {
         return options.select().isEmpty()
-                ? options.section().map(_ -> "'cibadmin --replace' replaces the section whole, also what operators have switched "
-                        + "or set by hand. For a cluster in use, 'quorate diff CIB DESIGN' shows what that is.")
-                : Optional.of("'cibadmin --modify' merges by id and removes nothing, so an operation with another id or interval "
-                        + "comes twice. To change what a cluster has already, use 'quorate diff CIB DESIGN --format pcs'.");
+                ? options.section().map(_ -> "'cibadmin --replace' replaces the whole section, including settings that administrators "
+                        + "changed manually. For a running cluster, check the differences first with 'quorate diff CIB DESIGN'.")
+                : Optional.of("'cibadmin --modify' merges by ID and removes nothing, so an operation with a different ID or interval "
+                        + "is duplicated. To change existing objects, use 'quorate diff CIB DESIGN --format pcs'.");
     }
 
     @Override
@@ -69,7 +69,7 @@ public final class CibExporter implements Exporter {
         Optional<Element> element = design.topology().find(id);
         String name = element.map(Element::name).orElse(id.value());
         return LeftOut.of(id, element.filter(PhysicalElement.class::isInstance).isPresent()
-                ? "The %s %s is left out: a CIB does not describe hardware.".formatted(Term.of(element.get()).one(), name)
-                : name + " is left out: it does not belong to this part of a CIB.");
+                ? "The %s %s: a CIB does not describe hardware.".formatted(Term.of(element.get()).one(), name)
+                : name + ": it is not in this section of the CIB.");
     }
 }

@@ -40,9 +40,9 @@ public record PacemakerTarget(String name, String series, int release, String sc
     /// @throws IllegalArgumentException if it names none, or more than one
     static PacemakerTarget of(String text) {
         return find(text).orElseThrow(() -> new IllegalArgumentException(PCS.matcher(lower(text)).matches()
-                ? text + " runs beside Pacemaker 2.0 and 2.1: write pacemaker-2.0 or pacemaker-2.1"
-                : text + " is no target of the format cib; there are pacemaker-2.0, pacemaker-2.1 and pacemaker-3.0, "
-                        + "and their releases, such as 2.1.7"));
+                ? text + " can have Pacemaker 2.0 or 2.1. Use pacemaker-2.0 or pacemaker-2.1."
+                : text + " is not a valid target for the cib format. Use pacemaker-2.0, pacemaker-2.1, pacemaker-3.0 "
+                        + "or a release, such as 2.1.7."));
     }
 
     /// Empty where a text names none, or more than one.

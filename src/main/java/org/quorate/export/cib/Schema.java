@@ -42,11 +42,11 @@ record Schema(Map<String, String> attributes, List<LeftOut> leftOut, Optional<Pa
         }
         cluster.cibAttributes().forEach((name, value) -> {
             if (name.equals("crm_feature_set") && known.filter(target -> newer(value, target.featureSet())).isPresent()) {
-                leftOut.add(LeftOut.of("crm_feature_set " + value + " is left out: " + known.get().name() + " would refuse it."));
+                leftOut.add(LeftOut.of("crm_feature_set " + value + ": " + known.get().name() + " would reject it."));
             } else if (XmlText.isName(name) && XmlText.canHold(value)) {
                 attributes.put(name, value);
             } else {
-                leftOut.add(LeftOut.of("An attribute of <cib> is left out: XML cannot hold its name or value."));
+                leftOut.add(LeftOut.of("An attribute of <cib>: its name or value is not valid in XML."));
             }
         });
         return new Schema(attributes, leftOut, known, cluster.validateWith().orElse(DEFAULT));
@@ -64,8 +64,8 @@ record Schema(Map<String, String> attributes, List<LeftOut> leftOut, Optional<Pa
         if (target.isEmpty() || imported.equals(wanted) || kept || numbers(imported).isEmpty()) {
             return imported;
         }
-        leftOut.add(LeftOut.of(unknown ? "The schema " + imported + " is left out: " + target.get().name() + " does not know it; " + wanted + " stands in its place."
-                : "The schema " + imported + " is written " + wanted + "."));
+        leftOut.add(LeftOut.of(unknown ? "The schema " + imported + ": " + target.get().name() + " does not support it; " + wanted + " is used instead."
+                : "The schema " + imported + " is changed to " + wanted + "."));
         return wanted;
     }
 

@@ -32,7 +32,7 @@ public final class CorosyncExporter implements Exporter {
     @Override
     public ExportResult export(Design design, ExportOptions options) {
         if (options.section().isPresent() || !options.select().isEmpty()) {
-            throw new IllegalArgumentException("corosync.conf is exported as a whole; --section and --select are for cib");
+            throw new IllegalArgumentException("corosync.conf must be exported whole. Remove --section and --select.");
         }
         Topology topology = design.topology();
         String layout = topology.cluster().corosync().layout();
@@ -45,14 +45,14 @@ public final class CorosyncExporter implements Exporter {
         List<ElementId> laid = LayoutText.nodes(layout);
         List<ClusterNode> known = nodes.stream().filter(node -> hasAddress(node) || laid.contains(node.id())).toList();
         nodes.stream().filter(node -> !known.contains(node)).forEach(node -> leftOut.add(LeftOut.of(node.id(), "Node " + node.name()
-                + " is left out: the imported corosync.conf does not have it, and it has no address.")));
+                + ": it is not in the imported corosync.conf and has no address.")));
         return written(topology, known, layout, leftOut);
     }
 
     private static ExportResult written(Topology topology, List<ClusterNode> nodes, String layout, List<LeftOut> leftOut) {
         CorosyncConf conf = new Writable(leftOut, layout.isEmpty() ? 4 : 0).conf(new ConfOutline(topology, nodes).conf());
         if (topology.cluster().corosync().totem().containsValue(SharedKey.PLACEHOLDER)) {
-            leftOut.add(LeftOut.of("The key that the nodes share is left out; " + SharedKey.PLACEHOLDER + " stands for it."));
+            leftOut.add(LeftOut.of("The Corosync authentication key. Replace " + SharedKey.PLACEHOLDER + " with the key."));
         }
         Written written = filled(layout, conf, leftOut);
         List<ExportResult.Origin> origins = written.ranges().stream().flatMap(range -> element(range, topology).stream()
@@ -64,7 +64,7 @@ public final class CorosyncExporter implements Exporter {
         try {
             return Filling.fill(layout, conf);
         } catch (UnusableFileException unusable) {
-            leftOut.add(LeftOut.of("The layout that corosync.conf came with, with its comments, is left out: "
+            leftOut.add(LeftOut.of("The layout and comments of the imported corosync.conf: "
                     + unusable.problems().getFirst().message()));
             return filled("", conf, leftOut);
         }
@@ -85,9 +85,9 @@ public final class CorosyncExporter implements Exporter {
 
     private static List<LeftOut> reasonsForNone(List<ClusterNode> nodes) {
         if (nodes.isEmpty()) {
-            return List.of(LeftOut.of("corosync.conf is left out: the design has no cluster nodes."));
+            return List.of(LeftOut.of("corosync.conf: the design has no cluster nodes."));
         }
         return nodes.stream().filter(node -> !hasAddress(node))
-                .map(node -> LeftOut.of(node.id(), "corosync.conf is left out: node " + node.name() + " has no address.")).toList();
+                .map(node -> LeftOut.of(node.id(), "corosync.conf: node " + node.name() + " has no address.")).toList();
     }
 }

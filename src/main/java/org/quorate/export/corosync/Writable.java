@@ -26,10 +26,10 @@ final class Writable {
         for (CorosyncConf.Item item : items) {
             switch (item) {
                 case CorosyncConf.Option option when !option.isWritable(indent) -> leftOut.add(LeftOut.of(
-                        "%s is left out: corosync.conf cannot hold its name or value (a line break, a brace, blanks at the ends, or too long)."
+                        "%s: its name or value is not valid in corosync.conf (line break, brace, leading or trailing space, or too long)."
                                 .formatted(shown(path + option.key()))));
                 case CorosyncConf.Section section when !CorosyncConf.Option.isName(section.name()) -> leftOut.add(LeftOut.of(
-                        "The section %s is left out: corosync.conf cannot hold its name.".formatted(shown(path + section.name()))));
+                        "Section %s: its name is not valid in corosync.conf.".formatted(shown(path + section.name()))));
                 case CorosyncConf.Section section -> kept.add(new CorosyncConf.Section(section.name(), section.mark(),
                         items(section.items(), path + section.name() + ".", indent + step), section.line()));
                 case CorosyncConf.Option _, CorosyncConf.Comment _ -> kept.add(item);

@@ -47,8 +47,8 @@ public final class CrmshExporter implements Exporter {
 
     @Override
     public Optional<String> caution(ExportOptions options) {
-        return Optional.of("'crm configure load update' replaces each object whole, also what operators have disabled or set by hand. "
-                + "For a cluster in use, 'quorate diff CIB DESIGN' shows what that is.");
+        return Optional.of("'crm configure load update' replaces whole objects, including settings that administrators changed manually. "
+                + "For a running cluster, check the differences first with 'quorate diff CIB DESIGN'.");
     }
 
     @Override
@@ -93,7 +93,7 @@ public final class CrmshExporter implements Exporter {
     }
 
     private static LeftOut told(Optional<ElementId> element, XmlElement object, String reason) {
-        String message = object.attribute("id").orElse(object.name()) + " is left out: " + reason + ".";
+        String message = object.attribute("id").orElse(object.name()) + ": " + reason + ".";
         return element.map(id -> LeftOut.of(id, message)).orElseGet(() -> LeftOut.of(message));
     }
 
@@ -111,14 +111,14 @@ public final class CrmshExporter implements Exporter {
 
     private static Optional<String> unreadable(XmlElement object, Set<String> missing) {
         if (object.name().equals("bundle") && object.children().stream().noneMatch(child -> ENGINES.contains(child.name()))) {
-            return Optional.of("crmsh 4.4 knows bundles of docker only");
+            return Optional.of("crmsh 4.4 supports only docker bundles");
         }
         if (object.all().flatMap(part -> part.attributes().values().stream()).anyMatch(value -> UNQUOTABLE.matcher(value).find())) {
             return Optional.of("crmsh 4.4 cannot read a backslash before a quote or at the end of a value");
         }
         return object.all().flatMap(part -> Stream.concat(REFERENCES.stream().flatMap(key -> part.attribute(key).stream()),
                 Set.of("resource_ref", "obj_ref").contains(part.name()) ? part.attribute("id").stream() : Stream.empty()))
-                .filter(missing::contains).findFirst().map(name -> "it refers to " + name + ", which is left out");
+                .filter(missing::contains).findFirst().map(name -> "it refers to " + name + ", which is also omitted");
     }
 
     private static List<String> statements(XmlElement section, XmlElement object) {

@@ -95,7 +95,8 @@ public final class DrawioExporter implements Exporter {
         SERVICES("Constraints", true),
         POWER("Power", false),
         FENCING("Fencing", false),
-        MANAGEMENT("Management", false);
+        MANAGEMENT("Management", false),
+        OTHER("Other connections", false);
 
         private final String title;
         private final boolean isShown;
@@ -115,6 +116,7 @@ public final class DrawioExporter implements Exporter {
                 case POWER_A, POWER_B -> POWER;
                 case FENCING -> FENCING;
                 case MANAGEMENT -> MANAGEMENT;
+                case STORAGE, SERVICE_NETWORK, QUORUM_DEVICE -> OTHER;
                 case ORDER, COLOCATION, APART, LOCATION, MOVE -> SERVICES;
             };
         }
@@ -172,16 +174,19 @@ public final class DrawioExporter implements Exporter {
 
         private static String meaning(LinkKind kind) {
             return switch (kind) {
-                case RING_0 -> "first link of the cluster";
-                case RING_1 -> "further links";
+                case RING_0 -> "first Corosync link";
+                case RING_1 -> "other Corosync links";
                 case SITES -> "between sites";
                 case POWER_A -> "feed A";
                 case POWER_B -> "feed B";
                 case FENCING -> "fences";
-                case MANAGEMENT -> "management controllers";
+                case MANAGEMENT -> "BMC connections";
+                case STORAGE -> "storage";
+                case SERVICE_NETWORK -> "service network";
+                case QUORUM_DEVICE -> "quorum device";
                 case ORDER -> "starts before";
-                case COLOCATION -> "runs where the other runs";
-                case APART -> "never runs there";
+                case COLOCATION -> "is colocated with";
+                case APART -> "is kept apart from";
                 case LOCATION -> "prefers or avoids a node";
                 case MOVE -> "moves";
             };

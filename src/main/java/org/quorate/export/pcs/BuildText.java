@@ -19,12 +19,12 @@ import org.quorate.export.pcs.command.Step;
 /// @param checks the commands that `push` runs before it changes anything
 record BuildText(List<Part> parts, Optional<ChangeScriptGuards> change, Optional<JoinText> join, Spelling spelling, Secrets secrets,
         List<String> checks) {
-    static final String WAY_BACK = "echo \"The way back, also for what others change after this: pcs cluster cib-push $former --config\"";
+    static final String WAY_BACK = "echo \"To roll back (also undoes later changes by others): pcs cluster cib-push $former --config\"";
     static final String PUSH = "pcs cluster cib-push new.xml diff-against=before.xml";
 
     private static final String WITHOUT_SBD = """
             if grep -q 'watchdog-timeout" value="[^0]' new.xml && ! grep -q '"have-watchdog" value="true"' before.xml; then
-                echo "Not pushed: no SBD runs, so stonith-watchdog-timeout would stop Pacemaker on every node." >&2
+                echo "Not pushed: SBD is not running, so stonith-watchdog-timeout would stop Pacemaker on every node." >&2
                 echo "Enable SBD first (pcs stonith sbd enable), restart the cluster, and build again." >&2; exit 1
             fi""";
 
@@ -60,7 +60,7 @@ record BuildText(List<Part> parts, Optional<ChangeScriptGuards> change, Optional
                 }
 
                 push() {
-                    declare -f build | cksum | cmp -s - built || { echo "Not pushed: this script's build is not in new.xml." >&2; exit 1; }
+                    declare -f build | cksum | cmp -s - built || { echo "Not pushed: run this script's build first." >&2; exit 1; }
                 """);
         join.ifPresent(nodes -> nodes.refuseEarlyPush(text));
         change.ifPresent(each -> each.remotes().writeCalls(text, spelling));
@@ -71,7 +71,7 @@ record BuildText(List<Part> parts, Optional<ChangeScriptGuards> change, Optional
         }
         text.line(INDENTATION + "former=$(mktemp \"former-$(date +%Y%m%dT%H%M%S)-XXXX.xml\"); pcs cluster cib \"$former\"");
         change.ifPresentOrElse(each -> each.push(text, spelling), () -> text.inside(List.of(WAY_BACK,
-                "echo \"That shows no plan. Disable new resources before it, or they get only the default time to stop.\"",
+                "echo \"That command shows no plan. Disable new resources first, or they get only the default stop timeout.\"",
                 PUSH + " --wait=600")));
         text.line("}");
         change.ifPresent(each -> each.helpers(text, spelling));

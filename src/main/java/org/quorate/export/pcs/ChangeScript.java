@@ -54,9 +54,9 @@ public final class ChangeScript {
     private static final String JOIN = "join";
     private static final Map<String, String> FUNCTIONS = Map.of(LIVE, "changes corosync.conf while the cluster runs",
             STOPPED, "stops the cluster on all nodes, changes corosync.conf, and starts it again",
-            JOIN, "puts the fencing in place, then adds and starts the new nodes; a rule keeps them empty until the push",
-            "build", "builds new.xml from the present configuration, or from a file, and shows what follows; changes nothing",
-            "push", "stops what is removed, and puts new.xml in place. Look at it before:  pcs -f new.xml config");
+            JOIN, "configures fencing, then adds and starts the new nodes; a rule keeps resources off them until the push",
+            "build", "builds new.xml from the current configuration or from a file, and shows the impact; changes nothing",
+            "push", "stops the resources to be removed, then applies new.xml. Review it first:  pcs -f new.xml config");
     private static final String OUTAGE_ENDS = "pcs cluster start --all --wait=180\npcs property set maintenance-mode=";
 
     private final Design after;
@@ -106,13 +106,13 @@ public final class ChangeScript {
                         .add(LeftOut.of("corosync.conf: %s (now %s)%s".formatted(String.join(" ", command.words()), command.now(),
                                 command.live() ? "" : ", on every node, while the whole cluster is stopped"))));
         if (needsKey(after) && !needsKey(before)) {
-            byHand.add(LeftOut.of("corosync needs a key from now on, and does not start without it: before the script, see that every node "
-                    + "has the same %s (corosync-keygen makes one)".formatted(
+            byHand.add(LeftOut.of("Corosync now needs a key and does not start without it. First check that every node "
+                    + "has the same %s (corosync-keygen creates one)".formatted(
                             after.topology().cluster().corosync().totem().getOrDefault("keyfile", "/etc/corosync/authkey"))));
         }
         after.topology().all(ClusterNode.class).filter(node -> joining.containsKey(node.name()) && node.addresses().isEmpty())
                 .forEach(node -> byHand.add(LeftOut.of(node.id(),
-                        "the addresses of " + node.name() + " are not known: give it an addr= for each link in join")));
+                        "The addresses of " + node.name() + " are unknown. In the join function, add an addr= for each link")));
         byHand.addAll(turnover.remotes().manualSteps());
     }
 
@@ -172,7 +172,7 @@ public final class ChangeScript {
         Optional<List<String>> had = Facts.of(old.topology()).sbd().disks().value();
         return whole.setup().flatMap(Setup::sbd).stream().flatMap(sbd -> sbd.disks().entrySet().stream())
                 .filter(disk -> had.filter(disks -> disks.contains(disk.getKey())).isEmpty())
-                .map(disk -> "unless it has sbd's header, pcs %s, which overwrites that disk; ".formatted(words(disk.getValue())))
+                .map(disk -> "if the disk has no SBD header, pcs %s, which overwrites that disk; ".formatted(words(disk.getValue())))
                 .collect(Collectors.joining());
     }
 
@@ -193,14 +193,14 @@ public final class ChangeScript {
         ObjectChanges objects = new ObjectChanges(old, now, resources.lost(), version);
         SettingChanges settings = new SettingChanges(old, now);
         List<Part> all = new ArrayList<>();
-        all.add(new Part("", "What goes, or is made anew below",
+        all.add(new Part("", "Remove objects (some are created again below)",
                 Stream.concat(objects.removals().stream(), resources.removals().stream()).toList()));
         all.add(new Part("", "Properties and defaults",
                 Stream.of(settings.properties(), settings.resourceDefaults(), settings.operationDefaults()).flatMap(List::stream)
                         .toList()));
         all.add(new Part("", "Templates", resources.templates()));
         all.add(new Part("", "Resources", Stream.concat(resources.changes().stream(), resources.oldTemplates().stream()).toList()));
-        all.add(new Part("", "Attributes and utilization of nodes", settings.nodes()));
+        all.add(new Part("", "Node attributes and utilization", settings.nodes()));
         all.addAll(objects.parts());
         return all.stream().filter(part -> !part.steps().isEmpty()).toList();
     }
@@ -249,7 +249,7 @@ public final class ChangeScript {
                 .collect(Collectors.joining("; "));
         return switch (change.kind()) {
             case ADDED -> change.title() + " is new";
-            case REMOVED -> change.title() + " goes";
+            case REMOVED -> change.title() + " is removed";
             case CHANGED -> change.title() + ": " + values;
         };
     }
@@ -272,11 +272,11 @@ public final class ChangeScript {
         if (!corosyncOptions.isEmpty() && !(live.isEmpty() && stopped.isEmpty())) {
             text.lines("""
 
-                    # Stops at an option of corosync.conf that has a value of neither design
+                    # Stops if an option in corosync.conf has neither the old nor the new design's value.
                     untouched() {
                         [[ -z ${OVERWRITE-} ]] || return 0
                         if sed -n "s/^\\s*$1:\\s*//p" /etc/corosync/corosync.conf | grep -vxFf <(printf '%s\\n' "${@:2}")
-                        then echo "Nothing was changed: somebody has set $1 to that. With OVERWRITE=yes it is replaced." >&2; exit 1; fi
+                        then echo "Nothing was changed: $1 has the unexpected value above. OVERWRITE=yes replaces it." >&2; exit 1; fi
                     }""");
         }
         requireSecrets(functions);
@@ -306,13 +306,13 @@ public final class ChangeScript {
                 "Changes the " + whole.cluster() + " with pcs " + version.number() + ". Run as root on a cluster node"
                         + (functions.size() > 1 ? ", in this order:" : ":"));
         text.line("#");
-        text.line(functions.isEmpty() ? "#   Nothing: pcs has no command for anything in this change."
+        text.line(functions.isEmpty() ? "#   No commands: pcs does not support any part of this change."
                 : "#   " + variables + "bash THIS-FILE " + String.join(" | ", functions).replace("build", "build [CIB]"));
         text.line("#");
         functions.forEach(name -> text.line("#   %-9s %s".formatted(name, FUNCTIONS.get(name))));
-        text.list("The whole cluster has to be stopped for this change:", order.map(StopOrder::sentence).stream().toList());
+        text.list("This change requires stopping the whole cluster:", order.map(StopOrder::sentence).stream().toList());
         text.shortcomings(options.findings(), List.of());
-        text.list("By hand:", byHand.stream().map(LeftOut::message).toList());
+        text.list("Manual steps:", byHand.stream().map(LeftOut::message).toList());
         text.lines("""
 
                 # shellcheck disable=SC2016,SC2088,SC2317    # values of the design are not meant to expand
@@ -341,7 +341,7 @@ public final class ChangeScript {
         if (!commands.isEmpty()) {
             text.lines("\n" + STOPPED + "() {");
             refuseValuesByHand();
-            text.line(INDENTATION + "trap 'echo \"Not finished. The cluster runs again after:  " + OUTAGE_ENDS.replace("\n", "; ")
+            text.line(INDENTATION + "trap 'echo \"Not finished. To start the cluster again, run:  " + OUTAGE_ENDS.replace("\n", "; ")
                     + "\" >&2' EXIT");
             text.lines(INDENTATION + "pcs property set maintenance-mode=true\n" + INDENTATION + "pcs cluster stop --all");
             commands.forEach(command -> text.inside(spelling.command("pcs", Spelling.guarded(command.words()))));

@@ -32,27 +32,28 @@ record ChangeScriptGuards(List<String> leaving, List<String> coming, RemoteCheck
                     trap - EXIT
                     show_changes
                     if ! grep -q '<node_state ' before.xml; then
-                        echo "What Pacemaker would do is not known, nor whether something runs unmanaged: this CIB has no status."
+                        echo "Cannot predict Pacemaker's actions or detect unmanaged resources: this CIB has no status section."
                         echo "Build without a file, or from what 'pcs cluster cib' prints on the running cluster."; return
                     fi
                     held=$(standing before.xml | sed -nE '/unmanaged|maintenance|standby|OFFLINE/p')
                 """);
         if (removes()) {
             text.lines("""
-                        # What runs unmanaged, also by the name of the resource that it is an instance or a container of
+                        # Active unmanaged resources. Clone instances and containers are also listed under their parent's name.
                         loose=$(CIB_file=before.xml crm_mon -1r --output-as=xml | sed -nE '/ active="true".* managed="false"/!d
                             s/^ *<resource id="([^":]*).*/\\1/p; s/-(docker|podman|rkt)-[0-9]+$//p' | sort -u)
                     """);
             text.inside(spelling.command("if <<<\"$loose\" grep -xF",
                     leaving.stream().flatMap(name -> Stream.of("-e", name)).toList()));
-            text.inside(List.of("then echo \"Not built: that runs and is not managed, so it cannot be removed.\" >&2; exit 1; fi"));
+            text.inside(List.of("then echo \"Not built: cannot remove these running, unmanaged resources.\" >&2; exit 1; fi"));
             text.inside(spelling.command("cp before.xml stopping.xml; logged pcs -f stopping.xml", disable()));
             text.line(
-                    INDENTATION + "echo \"While what is removed stops, Pacemaker would do this:\"; foresee stopping.xml; rm stopping.xml");
+                    INDENTATION
+                            + "echo \"To stop the removed resources, Pacemaker would do this:\"; foresee stopping.xml; rm stopping.xml");
         }
         text.lines("""
-                    echo "From the present state to the new configuration, Pacemaker would do this:"; foresee new.xml
-                    [[ -z $held ]] || printf '%s\\n' "More may stop or move when this ends; the guarded script shows what:" "$held"
+                    echo "To apply the new configuration, Pacemaker would do this:"; foresee new.xml
+                    [[ -z $held ]] || printf '%s\\n' "More may stop or move when these states end; see the guarded script's plan:" "$held"
                 }""");
         remotes.writeFunctions(text);
         ScriptSnippet.functions(text, "change/review.bash");
@@ -62,35 +63,35 @@ record ChangeScriptGuards(List<String> leaving, List<String> coming, RemoteCheck
     /// For the beginning of `build`, until `review`.
     void explainFailure(ScriptText text) {
         text.line(INDENTATION + "rm -f build.log");
-        text.line(INDENTATION + "trap \"echo 'Not built; the cluster is unchanged. Where it differs from the first design, "
-                + "make the script from its CIB.' >&2\" EXIT");
+        text.line(INDENTATION + "trap \"echo 'Not built; the cluster is unchanged. If the cluster differs from the old design, "
+                + "create the script again from its CIB.' >&2\" EXIT");
     }
 
     /// The rest of `push`, when `former` has the present configuration.
     void push(ScriptText text, Spelling spelling) {
         text.lines("""
                     if [[ $(settings "$former"; standing "$former") != "$(settings before.xml; standing before.xml)" ]]; then
-                        rm "$former"; echo "Nothing was pushed: the cluster has changed since build. Run that again." >&2; exit 1
+                        rm "$former"; echo "Nothing was pushed: the cluster has changed since the build. Run build again." >&2; exit 1
                     fi
                 """);
         text.line(INDENTATION + BuildText.WAY_BACK);
         if (!coming.isEmpty()) {
-            echo(text, "Before you go back, disable %s. What depends on that stops with it.".formatted(String.join(", ", coming)));
+            echo(text, "Before you roll back, disable %s. Dependent resources also stop.".formatted(String.join(", ", coming)));
         }
         text.line(INDENTATION + "trap 'echo \"Not finished: $state\" >&2' EXIT");
         if (removes()) {
             text.lines("""
-                        state='what is to be removed may be disabled now, and what depends on it down. Go back, or build and push again.'
-                        state+=' Keep this way back: that of a later push leaves it disabled.'
-                        # Once removed, they would have only the default time to stop. Through cat, Ctrl-C shows no traceback of pcs.
+                        state='resources to be removed may be disabled, and their dependents stopped. Roll back, or build and push again.'
+                        state+=' Keep this rollback command: the one from a later push leaves them disabled.'
+                        # After removal, resources would get only the default stop timeout. cat hides the traceback of pcs on Ctrl-C.
                     """);
-            echo(text, "Disabling what is to be removed: " + String.join(" ", leaving));
+            echo(text, "Disabling the resources to be removed: " + String.join(" ", leaving));
             String command = String.join("\n", spelling.command("pcs", disable(), List.of("--wait=600")));
             text.inside((command + " 2>&1 | cat").lines().toList());
         }
-        text.inside(List.of("state=\"all of the change is in place, or nothing%s. 'pcs config' shows which.\""
-                .formatted(removes() ? " but the disabling" : ""), BuildText.PUSH,
-                "state=\"the change is in place, and the cluster goes on by itself. 'pcs status' shows how far it is.\"",
+        text.inside(List.of("state=\"the change was applied either completely or not at all%s. Check with 'pcs config'.\""
+                .formatted(removes() ? " (apart from the disabling)" : ""), BuildText.PUSH,
+                "state=\"the change is applied, and the cluster continues on its own. Check progress with 'pcs status'.\"",
                 "crm_resource --wait --timeout=600s", "trap - EXIT"));
     }
 

@@ -115,7 +115,7 @@ final class CorosyncCommands {
             String now = have.getOrDefault(name, "not set");
             commands.add(new Command(false, true, List.of(name + "=" + wanted),
                     touched && !byPcs.equals(have.getOrDefault(name, none))
-                            ? "%s; pcs makes it %s on the way".formatted(now, byPcs.isEmpty() ? "not set" : byPcs) : now));
+                            ? "%s; the commands above change it to %s".formatted(now, byPcs.isEmpty() ? "not set" : byPcs) : now));
         }
     }
 

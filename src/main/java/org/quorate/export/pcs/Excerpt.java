@@ -26,8 +26,8 @@ final class Excerpt {
         this.version = version;
         List<String> sections = plan.parts().stream().map(Part::section).distinct().toList();
         options.section().filter(section -> !sections.contains(section)).ifPresent(section -> {
-            throw new IllegalArgumentException("the pcs script says nothing of the section " + section
-                    + (sections.isEmpty() ? "" : "; it has " + String.join(", ", sections)));
+            throw new IllegalArgumentException("The pcs script has no commands for the section " + section
+                    + (sections.isEmpty() ? "" : ". Use one of: " + String.join(", ", sections)));
         });
     }
 

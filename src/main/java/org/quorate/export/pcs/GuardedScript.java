@@ -54,7 +54,7 @@ final class GuardedScript {
     }
 
     private void header() {
-        text.title(info, "The " + plan.cluster() + ", for pcs " + version.number() + ". --help explains; --plan changes nothing.");
+        text.title(info, "The " + plan.cluster() + ", for pcs " + version.number() + ". See --help; --plan changes nothing.");
         text.comment("Without a terminal, a first build and a plan that only adds are applied without asking.");
         text.line("#");
         options.runner().ifPresentOrElse(this::describeSeparateRunner, this::describeIncludedRunner);
@@ -62,9 +62,13 @@ final class GuardedScript {
             text.line("#");
             text.comment("The configuration is one embedded CIB. pcs does not check parameters in this mode.");
         }
-        text.list("Besides the software and files of their services, the machines need before the setup:", plan.needs());
+        text.list("Before the setup, install the software and files of the services, and prepare the following:", plan.needs());
         plan.setup().flatMap(Setup::device).ifPresent(
-                device -> text.comment("Run this on " + device.host() + " before:  pcs qdevice setup model net --enable --start"));
+                device -> text.comment("First run this on " + device.host() + ":  pcs qdevice setup model net --enable --start"));
+        if (!plan.secrets().names().isEmpty()) {
+            text.comment("The script reads these secrets from the environment, or asks for them: "
+                    + String.join(", ", plan.secrets().names()) + ".");
+        }
         plan.remoteWatchdogs().ifPresent(text::comment);
         text.shortcomings(options.findings(), plan.leftOut());
         text.refusals(refusals);
@@ -72,9 +76,9 @@ final class GuardedScript {
 
     private void describeIncludedRunner() {
         long length = Runner.text().lines().count();
-        text.comment("A review ends at the line of dashes. The last %d lines are the runner, which is the same for every design."
+        text.comment("To review this script, read up to the line of dashes. The last %d lines are the runner, the same for every design."
                 .formatted(length));
-        text.comment("Review it once, and recognise it by its checksum:  tail -n %d THIS-FILE | sha256sum".formatted(length));
+        text.comment("Review the runner once, then compare its checksum:  tail -n %d THIS-FILE | sha256sum".formatted(length));
         text.comment("  " + Runner.checksum());
     }
 

@@ -29,7 +29,7 @@ record JoinText(List<Part> parts, Map<String, List<String>> nodes, List<Step> en
         Map<List<ElementId>, List<Step>> inserts = design.topology().all(FencingLevel.class)
                 .filter(level -> level.target() instanceof NodeTarget(String node) && joining.contains(node))
                 .collect(Collectors.toMap(level -> List.of(level.id()), level -> design.pieces().insert("fencing-topology", level.name(),
-                        "a level of a node that has not joined", List.of(level.id()))));
+                        "a fencing level of a node that has not joined", List.of(level.id()))));
         return parts.stream().map(part -> !part.section().equals("fencing-topology") ? part
                 : part.withSteps(part.steps().stream().flatMap(step -> inserts.getOrDefault(step.from(), List.of(step)).stream()).toList()))
                 .toList();
@@ -56,7 +56,7 @@ record JoinText(List<Part> parts, Map<String, List<String>> nodes, List<Step> en
                     Stream.of(List.of("cluster", "node", "add", name), all, watchdogs(name)).flatMap(List::stream).toList(),
                     List.of("--enable", "--start", "--wait=180")));
         });
-        text.lines(INDENTATION + "echo \"The new nodes are kept empty until the push.\"\n}");
+        text.lines(INDENTATION + "echo \"No resources run on the new nodes until the push.\"\n}");
     }
 
     /// pcs wants to be told the watchdog and the disks of a node that joins a cluster with SBD.
@@ -68,7 +68,8 @@ record JoinText(List<Part> parts, Map<String, List<String>> nodes, List<Step> en
     /// For the beginning of `build`, so that a reviewer can run it before the nodes have joined.
     void catchUp(ScriptText text) {
         text.line(INDENTATION + "if ! " + HAS_RULE + "new.xml; then");
-        text.parts(List.of(new Part("nodes", "Before the join: on the copy alone, to look at", entries)), spelling, INDENTATION.repeat(2));
+        text.parts(List.of(new Part("nodes", "Preview before the join: applied only to the copy", entries)), spelling,
+                INDENTATION.repeat(2));
         text.lines(INDENTATION.repeat(2) + "for_joining\n" + INDENTATION + "fi");
     }
 

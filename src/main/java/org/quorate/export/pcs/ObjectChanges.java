@@ -30,7 +30,7 @@ import org.quorate.model.Tag;
 /// Constraints, fencing levels, tags, rights, alerts: what changes, or loses what it refers to for a moment, is removed first and made anew
 /// last.
 final class ObjectChanges {
-    private static final String OTHERWISE = "the removal of such an object";
+    private static final String OTHERWISE = "removing this object";
 
     private final Side before;
     private final Side after;

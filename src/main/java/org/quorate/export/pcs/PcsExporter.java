@@ -47,7 +47,7 @@ public final class PcsExporter implements Exporter {
         ExportResult script = switch (options.style().orElse(GUARDED)) {
             case PLAIN -> new PlainScript(plan, version, design.info(), options.findings(), refusals).render();
             case GUARDED -> new GuardedScript(plan, version, design.info(), options, refusals, embedded).render();
-            case String other -> throw new IllegalArgumentException("the pcs script has no style " + other + "; it has " + GUARDED + " and " + PLAIN);
+            case String other -> throw new IllegalArgumentException("The pcs script style " + other + " does not exist. Use " + GUARDED + " or " + PLAIN);
         };
         return script.withWarnings(refusals);
     }

@@ -86,11 +86,11 @@ final class PlainScript {
         text.line("#   " + variables + "bash THIS-FILE " + (plan.setup().isPresent() ? "setup | " : "") + "build [CIB] | push");
         text.line("#");
         if (plan.setup().isPresent()) {
-            text.line("#   setup   forms the cluster on fresh hosts, once"
-                    + (plan.guests().isEmpty() ? "" : ". Then put /etc/pacemaker/authkey into the images of the guests"));
+            text.line("#   setup   creates the cluster on new hosts; run it once"
+                    + (plan.guests().isEmpty() ? "" : ". Then copy /etc/pacemaker/authkey into the guest images"));
         }
-        text.line("#   build   builds new.xml from the present configuration, or from a file; changes nothing in the cluster");
-        text.line("#   push    puts new.xml in place, in one step. Look at it before:  pcs -f new.xml config");
+        text.line("#   build   builds new.xml from the current configuration or from a file; changes nothing in the cluster");
+        text.line("#   push    applies new.xml in one step. Review it first:  pcs -f new.xml config");
         if (!plan.secrets().names().isEmpty()) {
             text.line("#");
             text.line("# While build runs, 'ps' on this node shows the passwords.");

@@ -23,8 +23,8 @@ import org.quorate.model.Resource;
 final class ResourceChanges {
     private static final String RESOURCES = "resources";
     private static final String TEMPLATES = "templates";
-    private static final String OTHERWISE = "such a change of a resource";
-    private static final String BESIDE_TEMPLATES = "a removal while there are templates";
+    private static final String OTHERWISE = "this change to a resource";
+    private static final String BESIDE_TEMPLATES = "removing a resource while templates exist";
 
     private final Side before;
     private final Side after;

@@ -20,7 +20,7 @@ import org.quorate.model.NvSet;
 
 /// Changes of properties, defaults and node attributes. pcs changes the values of a set without a condition; other sets are written as XML.
 final class SettingChanges {
-    private static final String CONDITIONS = "such a set of values";
+    private static final String CONDITIONS = "this attribute set";
 
     private final Side before;
     private final Side after;

@@ -19,25 +19,25 @@ record StopOrder(boolean pushFirst, String reason) {
         Optional<ObjectChange> sbd = changes.stream().filter(Differences::isOfSbd).findFirst();
         if (sbd.isPresent()) {
             return Optional.of(new StopOrder(sbd.get().kind() == ObjectChange.Kind.REMOVED,
-                    "Pacemaker shuts down where it is to wait for watchdogs and finds no SBD"));
+                    "Pacemaker shuts down if watchdog fencing is configured but SBD is not running"));
         }
         if (joins && stopped.stream().anyMatch(command -> !command.byHand())) {
-            return Optional.of(new StopOrder(false, "new nodes join before the push, and need corosync.conf as it is designed"));
+            return Optional.of(new StopOrder(false, "new nodes join before the push, and need the new corosync.conf"));
         }
         if (sets(stopped, "quorum two_node=1")) {
             return Optional.of(new StopOrder(true,
-                    "with two_node each node may fence the other, so the fencing and its delays have to be as designed before"));
+                    "with two_node each node may fence the other, so the new fence devices and delays must be in place first"));
         }
         if (joins && !stopped.isEmpty()) {
             return Optional
-                    .of(new StopOrder(true, "pcs writes corosync.conf anew when nodes join, and they are kept empty until the push"));
+                    .of(new StopOrder(true, "pcs rewrites corosync.conf when nodes join, and they run no resources until the push"));
         }
         if (sets(stopped, "quorum two_node=0")) {
             return Optional.of(new StopOrder(false,
-                    "with two_node each node may fence the other, so the fencing and its delays stay as they are until that is off"));
+                    "with two_node each node may fence the other, so fence devices and delays must not change until two_node is disabled"));
         }
         return stopped.isEmpty() ? Optional.empty()
-                : Optional.of(new StopOrder(false, "so the new configuration never runs with the former corosync.conf"));
+                : Optional.of(new StopOrder(false, "the new configuration must not run with the old corosync.conf"));
     }
 
     private static boolean sets(List<Command> commands, String value) {

@@ -131,7 +131,7 @@ public final class PdfWriter implements AutoCloseable {
             String label = drawing.getAttribute("aria-label");
             NodeList titles = drawing.getElementsByTagName("title");
             String title = titles.getLength() == 0 ? "" : titles.item(0).getTextContent();
-            drawing.setAttribute("alt", !label.isEmpty() ? label : title.isBlank() ? "as the text beside it says" : title);
+            drawing.setAttribute("alt", !label.isEmpty() ? label : title.isBlank() ? "Diagram, described in the adjacent text" : title);
         }
     }
 

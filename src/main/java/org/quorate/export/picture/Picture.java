@@ -34,7 +34,7 @@ public final class Picture {
         long width = Math.max(1, Math.round(view.getWidth() * scale));
         long height = Math.max(1, Math.round(view.getHeight() * scale));
         if (width * height > MOST_PIXELS) {
-            throw new IllegalArgumentException("the picture would have %d million pixels, and %d are the most; choose a smaller scale"
+            throw new IllegalArgumentException("The picture would have %d million pixels; the limit is %d million. Choose a smaller scale."
                     .formatted(width * height / 1_000_000, MOST_PIXELS / 1_000_000));
         }
         BufferedImage image = new BufferedImage((int) width, (int) height, BufferedImage.TYPE_INT_RGB);

@@ -12,6 +12,7 @@ import java.awt.geom.Ellipse2D;
 import java.awt.geom.Line2D;
 import java.awt.geom.Path2D;
 import java.awt.geom.Rectangle2D;
+import java.awt.geom.RoundRectangle2D;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -66,8 +67,13 @@ final class SvgRenderer {
 
     private Shape outline(Element element) {
         return switch (element.getTagName()) {
-            case "rect" -> new Rectangle2D.Double(
-                    number(element, "x"), number(element, "y"), number(element, "width"), number(element, "height"));
+            case "rect" -> {
+                Rectangle2D rect = new Rectangle2D.Double(
+                        number(element, "x"), number(element, "y"), number(element, "width"), number(element, "height"));
+                double arc = 2 * number(element, "rx");
+                yield arc == 0 ? rect : new RoundRectangle2D.Double(rect.getX(), rect.getY(), rect.getWidth(), rect.getHeight(), arc, arc);
+            }
+            case "polyline" -> PathData.path("M" + element.getAttribute("points"));
             case "circle" -> {
                 double radius = number(element, "r");
                 yield new Ellipse2D.Double(number(element, "cx") - radius, number(element, "cy") - radius, 2 * radius, 2 * radius);

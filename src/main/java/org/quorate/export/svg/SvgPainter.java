@@ -24,11 +24,20 @@ public final class SvgPainter {
 
     private final Palette palette;
     private final double scale;
+    private final double margin;
+    private final String prefix;
     private final IconOutlines outlines = new IconOutlines();
     private final BundledFonts fonts = new BundledFonts();
 
     /// @param scale how large the picture is where its units are pixels
     public SvgPainter(Palette palette, double scale) {
+        this(palette, scale, MARGIN, "");
+    }
+
+    /// @param prefix keeps the ids apart from those of other pictures in the same document
+    SvgPainter(Palette palette, double scale, double margin, String prefix) {
+        this.margin = margin;
+        this.prefix = prefix;
         this.palette = palette;
         this.scale = scale;
     }
@@ -46,7 +55,7 @@ public final class SvgPainter {
     }
 
     private void document(XmlText xml, DisplayList list, String title, String description) throws XMLStreamException {
-        Rect page = list.bounds().grown(MARGIN);
+        Rect page = list.bounds().grown(margin);
         xml.open("svg", "xmlns", "http://www.w3.org/2000/svg", "width", number(page.width() * scale), "height", number(page.height() * scale),
                 "viewBox", String.join(" ", number(page.x()), number(page.y()), number(page.width()), number(page.height())),
                 "role", "img", "font-family", family(Font.Face.TEXT));
@@ -55,7 +64,7 @@ public final class SvgPainter {
         defineIcons(xml, list);
         rect(xml, page, "fill", palette.color(org.quorate.drawing.Token.CANVAS).hex());
         for (Group group : list.groups()) {
-            xml.open("g", "id", id(group.id()));
+            xml.open("g", "id", prefix + id(group.id()));
             xml.line("title", group.name());
             for (Shape shape : group.shapes()) {
                 shape(xml, shape, list.view().zoom());
@@ -71,7 +80,7 @@ public final class SvgPainter {
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(Icon.class)));
         xml.open("defs");
         for (Icon icon : used) {
-            xml.empty("path", "id", "icon-" + icon.glyph(), "d", outlines.path(icon));
+            xml.empty("path", "id", prefix + "icon-" + icon.glyph(), "d", outlines.path(icon));
         }
         xml.end();
     }
@@ -87,8 +96,13 @@ public final class SvgPainter {
             case Shape.Brackets brackets -> brackets(xml, brackets, color, width(brackets.rect(), brackets.px(), zoom));
             case Shape.Line line -> line(xml, palette.line(line), color, zoom);
             case Shape.Text text -> text(xml, text, color);
-            case Shape.Glyph glyph -> xml.empty("use", "href", "#icon-" + glyph.icon().glyph(), "fill", color, "transform",
+            case Shape.Glyph glyph -> xml.empty("use", "href", "#" + prefix + "icon-" + glyph.icon().glyph(), "fill", color, "transform",
                     "translate(%s %s) scale(%s)".formatted(number(glyph.x()), number(glyph.y()), number(glyph.size() / 24)));
+            case Shape.Card card -> rect(xml, card.rect().grown(-card.width() / 2), "rx", number(card.radius() - card.width() / 2), "fill", color,
+                    "stroke", card.width() == 0 ? "" : palette.color(card.border()).hex(), "stroke-width", card.width() == 0 ? "" : number(card.width()));
+            case Shape.Polyline line -> xml.empty("polyline", "fill", "none", "stroke", color, "stroke-width", number(line.width()),
+                    "stroke-dasharray", line.dash().isSolid() ? "" : number(line.dash().on()) + " " + number(line.dash().off()),
+                    "points", line.points().stream().map(point -> number(point.x()) + "," + number(point.y())).collect(Collectors.joining(" ")));
             case Shape.Polygon polygon -> xml.empty("polygon", "fill", color, "points", polygon.points().stream()
                     .map(point -> number(point.x()) + "," + number(point.y())).collect(Collectors.joining(" ")));
         }

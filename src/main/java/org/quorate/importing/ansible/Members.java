@@ -131,7 +131,7 @@ final class Members {
         List<Variable> values = names().stream().map(node -> setting(node, key)).filter(Variable::exists).toList();
         Optional<T> first = values.stream().findFirst().map(read);
         values.stream().filter(value -> !first.equals(Optional.of(read.apply(value)))).forEach(value -> usage.warn(value.line(),
-                "%s differs between the nodes, but a design has one value. That of the first node is imported.".formatted(key)));
+                "%s differs between the nodes, but a design has one value. The first node's value is imported.".formatted(key)));
         return first;
     }
 }

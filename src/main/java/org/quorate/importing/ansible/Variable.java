@@ -131,7 +131,7 @@ final class Variable {
 
     private Optional<YamlNode> evaluated() {
         return written.map(node -> templates.evaluate(node).orElseThrow(() -> error(
-                "%s is a template of Ansible; the text does not determine its value. Write the value, or use what ha_cluster_info exports."
+                "%s is an Ansible template whose value is unknown. Replace it with the value, or import the output of ha_cluster_info."
                         .formatted(name))));
     }
 }

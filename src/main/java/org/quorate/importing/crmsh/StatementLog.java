@@ -13,7 +13,7 @@ record StatementLog(CibDraft draft) {
     void applied(Statement statement) {
         draft.lines().applied(statement.firstLine(), statement.lastLine());
         if (statement.isCutOff()) {
-            draft.tell(Severity.WARNING, statement.lastLine(), "The text ends within an object; see whether all of it was copied.");
+            draft.tell(Severity.WARNING, statement.lastLine(), "The text ends inside an object. Check that all of it was copied.");
         }
     }
 

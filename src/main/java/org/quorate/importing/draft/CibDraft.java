@@ -159,7 +159,7 @@ public final class CibDraft {
     public void move(String id, Part into, int position, int line) {
         Part resource = resources.get(id);
         if (resource == null) {
-            tell(Severity.ERROR, line, "%s has the member %s, which the text does not have.".formatted(into.get("id").orElse(""), id));
+            tell(Severity.ERROR, line, "%s has the member %s, which is not defined in the text.".formatted(into.get("id").orElse(""), id));
         } else if (resource.has(into)) {
             tell(Severity.ERROR, line, "%s is a member of itself.".formatted(id));
         } else {

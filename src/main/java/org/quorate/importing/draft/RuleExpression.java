@@ -78,7 +78,7 @@ public final class RuleExpression {
 
     private String next() {
         if (at == words.size()) {
-            throw new IllegalArgumentException("its end");
+            throw new IllegalArgumentException("the rule ends too early");
         }
         return words.get(at++);
     }

@@ -62,7 +62,7 @@ public final class ClusterConfig {
             draft.lines().applied(1, lines);
         } catch (JsonProcessingException malformed) {
             int line = malformed.getLocation() == null ? 0 : Math.max(0, malformed.getLocation().getLineNr());
-            draft.lines().notUnderstood(line, line, "one whole document of 'pcs cluster config' is expected in this file", AFFECTED);
+            draft.lines().notUnderstood(line, line, "expected one complete output of 'pcs cluster config' in this file", AFFECTED);
             draft.lines().rejectedWithPrevious(1, lines);
         }
     }

@@ -39,7 +39,7 @@ final class NewConstraints {
         String text = block.withoutId().text();
         if (section.equals("Location") && text.startsWith("Set Constraint:")) {
             ledger.warnIncomplete(block, ClusterPart.CONSTRAINTS,
-                    "The location constraint %s is left out: pcs does not print the node and score of one with several resources."
+                    "Location constraint %s is not imported: pcs does not print the node and score of a constraint with resource sets."
                             .formatted(block.rest()));
             ledger.skip(block, SkipReason.INCOMPLETE_OBJECT);
         } else {

@@ -56,7 +56,7 @@ final class OldConstraints {
         Function<Part, Part> location = constraints -> constraints.add("rsc_location").set(attribute, resource);
         if (resource.isEmpty()) {
             ledger.warnIncomplete(block, ClusterPart.CONSTRAINTS,
-                    "A location constraint of several resources is left out: this version of pcs does not print them.");
+                    "A location constraint with resource sets is not imported: this version of pcs does not print the sets.");
             ledger.skip(block, SkipReason.INCOMPLETE_OBJECT);
         } else if (!NODES.matcher(block.text()).matches()) {
             ledger.object(block, SECTION, constraints -> withRules(location.apply(constraints), block));

@@ -71,7 +71,7 @@ public final class PcsConfig {
                 .says(each.attribute("class").equals(Optional.of("stonith")) ? ClusterPart.FENCE_DEVICES : ClusterPart.RESOURCES));
         if (!config.draft.name().isEmpty() && blocks.stream().noneMatch(PcsConfig::mayBeLast)) {
             config.draft.tell(Severity.WARNING, (int) text.lines().count(),
-                    "The text ends before its last section, Quorum; see whether all of it was copied.");
+                    "The text ends before its last section, Quorum. Check that all of it was copied.");
         }
         return config.draft;
     }

@@ -81,13 +81,13 @@ public final class PcsStatus {
         }
         draft.says(ClusterPart.NODES);
         if (inResources) {
-            draft.tell(Severity.WARNING, lines.size(), "The text ends within its resources; see whether all of it was copied.");
+            draft.tell(Severity.WARNING, lines.size(), "The text ends inside the resource list. Check that all of it was copied.");
         } else {
             draft.says(ClusterPart.RESOURCES);
             draft.says(ClusterPart.FENCE_DEVICES);
         }
         if (!guests.isEmpty()) {
-            draft.tell(Severity.INFO, 0, "Guest nodes are settings of resources, and are left out: %s."
+            draft.tell(Severity.INFO, 0, "Guest nodes are not imported, because the status does not show their resources' settings: %s."
                     .formatted(Names.listed(guests.stream().sorted().toList())));
         }
     }

@@ -45,7 +45,7 @@ final class ResourceText {
         ledger.takePairs(block, head.group(2) == null ? "" : head.group(2)).forEach(resource::set);
         if (resource.get("template").isPresent()) {
             draft.tell(Severity.WARNING, block.line(),
-                    "%s uses the template %s, which pcs does not print; bring the CIB.".formatted(head.group(1),
+                    "%s uses the template %s, which pcs does not print. Import the CIB instead.".formatted(head.group(1),
                             resource.get("template").get()));
         }
         // pcs writes the members before what they have in common
@@ -53,7 +53,7 @@ final class ResourceText {
         block.children().stream().filter(child -> !isResource(child)).forEach(child -> part(resource, child));
         if (resource.name().equals("bundle") && resource.children().stream().noneMatch(child -> CONTAINERS.contains(child.name()))) {
             draft.tell(Severity.WARNING, block.line(),
-                    "The container of %s is missing: pcs 0.9 does not print podman's.".formatted(head.group(1)));
+                    "The container of %s is missing: pcs 0.9 does not print podman containers.".formatted(head.group(1)));
         }
     }
 

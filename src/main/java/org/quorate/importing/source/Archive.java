@@ -97,7 +97,7 @@ final class Archive {
     private void count(long size) throws UnusableFileException {
         bytes += size;
         if (entries > mostEntries || bytes > MOST_BYTES) {
-            throw Source.unusable(name, "The archive has more than %,d entries or %d GiB; unpack what is needed of it, and name the folder."
+            throw Source.unusable(name, "The archive has more than %,d entries or %d GiB. Unpack what you need, and import that folder."
                     .formatted(mostEntries, MOST_BYTES >> 30));
         }
     }

@@ -40,7 +40,7 @@ final class PastedTextExtractor {
             String straight = straight(text);
             if (!straight.equals(text)) {
                 told.add(new FileProblem(Severity.WARNING, firstDifference(text, straight), 0,
-                        "The quotation marks are those of a text editor; they are read as straight ones.", file.name()));
+                        "The text has typographic quotation marks. They are read as straight quotes.", file.name()));
                 text = straight;
             }
         }

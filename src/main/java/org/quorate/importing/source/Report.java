@@ -158,7 +158,7 @@ final class Report {
         }
         if (!unreadable.isEmpty()) {
             report.tell(Severity.WARNING,
-                    "You may not read %s: what is there is left out.".formatted(Names.listed(unreadable, MOST_NAMED)));
+                    "Skipped %s: permission denied.".formatted(Names.listed(unreadable, MOST_NAMED)));
         }
         return report.found();
     }
@@ -184,7 +184,7 @@ final class Report {
                     }
                 }
             } catch (IOException | UncheckedIOException unreadable) {
-                report.tell(Severity.WARNING, "Not all of %s can be read: the rest is left out.".formatted(node.getFileName()));
+                report.tell(Severity.WARNING, "Parts of %s cannot be read and were skipped.".formatted(node.getFileName()));
             }
         }
         return new Source(report.surveys, report.told);
@@ -219,7 +219,7 @@ final class Report {
             other(path, in);
         }
         if (keptOfCibs + keptOfOthers + (long) GLANCE * told.size() > MOST_KEPT) {
-            throw Source.unusable(name, "Its configurations have more than %d MiB; unpack what is needed of it, and name those files."
+            throw Source.unusable(name, "The configuration files total more than %d MiB. Unpack the files you need, and import only those."
                     .formatted(MOST_KEPT >> 20));
         }
     }
@@ -356,7 +356,7 @@ final class Report {
         List<Candidate> used = new ArrayList<>(cib.map(List::of).orElseGet(this::oneListing));
         conf.ifPresent(used::add);
         if (used.isEmpty() && (surveys.isEmpty() || ReportHosts.guess(surveys.getFirst().name()).isEmpty())) {
-            throw Source.unusable(name, "It has no CIB, no corosync.conf and no other form of a cluster.");
+            throw Source.unusable(name, "No CIB, corosync.conf or other cluster configuration was found.");
         }
         if (!used.isEmpty()) {
             told.add(note(Severity.INFO, "Read: %s.".formatted(Names.listed(used.stream().map(this::shown).toList()))));
@@ -368,7 +368,7 @@ final class Report {
         }
         int others = older + Math.max(0, cibs.size() - 1);
         if (others > 0) {
-            told.add(note(Severity.INFO, "%s of the same cluster %s not used: none is later.".formatted(Count.of(others, "other CIB"),
+            told.add(note(Severity.INFO, "%s of the same cluster %s not used: none is newer.".formatted(Count.of(others, "other CIB"),
                     Count.form(others, "is", "are"))));
         }
         cib.ifPresent(this::compareNodes);
@@ -389,7 +389,7 @@ final class Report {
         String within = path.replaceFirst("^" + Pattern.quote(name) + "/", "");
         String file = path.equals(name) ? kind : path.endsWith("/ha.txt") ? kind + " in " + within : within;
         return candidate.form() != Form.CIB ? file
-                : file + " with the epoch " + String.join(".", candidate.version().stream().map(String::valueOf).toList());
+                : file + " with epoch " + String.join(".", candidate.version().stream().map(String::valueOf).toList());
     }
 
     void tell(Severity severity, String sentence) {
@@ -407,8 +407,8 @@ final class Report {
                         .sorted().toList();
         if (!different.isEmpty()) {
             told.add(note(Severity.WARNING,
-                    "The CIB of %s has the same epoch and another configuration: the cluster is split, or a file was edited. "
-                            .formatted(Names.listed(different)) + "Name one of the files to read it."));
+                    "The CIB of %s has the same epoch but a different configuration: the cluster is split, or a file was edited. "
+                            .formatted(Names.listed(different)) + "Specify the file that you want to import."));
         }
     }
 

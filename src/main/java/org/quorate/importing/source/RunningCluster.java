@@ -63,7 +63,7 @@ public final class RunningCluster {
         this.terminal = terminal;
     }
 
-    static boolean is(String name) {
+    public static boolean is(String name) {
         return name.startsWith(SCHEME) || name.startsWith(WITH_SUDO);
     }
 
@@ -87,7 +87,7 @@ public final class RunningCluster {
     public Source source(String name, BooleanSupplier unwanted) throws IOException, UnusableFileException {
         String host = name.substring(scheme(name).length());
         if (!HOST.matcher(host).matches()) {
-            throw Source.unusable(name, "A host is expected after ssh:, for instance ssh:node1.");
+            throw Source.unusable(name, "No host specified after ssh:. Use, for example, ssh:node1.");
         }
         Answer first = ask(scheme(name), host, unwanted);
         String self = first.parts().getOrDefault("uname", host).strip().split("\\s")[0];
@@ -100,8 +100,8 @@ public final class RunningCluster {
         add(report, name, own, first);
         if (!first.parts().containsKey("cib")) {
             report.tell(Severity.WARNING,
-                    ("%s gives no CIB: add the user to the group haclient there, or use root. "
-                            + "A node where the cluster is stopped gives it to root alone.").formatted(host));
+                    ("Cannot read the CIB on %s. Add the user to the haclient group there, or connect as root. "
+                            + "If the cluster is stopped on that node, only root can read the CIB.").formatted(host));
         }
         askOthers(report, name, host.substring(0, host.indexOf('@') + 1), others, unwanted);
         return report.found();
@@ -132,7 +132,7 @@ public final class RunningCluster {
             }
         }
         if (!silent.isEmpty()) {
-            report.tell(Severity.WARNING, "No answer from %s: what only these nodes know is missing. See 'ssh %s'."
+            report.tell(Severity.WARNING, "No response from %s, so the data of these nodes is missing. Test the connection with 'ssh %s'."
                     .formatted(Names.listed(silent), user + silent.getFirst() + (name.startsWith(WITH_SUDO) ? " sudo -n sh -c true" : "")));
         }
     }
@@ -164,15 +164,15 @@ public final class RunningCluster {
             said = call(scheme, host, mark, List.of(), unwanted);
         }
         if (said.exit() == NO_CONNECTION) {
-            throw Source.unusable(scheme + host, "ssh does not come through: " + said.complaint().strip().replaceAll("\\s*\\R\\s*", " "));
+            throw Source.unusable(scheme + host, "The ssh connection failed: " + said.complaint().strip().replaceAll("\\s*\\R\\s*", " "));
         }
         Map<String, String> parts = parts(said.output(), mark);
         if (scheme.equals(WITH_SUDO) && said.exit() != 0 && parts.isEmpty()) {
             throw Source.unusable(scheme + host,
-                    "sudo does not run sh there without a password; 'ssh %s sudo -n sh -c true' says why.".formatted(host));
+                    "sudo cannot run sh on this host without a password. To see why, run 'ssh %s sudo -n sh -c true'.".formatted(host));
         }
         if (!parts.containsKey("end")) {
-            throw Source.unusable(scheme + host, "The call broke off before its end, and nothing of it is used.");
+            throw Source.unusable(scheme + host, "The ssh session ended early, so nothing was imported. Try again.");
         }
         return new Answer(parts);
     }
@@ -205,7 +205,7 @@ public final class RunningCluster {
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
             while (!process.waitFor(MILLISECONDS, TimeUnit.MILLISECONDS)) {
                 if (unwanted.getAsBoolean()) {
-                    throw stopped(process, "The call of %s was stopped.".formatted(host));
+                    throw stopped(process, "The connection to %s was cancelled.".formatted(host));
                 }
                 if (System.nanoTime() > end) {
                     throw stopped(process, "%s did not answer within %d seconds.".formatted(host, SECONDS));
@@ -216,7 +216,7 @@ public final class RunningCluster {
             return new Said(exit, output.join(), exit == NO_CONNECTION ? complaint.join() : "");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw stopped(process, "The call of %s was stopped.".formatted(host));
+            throw stopped(process, "The connection to %s was cancelled.".formatted(host));
         }
     }
 

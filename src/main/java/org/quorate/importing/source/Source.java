@@ -121,7 +121,7 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
     static Source text(String name, InputStream in) throws IOException, UnusableFileException {
         byte[] bytes = in.readNBytes(MAX_BYTES + 1);
         if (bytes.length > MAX_BYTES) {
-            throw unusable(name, "The file has more than %d million bytes, which no configuration needs.".formatted(MAX_BYTES / 1_000_000));
+            throw unusable(name, "The file is larger than the limit of %d million bytes.".formatted(MAX_BYTES / 1_000_000));
         }
         TextEncoding.Decoded decoded = DesignFile.decode(Path.of(name), bytes);
         Source copied = PastedTextExtractor.of(new NamedText(name, decoded.text()));
@@ -156,7 +156,7 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
                     told.add(none.problems().getFirst().in(path.toString()));
                 }
             } catch (IOException unreadable) {
-                told.add(new FileProblem(Severity.WARNING, 0, 0, "It cannot be read, and is left out.", path.toString()));
+                told.add(new FileProblem(Severity.WARNING, 0, 0, "This file cannot be read and was skipped.", path.toString()));
             }
         }
         Source all = together(sources);
@@ -164,7 +164,8 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
         told.addAll(all.told());
         if (texts.stream().anyMatch(text -> Form.of(text.text()) == Form.CIB)) {
             texts.stream().filter(text -> Form.of(text.text()).isListing()).forEach(text -> told
-                    .add(new FileProblem(Severity.INFO, 0, 0, "It is not used: the folder has a CIB, which says more.", text.name())));
+                    .add(new FileProblem(Severity.INFO, 0, 0,
+                            "This file is not used, because the folder has a CIB, which is more complete.", text.name())));
             texts.removeIf(text -> Form.of(text.text()).isListing());
         }
         boolean whole = texts.stream().anyMatch(text -> Form.of(text.text()).isConfiguration());
@@ -183,7 +184,7 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
     }
 
     static UnusableFileException damaged(String name, IOException cause) {
-        return unusable(name, "The file is packed, and it is damaged or not whole: %s."
+        return unusable(name, "The compressed file is damaged or incomplete: %s."
                 .formatted(Objects.requireNonNullElse(cause.getMessage(), "it ends too early")));
     }
 

@@ -25,8 +25,9 @@ public final class Contradictions {
         List<ClusterNode> nodes = topology.all(ClusterNode.class).toList();
         return nodes.stream().filter(_ -> nodes.size() > 1).flatMap(node -> node.addresses().stream()).distinct()
                 .flatMap(name -> said.loopback(name).stream()
-                        .map(address -> ("/etc/hosts gives the loopback address %s for %s, which corosync.conf uses as an address: "
-                                + "the nodes do not meet there. Take the name out of that line.").formatted(address, name) + UNJUDGED));
+                        .map(address -> ("/etc/hosts has the loopback address %s for %s, a node address in corosync.conf. "
+                                + "Other nodes cannot reach that address. Remove the name from that line.").formatted(address, name)
+                                + UNJUDGED));
     }
 
     /// Interfaces that resources name, and that the text of a node does not list.
@@ -44,7 +45,7 @@ public final class Contradictions {
                         .map(device -> "%s (for %s)".formatted(device, primitive.name())))
                 .toList();
         return lacking.isEmpty() ? Stream.empty()
-                : Stream.of("%s has no interface %s. If such a resource is to run there, correct the name or leave it out."
+                : Stream.of("%s has no interface %s. If the resource must run on this node, correct or remove the interface name."
                         .formatted(node, Names.listed(lacking, 4)) + UNJUDGED);
     }
 }

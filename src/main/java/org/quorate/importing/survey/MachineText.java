@@ -43,8 +43,9 @@ public record MachineText(String text) {
     /// The lines of a text that this package reads. Reports have long lists of processes and counters between them.
     public static String essence(String text) {
         List<Matcher> read = READ.stream().map(pattern -> pattern.matcher("")).toList();
-        return text.lines().filter(line -> read.stream().anyMatch(matcher -> matcher.reset(line).lookingAt())).map(line -> line + "\n")
-                .collect(Collectors.joining());
+        String lines = text.lines().filter(line -> read.stream().anyMatch(matcher -> matcher.reset(line).lookingAt()))
+                .map(line -> line + "\n").collect(Collectors.joining());
+        return Domain.is(lines) ? lines + new Domain(text).diskText() : lines;
     }
 
     /// Whether it says anything that belongs to one machine alone.

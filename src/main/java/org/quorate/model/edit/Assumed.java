@@ -7,21 +7,21 @@ import org.quorate.text.Names;
 
 /// A value that an edit fills in without knowing it, and that the user has to hear of.
 ///
-/// @param what as a sentence begins: `Management controller`
+/// @param what a noun: `BMC address`
 public record Assumed(String what, String value) {
 
     public static Assumed quorumHost(String name) {
-        return new Assumed("Host of the quorum device", name);
+        return new Assumed("qnetd host", name);
     }
 
-    /// A sentence for each kind: `Management controller assumed: node2 at 10.0.9.2.`
+    /// A sentence for each kind: `Assumed BMC address: node2 at 10.0.9.2.`
     public static Optional<String> said(List<Assumed> all) {
         return all.isEmpty() ? Optional.empty()
                 : Optional.of(all.stream().map(Assumed::what).distinct().map(what -> said(what, all)).collect(Collectors.joining(" ")));
     }
 
     private static String said(String what, List<Assumed> all) {
-        return "%s assumed: %s.".formatted(what,
+        return "Assumed %s: %s.".formatted(what,
                 Names.listed(all.stream().filter(each -> each.what.equals(what)).map(Assumed::value).toList(), 3));
     }
 }

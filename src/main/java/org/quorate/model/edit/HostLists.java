@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Value;
@@ -38,6 +40,16 @@ public enum HostLists {
 
     public static Primitive without(Primitive device, Set<String> nodes) {
         return changed(device, node -> Optional.of(node).filter(_ -> !nodes.contains(node)));
+    }
+
+    /// A host map with a node's entry replaced or appended.
+    ///
+    /// @param ports empty: the entry is removed
+    public static String mapWith(String map, String node, String ports) {
+        String entry = ports.isEmpty() ? "" : node + ":" + ports;
+        Stream<String> entries = Stream.of(map.split("(?<!\\\\)[; \\t]+"))
+                .map(each -> each.split("[:=]", 2)[0].equalsIgnoreCase(node) ? entry : each);
+        return Stream.concat(entries, Stream.of(entry)).filter(each -> !each.isEmpty()).distinct().collect(Collectors.joining(";"));
     }
 
     /// A device with the entries again that a removal has taken out of its lists, whatever else has changed in them since.

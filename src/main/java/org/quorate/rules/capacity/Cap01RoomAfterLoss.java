@@ -41,7 +41,8 @@ final class Cap01RoomAfterLoss implements Rule {
     @Override
     public Optional<String> missing(Facts facts) {
         return facts.capacity().isKnown() ? facts.capacity().unsizedText().filter(_ -> check(facts).findAny().isEmpty())
-                : Optional.of("The design does not say what every cluster node offers and what virtual machines need.");
+                : Optional.of(
+                        "The design does not specify the capacity of every cluster node and the utilization of the virtual machines.");
     }
 
     @Override
@@ -68,9 +69,12 @@ final class Cap01RoomAfterLoss implements Rule {
     }
 
     private static Problem problem(Node lost, List<Primitive> homeless, Set<Node> all) {
-        Problem problem = Problem.of("Without %s there is no room for %s.".formatted(lost.name(), Names.first(homeless.stream().map(Element::name).toList(), 3)),
-                Stream.concat(Stream.of(lost.element()), homeless.stream().map(Primitive::id)).toList());
-        Problem told = all.size() == 1 ? problem : problem.because("The loss of %s leaves too little room too.".formatted(all.stream()
+        Problem problem = Problem.of("If %s fails, the remaining nodes do not have enough capacity for %s."
+                .formatted(lost.name(), Names.first(homeless.stream().map(Element::name).toList(), 3)),
+                Stream.concat(Stream.of(lost.element()), homeless.stream().map(Primitive::id)).toList())
+                .because("Resources that do not fit stay stopped.");
+        Problem told = all.size() == 1 ? problem
+                : problem.because("Capacity is also insufficient if one of these nodes fails: %s.".formatted(all.stream()
                 .filter(node -> !node.equals(lost)).map(Node::name).collect(Collectors.joining(", "))));
         return homeless.stream().anyMatch(vm -> Capacity.priority(vm) > 0) ? told.as(Severity.ERROR) : told;
     }

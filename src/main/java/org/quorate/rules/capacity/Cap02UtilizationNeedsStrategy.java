@@ -26,9 +26,11 @@ final class Cap02UtilizationNeedsStrategy implements Rule {
         List<Primitive> demanding = facts.resources().all().filter(Primitive.class::isInstance).map(Primitive.class::cast)
                 .filter(primitive -> !primitive.utilization().isEmpty()).toList();
         return demanding.isEmpty() ? Stream.empty()
-                : Stream.of(Problem.of("%s %s a utilization, and placement-strategy is default."
+                : Stream.of(Problem.of("%s %s utilization attributes, but placement-strategy is default."
                         .formatted(Names.first(demanding.stream().map(Element::name).toList(), 3), Count.form(demanding.size(), "has", "have")),
                         demanding.stream().map(Primitive::id).toList())
-                        .atCluster("placement-strategy").fix(Remedy.setProperty("placement-strategy", "balanced")));
+                        .atCluster("placement-strategy")
+                        .because("Pacemaker ignores utilization and can overcommit the nodes.")
+                        .fix(Remedy.setProperty("placement-strategy", "balanced")));
     }
 }

@@ -33,8 +33,8 @@ final class Cap03HostsDeclareWhatIsAsked implements Rule {
                         asked.putIfAbsent(name, primitive);
                     }
                 }));
-        return asked.entrySet().stream().map(entry -> Problem.of("%s asks for %s, and %s declares none."
+        return asked.entrySet().stream().map(entry -> Problem.of("%s requires %s, but %s declares no such capacity."
                 .formatted(entry.getValue().name(), entry.getKey(), node.name()), node.element(), entry.getValue().id()).at(entry.getKey())
-                .because("What a node does not declare counts as 0."));
+                .because("An undeclared capacity counts as 0, so the resource cannot run on that node."));
     }
 }

@@ -25,8 +25,9 @@ final class Cap04GuestsDeclareWhatIsAsked implements Rule {
                 .filter(node -> facts.locations().allows(primitive, node))
                 .flatMap(node -> Capacity.amounts(primitive.utilization()).entrySet().stream()
                         .filter(need -> need.getValue() > 0 && !Capacity.amounts(facts.nodes().utilization(node.name())).containsKey(need.getKey()))
-                        .map(need -> Problem.of("%s asks for %s, and the %s %s declares none."
+                        .map(need -> Problem.of("%s requires %s, but %s %s declares no such capacity."
                                 .formatted(primitive.name(), need.getKey(), node.kind().term(), node.name()), primitive.id(), node.element())
-                                .at(need.getKey())));
+                                .at(need.getKey())
+                                .because("An undeclared capacity counts as 0, so the resource cannot run on the node that it prefers.")));
     }
 }

@@ -26,8 +26,10 @@ final class Cap05GuestWithinItsMachine implements Rule {
         Map<String, Integer> size = Capacity.amounts(vm.utilization());
         return Capacity.amounts(facts.nodes().utilization(guest.name())).entrySet().stream()
                 .filter(offer -> size.containsKey(offer.getKey()) && offer.getValue() > size.getOrDefault(offer.getKey(), 0))
-                .map(offer -> Problem.of("%s offers %d of %s, and its machine %s takes %d."
+                .map(offer ->
+                        Problem.of("Guest node %s has a capacity of %d for %s, but its virtual machine %s reserves only %d on the host."
                         .formatted(guest.name(), offer.getValue(), offer.getKey(),
-                        vm.name(), size.getOrDefault(offer.getKey(), 0)), vm.id()).at(offer.getKey()));
+                        vm.name(), size.getOrDefault(offer.getKey(), 0)), vm.id()).at(offer.getKey())
+                        .because("Pacemaker can place more resources in the guest node than the virtual machine can run."));
     }
 }

@@ -44,12 +44,13 @@ final class Cap06VirtualDomainUtilization implements Rule {
             return Stream.empty();
         }
         String missing = written(shutOut.getFirst()).stream().filter(name -> !declared.contains(name)).collect(Collectors.joining(", "));
-        return Stream.of(Problem.of("VirtualDomain sets %s on %s, and %s does not declare them."
+        return Stream.of(Problem.of("VirtualDomain sets the utilization %s on %s, but %s declares no such capacity."
                 .formatted(missing, Names.first(shutOut.stream().map(Element::name).toList(), 3), node.name()),
                         Stream.concat(Stream.of(node.element()), shutOut.stream().map(Primitive::id)).toList())
+                .because("An undeclared capacity counts as 0, so the node can no longer run these virtual machines.")
                 .fix(writing.stream().flatMap(vm -> written(vm).stream()
                         .map(name -> ResourceRemedy.setParameter(vm, "autoset_utilization_" + name, "false")))
-                        .reduce((first, next) -> new Edit("Keep VirtualDomain from setting utilization", first.mergeKey(),
+                        .reduce((first, next) -> new Edit("Disable automatic utilization in VirtualDomain", first.mergeKey(),
                                 first.then(next)::apply)).orElseThrow()));
     }
 }

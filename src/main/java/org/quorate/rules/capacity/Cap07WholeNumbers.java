@@ -32,7 +32,7 @@ final class Cap07WholeNumbers implements Rule {
     private static Stream<Problem> broken(Element element, List<NvSet> utilization) {
         return utilization.stream().flatMap(set -> set.pairs().stream())
                 .filter(pair -> pair.text().filter(text -> Numbers.integer(text).isEmpty()).isPresent())
-                .map(pair -> Problem.of("The utilization %s=%s of %s is no whole number, and counts as %d."
+                .map(pair -> Problem.of("Utilization %s=%s of %s is not a whole number; Pacemaker reads it as %d."
                         .formatted(pair.name(), pair.text().orElse(""), element.name(), Numbers.leading(pair.text().orElse(""))), element.id())
                         .at(pair.name(), pair.text().orElse("")));
     }

@@ -37,9 +37,12 @@ final class Cap08PlacedFirst implements Rule {
         List<String> names = homeless.stream().map(Resource::name).toList();
         Edit first = homeless.stream().map(resource -> Remedy.setMeta(resource, "priority", "1")).reduce(Edit::then).orElseThrow();
         return roomFor(facts, first)
-                ? Stream.of(Problem.of("%s %s no room, and would if %s placed first.".formatted(Names.listed(names, 3),
-                        Count.form(names.size(), "finds", "find"), Count.form(names.size(), "it were", "they were")),
-                        homeless.stream().map(Resource::id).toList()).choice("Set priority=1 on " + Names.listed(names, 3), first))
+                ? Stream.of(Problem.of("%s %s stopped for lack of capacity, but would fit if %s placed first."
+                        .formatted(Names.listed(names, 3),
+                                Count.form(names.size(), "stays", "stay"), Count.form(names.size(), "it were", "they were")),
+                        homeless.stream().map(Resource::id).toList())
+                        .because("Pacemaker places resources one at a time, and does not move them to free capacity.")
+                        .choice("Set priority=1 on " + Names.listed(names, 3), first))
                 : Stream.empty();
     }
 

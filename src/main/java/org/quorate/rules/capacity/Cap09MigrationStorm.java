@@ -27,8 +27,10 @@ final class Cap09MigrationStorm implements Rule {
         if (limit > 0 || hosts == 0 || migrating.size() <= MANY * hosts) {
             return Stream.empty();
         }
-        return Stream.of(Problem.of("%d virtual machines on %d cluster nodes may migrate all at once.".formatted(migrating.size(), hosts))
+        return Stream.of(Problem.of("migration-limit is not set for %d live-migrating virtual machines on %d cluster nodes."
+                .formatted(migrating.size(), hosts))
                 .at("migration-limit")
-                .because("migration-limit is not set.").fix(Remedy.setProperty("migration-limit", "2")));
+                .because("A node that enters standby migrates all its virtual machines at once, which slows every migration.")
+                .fix(Remedy.setProperty("migration-limit", "2")));
     }
 }

@@ -28,8 +28,9 @@ final class Cap10BeyondTheReference implements Rule {
         long guests = facts.nodes().of(Node.Kind.GUEST).count();
         long nodes = facts.nodes().of(Node.Kind.CLUSTER).count();
         return guests <= GUESTS && nodes <= NODES ? Stream.empty()
-                : Stream.of(Problem.of("%d cluster nodes with %d guest nodes are beyond the layout that upstream has tested."
+                : Stream.of(Problem.of("The cluster (%d cluster nodes, %d guest nodes) is larger than the size tested upstream."
                         .formatted(nodes, guests)).withCase("size")
-                        .because("That is %d cluster nodes, %d guest nodes and as many services in them.".formatted(NODES, GUESTS)));
+                        .because("The Pacemaker project has tested %d cluster nodes and %d guest nodes, with one service per guest node."
+                                .formatted(NODES, GUESTS)));
     }
 }

@@ -47,7 +47,7 @@ final class Dom01QuorumSurvivesDomain implements Rule {
     @Override
     public Optional<String> missing(Facts facts) {
         return facts.failureDomains().all().stream().allMatch(domain -> domain.kind() == FailureDomain.Kind.HOST)
-                ? Optional.of("The design does not say in which sites and racks, at which feeds and switches the hosts are.") : Optional.empty();
+                ? Optional.of("The design does not specify the sites, racks, power feeds and switches of the hosts.") : Optional.empty();
     }
 
     @Override
@@ -81,9 +81,10 @@ final class Dom01QuorumSurvivesDomain implements Rule {
             return Stream.empty();
         }
         int left = left(after);
-        Problem problem = Problem.of("The loss of %s takes quorum: %s left together, and %s needed."
-                .formatted(domain, Count.of(left, "vote is", "votes are"), Count.of(votes.quorum(), "is", "are")), domain.element())
-                .because("Quorum is %d of %d expected votes.".formatted(votes.quorum(), votes.expected()));
+        Problem problem = Problem.of("If %s fails, the cluster loses quorum: the largest partition has %s (%d required)."
+                .formatted(domain, Count.of(left, "vote"), votes.quorum()), domain.element())
+                .because("Quorum requires %d of %d expected votes. Without it, the surviving nodes cannot recover resources."
+                        .formatted(votes.quorum(), votes.expected()));
         for (Edit edit : Precautions.forQuorum(facts, outage, changed -> survives(facts, changed, domain))) {
             problem = problem.choice(edit);
         }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
@@ -20,6 +19,7 @@ import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.simulate.prevention.Precautions;
+import org.quorate.text.Names;
 
 final class Dom02SurvivorsCanFence implements Rule {
 
@@ -46,7 +46,7 @@ final class Dom02SurvivorsCanFence implements Rule {
     @Override
     public Optional<String> missing(Facts facts) {
         return hasOnlyHosts(facts)
-                ? Optional.of("The design does not say in which sites and racks, at which feeds and switches the hosts are.")
+                ? Optional.of("The design does not specify the sites, racks, power feeds and switches of the hosts.")
                 : unconfirmed(facts).filter(_ -> check(facts).findAny().isEmpty());
     }
 
@@ -63,7 +63,7 @@ final class Dom02SurvivorsCanFence implements Rule {
             Outage outage = facts.failureDomains().outage(domain);
             return !outage.works(node) && facts.nodes().clusterNodes().stream().anyMatch(outage::works)
                     && !facts.fenceAvailability().canCertainlyFence(node, outage);
-        }).map(domain -> "Whether %s can be fenced when %s fails is not known: the remaining fence devices list no targets."
+        }).map(domain -> "It is unknown whether %s can be fenced if %s fails: the remaining fence devices list no targets."
                 .formatted(node.name(), domain))).findFirst();
     }
 
@@ -81,9 +81,10 @@ final class Dom02SurvivorsCanFence implements Rule {
 
     private static Problem problem(Facts facts, FailureDomain domain, List<Node> stuck, List<Node> all) {
         Outage outage = facts.failureDomains().outage(domain);
-        Problem problem = Problem.of("When %s fails, nobody can fence %s: every fence path fails too."
-                        .formatted(domain, stuck.stream().map(Node::name).collect(Collectors.joining(", "))),
-                Stream.concat(Stream.of(domain.element()), stuck.stream().map(Node::element)).toList());
+        Problem problem = Problem.of("If %s fails, %s cannot be fenced."
+                        .formatted(domain, Names.listed(stuck.stream().map(Node::name).toList())),
+                Stream.concat(Stream.of(domain.element()), stuck.stream().map(Node::element)).toList())
+                .because("Every fencing method fails too, so the cluster does not recover the resources that ran there.");
         for (Edit edit : Precautions.forFencing(facts, outage, all, changed -> stuck(changed, changed.faultTree().outage(outage.failed())).isEmpty())) {
             problem = problem.choice(edit);
         }

@@ -40,7 +40,7 @@ final class Dom03TwoSitesNeedThird implements Rule {
     @Override
     public Optional<String> missing(Facts facts) {
         return facts.failureDomains().of(FailureDomain.Kind.SITE).findAny().isPresent() ? Optional.empty()
-                : Optional.of("The design does not say at which sites the hosts are.");
+                : Optional.of("The design does not specify the sites of the hosts.");
     }
 
     @Override
@@ -54,9 +54,10 @@ final class Dom03TwoSitesNeedThird implements Rule {
         if (!even || arbiter) {
             return Stream.empty();
         }
-        Problem problem = Problem.of("%s have the same votes, and no third place decides between them."
+        Problem problem = Problem.of("Sites %s have equal votes and no quorum device at a third site."
                         .formatted(votes.keySet().stream().map(FailureDomain::name).collect(Collectors.joining(" and "))),
-                votes.keySet().stream().map(FailureDomain::element).toList());
+                votes.keySet().stream().map(FailureDomain::element).toList())
+                .because("Neither site has a majority, so the loss of one site can stop the whole cluster.");
         return Stream.of(facts.topology().intentions().siteFailOver() ? problem : problem.as(Severity.WARNING));
     }
 }

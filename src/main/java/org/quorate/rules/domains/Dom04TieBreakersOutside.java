@@ -29,8 +29,9 @@ final class Dom04TieBreakersOutside implements Rule {
 
     private static Stream<Problem> device(Facts facts, FailureDomain half) {
         return facts.topology().quorumDevice().filter(device -> !facts.failureDomains().outage(half).works(device.id())).stream()
-                .map(device -> Problem.of("The quorum device %s stands at %s, with half of the cluster."
-                        .formatted(device.name(), half), device.id(), half.element()));
+                .map(device -> Problem.of("The qnetd host of quorum device %s is located at %s, together with cluster nodes."
+                        .formatted(device.name(), half), device.id(), half.element())
+                        .because("If %s fails, the other site also loses the vote of the quorum device.".formatted(half)));
     }
 
     /// of three disks two must be left
@@ -39,7 +40,8 @@ final class Dom04TieBreakersOutside implements Rule {
         List<String> there = disks.stream().filter(disk -> facts.fenceAvailability().storage(disk)
                 .filter(storage -> !facts.failureDomains().outage(half).works(storage)).isPresent()).toList();
         return disks.size() < 3 || there.size() * 2 <= disks.size() ? Stream.empty()
-                : Stream.of(Problem.of("%d of %d SBD disks are at %s, with half of the cluster."
-                        .formatted(there.size(), disks.size(), half), half.element()));
+                : Stream.of(Problem.of("%d of %d SBD disks are located at %s, together with cluster nodes."
+                        .formatted(there.size(), disks.size(), half), half.element())
+                        .because("If %s fails, the other site loses most SBD disks and cannot fence with them.".formatted(half)));
     }
 }

@@ -1,6 +1,8 @@
 package org.quorate.rules.domains;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,7 +21,6 @@ import org.quorate.text.Names;
 
 final class Dom05ReplicasOnDifferentHosts implements Rule {
 
-    private static final Score RATHER_NOT = Score.of(-1000);
     private static final int NAMED = 4;
 
     @Override
@@ -35,9 +36,11 @@ final class Dom05ReplicasOnDifferentHosts implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Lazy<List<Set<Node>>> survivors = new Lazy<>(() -> survivors(facts));
-        return Problem.byCause(Replicas.of(facts).filter(replicas -> !replicas.areInDifferentPlaces(facts))
+        Map<String, List<Replicas>> services = Replicas.byService(facts);
+        RackSpread spread = RackSpread.of(facts);
+        return Problem.byCause(services.values().stream().flatMap(List::stream).filter(replicas -> !replicas.areInDifferentPlaces(facts))
                 .filter(replicas -> mayMeet(facts, replicas.first(), replicas.second())).toList(), Replicas::service,
-                pairs -> problem(pairs, Replicas.machines(pairs).stream().allMatch(machine -> hasRoom(facts, machine,
+                pairs -> problem(spread, services.getOrDefault(pairs.getFirst().service(), pairs), pairs, Replicas.machines(pairs).stream().allMatch(machine -> hasRoom(facts, machine,
                         pairs.stream().filter(pair -> pair.machines().contains(machine)).count(), survivors.get()))));
     }
 
@@ -66,14 +69,20 @@ final class Dom05ReplicasOnDifferentHosts implements Rule {
                 .anyMatch(hosts::contains);
     }
 
-    private static Problem problem(List<Replicas> pairs, boolean mandatory) {
+    private static Problem problem(RackSpread spread, List<Replicas> service, List<Replicas> pairs, boolean mandatory) {
         List<Primitive> machines = Replicas.machines(pairs);
         List<String> names = machines.stream().map(Primitive::name).toList();
         String label = "Keep %s apart%s".formatted(Names.listed(pairs.size() == 1 ? names.reversed() : names, NAMED),
                 mandatory ? "" : " while there are enough hosts");
-        return Problem.of("%s hold %s, and may run on one host.".formatted(Names.listed(names, NAMED), pairs.getFirst().service()),
+        Edit onHosts = pairs.stream().map(pair -> ResourceRemedy.colocate(label, pair.second().name(), pair.first().name(),
+                mandatory ? Score.MINUS_INFINITY : RackSpread.RATHER_NOT)).reduce(Edit::then).orElseThrow();
+        // DOM-06 would report these pairs next
+        Optional<Edit> inRacks = Optional.of(pairs.stream().filter(pair -> spread.meeting(pair, service).isPresent()).toList())
+                .filter(meeting -> !meeting.isEmpty()).flatMap(meeting -> spread.spreading("Prefer different racks", meeting));
+        return Problem.of("Virtual machines %s run %s, but can be placed on the same host."
+                .formatted(Names.listed(names, NAMED), pairs.getFirst().service()),
                 machines.stream().map(Primitive::id).toList())
-                .fix(label, pairs.stream().map(pair -> ResourceRemedy.colocate(label, pair.second().name(), pair.first().name(),
-                        mandatory ? Score.MINUS_INFINITY : RATHER_NOT)).reduce(Edit::then).orElseThrow());
+                .because("The failure of that host would stop several replicas at once.")
+                .fix(inRacks.map(onHosts::and).orElse(onHosts));
     }
 }

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
@@ -27,44 +26,32 @@ final class Dom06ReplicasInDifferentRacks implements Rule {
 
     @Override
     public Optional<String> missing(Facts facts) {
-        return racks(facts).isEmpty() && Replicas.of(facts).findAny().isPresent()
-                ? Optional.of("The design does not say in which racks the hosts are.") : Optional.empty();
+        return RackSpread.of(facts).racks().isEmpty() && Replicas.of(facts).findAny().isPresent()
+                ? Optional.of("The design does not specify the racks of the hosts.") : Optional.empty();
     }
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        List<FailureDomain> racks = racks(facts);
-        return racks.size() < 2 ? Stream.empty() : Problem.byCause(Replicas.of(facts)
+        RackSpread spread = RackSpread.of(facts);
+        return Problem.byCause(Replicas.byService(facts).values().stream().flatMap(service -> service.stream()
                 .filter(replicas -> facts.colocations().apart(replicas.first().name(), replicas.second().name()).isPresent())
-                .filter(replicas -> !replicas.areInDifferentPlaces(facts))
-                .flatMap(replicas -> racks.stream().filter(rack -> mayMeet(facts, replicas, rack)).limit(1)
-                        .map(rack -> new Meeting(replicas, rack))).toList(),
-                meeting -> List.of(meeting.pair().service(), meeting.rack()), Dom06ReplicasInDifferentRacks::problem);
+                .flatMap(replicas -> spread.meeting(replicas, service).map(rack -> new Meeting(replicas, rack)).stream())).toList(),
+                meeting -> List.of(meeting.pair().service(), meeting.rack()), same -> problem(spread, same));
     }
 
     private record Meeting(Replicas pair, FailureDomain rack) {
     }
 
-    private static Problem problem(List<Meeting> same) {
+    private static Problem problem(RackSpread spread, List<Meeting> same) {
         Meeting first = same.getFirst();
         List<Primitive> machines = Replicas.machines(same.stream().map(Meeting::pair).toList());
-        return Problem.of("%s hold %s, and %s run in %s.".formatted(Names.listed(machines.stream().map(Primitive::name).toList(), 4),
-                first.pair().service(), same.size() == 1 ? "may both" : "several of them may", first.rack()),
-                Stream.concat(machines.stream().map(Primitive::id), Stream.of(first.rack().element())).toList());
-    }
-
-    private static List<FailureDomain> racks(Facts facts) {
-        return facts.failureDomains().of(FailureDomain.Kind.RACK).filter(rack -> !rack.machines().isEmpty()).toList();
-    }
-
-    /// on two different hosts of the rack
-    private static boolean mayMeet(Facts facts, Replicas replicas, FailureDomain rack) {
-        List<Node> first = hosts(facts, replicas.first(), rack);
-        return hosts(facts, replicas.second(), rack).stream().anyMatch(node -> first.stream().anyMatch(other -> !other.equals(node)));
-    }
-
-    private static List<Node> hosts(Facts facts, Primitive machine, FailureDomain rack) {
-        return facts.locations().allowedClusterNodes(machine).stream()
-                .filter(node -> node.machine().filter(rack.machines()::contains).isPresent()).toList();
+        Problem problem = Problem.of("Virtual machines %s run %s, but %s be placed in %s."
+                .formatted(Names.listed(machines.stream().map(Primitive::name).toList(), 4),
+                        first.pair().service(), same.size() == 1 ? "both can" : "several of them can", first.rack()),
+                Stream.concat(machines.stream().map(Primitive::id), Stream.of(first.rack().element())).toList())
+                .because("The failure of that rack would stop several replicas at once.");
+        return spread.spreading(
+                "Keep %s in different racks while possible".formatted(Names.listed(machines.stream().map(Primitive::name).toList(), 4)),
+                same.stream().map(Meeting::pair).toList()).map(problem::fix).orElse(problem);
     }
 }

@@ -24,13 +24,15 @@ final class Dom07HostsInSeveralDomains implements Rule {
     private static Stream<Problem> problem(Facts facts, Primitive vm) {
         List<Node> hosts = facts.locations().allowedClusterNodes(vm);
         if (hosts.size() == 1) {
-            return Stream.of(Problem.of("%s may run on %s only.".formatted(vm.name(), hosts.getFirst().name()), vm.id(),
-                    hosts.getFirst().element()));
+            return Stream.of(Problem.of("Virtual machine %s can run only on %s.".formatted(vm.name(), hosts.getFirst().name()), vm.id(),
+                    hosts.getFirst().element())
+                    .because("If that node fails, the virtual machine has no eligible node and stays stopped."));
         }
         return facts.failureDomains().all().stream()
                 .filter(domain -> domain.kind() == FailureDomain.Kind.SITE || domain.kind() == FailureDomain.Kind.RACK)
                 .filter(domain -> !hosts.isEmpty() && within(domain, hosts) && !within(domain, facts.nodes().clusterNodes())).limit(1)
-                .map(domain -> Problem.of("%s may run in %s only.".formatted(vm.name(), domain), vm.id(), domain.element()));
+                .map(domain -> Problem.of("Virtual machine %s can run only in %s.".formatted(vm.name(), domain), vm.id(), domain.element())
+                        .because("If %s fails, the virtual machine has no eligible node and stays stopped.".formatted(domain)));
     }
 
     private static boolean within(FailureDomain domain, List<Node> nodes) {

@@ -1,7 +1,6 @@
 package org.quorate.rules.domains;
 
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
@@ -14,6 +13,7 @@ import org.quorate.rules.Rule;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.quorum.VoteState;
+import org.quorate.text.Names;
 
 final class Dom08VotersOnOneHypervisor implements Rule {
 
@@ -47,9 +47,10 @@ final class Dom08VotersOnOneHypervisor implements Rule {
         VoteState after = outlook.after(outage);
         int left = after.partitions().stream().mapToInt(PartitionVotes::votes).max().orElse(0);
         return after.isQuorate() ? Stream.empty()
-                : Stream.of(Problem.of("%s run on %s, and quorum does not outlive it.".formatted(lost.stream().map(Node::name)
-                        .collect(Collectors.joining(", ")), host.name()),
+                : Stream.of(Problem.of("Cluster nodes %s run on the same hypervisor, %s."
+                        .formatted(Names.listed(lost.stream().map(Node::name).toList()), host.name()),
                         Stream.concat(Stream.of(host.element()), lost.stream().map(Node::element)).toList())
-                        .because("%d of %d votes are left, and quorum is %d.".formatted(left, facts.votes().expected(), facts.votes().quorum())));
+                        .because("If that hypervisor fails, the cluster loses quorum with %d of %d votes (%d required)."
+                                .formatted(left, facts.votes().expected(), facts.votes().quorum())));
     }
 }

@@ -36,26 +36,29 @@ final class Dom09SuppliesOnTwoFeeds implements Rule {
     private static Stream<Problem> unfed(Facts facts) {
         List<Pdu> units = facts.topology().all(Pdu.class).filter(pdu -> pdu.feed().isEmpty()).toList();
         return units.isEmpty() || facts.topology().all(PowerFeed.class).findAny().isEmpty() ? Stream.empty()
-                : Stream.of(Problem.of("%s %s on no feed: predictions take the power there as never failing."
-                        .formatted(Names.listed(units.stream().map(Pdu::name).toList(), 3), Count.form(units.size(), "hangs", "hang")),
-                        units.stream().map(Pdu::id).toList()).withCase("pdu-without-feed").as(Severity.INFO));
+                : Stream.of(Problem.of("%s %s not connected to a power feed."
+                        .formatted(Names.listed(units.stream().map(Pdu::name).toList(), 3), Count.form(units.size(), "is", "are")),
+                        units.stream().map(Pdu::id).toList()).withCase("pdu-without-feed").as(Severity.INFO)
+                        .because("Simulations assume that such a PDU never loses power, so the design can look safer than it is."));
     }
 
     /// as a host is when its PDUs have been deleted
     private static Stream<Problem> unplugged(Host host) {
         long open = host.supplies().stream().filter(supply -> supply.source().isEmpty()).count();
-        return open == 0 ? Stream.empty() : Stream.of(Problem.of("%s has %s with no source: predictions take %s as never failing."
-                .formatted(host.name(), Count.of(open, "power supply", "power supplies"), open == 1 ? "it" : "them"), host.id())
-                .withCase("supply-without-source").as(Severity.INFO));
+        return open == 0 ? Stream.empty() : Stream.of(Problem.of("%s has %s without a PDU or power feed."
+                .formatted(host.name(), Count.of(open, "power supply", "power supplies")), host.id())
+                .withCase("supply-without-source").as(Severity.INFO)
+                .because("Simulations assume that the host never loses power, so the design can look safer than it is."));
     }
 
     private static Stream<Problem> onOneFeed(Facts facts) {
         return facts.topology().all(Host.class).filter(host -> host.supplies().size() > 1)
                 .flatMap(host -> facts.failureDomains().around(host.id()).stream()
                 .filter(domain -> domain.kind() == FailureDomain.Kind.FEED || domain.kind() == FailureDomain.Kind.PDU).limit(1)
-                .map(domain -> moved(facts, host, domain, Problem.of("All %d power supplies of %s hang on %s."
+                .map(domain -> moved(facts, host, domain, Problem.of("All %d power supplies of %s depend on %s."
                         .formatted(host.supplies().size(), host.name(), domain),
-                        host.id(), domain.element()).withCase("one-feed"))));
+                        host.id(), domain.element()).withCase("one-feed")
+                        .because("If %s fails, the host loses all power.".formatted(domain)))));
     }
 
     /// moves the last supply to the first PDU, or else feed, that outlives the domain
@@ -65,7 +68,7 @@ final class Dom09SuppliesOnTwoFeeds implements Rule {
                 .findFirst()
                 .or(() -> facts.topology().all(PowerFeed.class).filter(feed -> outage.works(feed.id())).map(Element.class::cast).findFirst());
         int last = host.supplies().size() - 1;
-        return other.map(source -> problem.fix(Remedy.change("Move supply %d of %s to %s"
+        return other.map(source -> problem.fix(Remedy.change("Connect power supply %d of %s to %s"
                 .formatted(last + 1, host.name(), source.name()), host.id(), Host.class, each -> {
             List<PowerSupply> supplies = new ArrayList<>(each.supplies());
             supplies.set(last, new PowerSupply(Optional.of(source.id()), Optional.empty()));

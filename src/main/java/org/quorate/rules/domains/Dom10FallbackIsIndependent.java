@@ -41,7 +41,8 @@ final class Dom10FallbackIsIndependent implements Rule {
         return Problem.of("All fencing levels of %s depend on %s.".formatted(Names.listed(nodes.stream().map(Node::name).toList(), 4), domain),
                 Stream.of(nodes.stream().map(Node::element), Stream.of(domain.element()),
                         nodes.stream().flatMap(node -> facts.fencing().levels(node.name()).stream()).map(FencingLevel::id))
-                        .flatMap(ids -> ids).distinct().toList());
+                        .flatMap(ids -> ids).distinct().toList())
+                .because("If %s fails, every level fails and fencing is impossible.".formatted(domain));
     }
 
     private static Optional<Dependency> dependency(Facts facts, Node node) {

@@ -37,7 +37,8 @@ final class Dom11RoomAfterDomainLoss implements Rule {
     @Override
     public Optional<String> missing(Facts facts) {
         return facts.capacity().isKnown() ? facts.capacity().unsizedText().filter(_ -> check(facts).findAny().isEmpty())
-                : Optional.of("The design does not say what every cluster node offers and what virtual machines need.");
+                : Optional.of(
+                        "The design does not specify the capacity of every cluster node and the utilization of the virtual machines.");
     }
 
     @Override
@@ -55,8 +56,10 @@ final class Dom11RoomAfterDomainLoss implements Rule {
         if (homeless.isEmpty()) {
             return Stream.empty();
         }
-        Problem problem = Problem.of("Without %s there is no room for %s.".formatted(domain, Names.first(homeless.stream().map(Element::name).toList(), 3)),
-                Stream.concat(Stream.of(domain.element()), homeless.stream().map(Primitive::id)).toList());
+        Problem problem = Problem.of("If %s fails, the remaining nodes do not have enough capacity for %s."
+                .formatted(domain, Names.first(homeless.stream().map(Element::name).toList(), 3)),
+                Stream.concat(Stream.of(domain.element()), homeless.stream().map(Primitive::id)).toList())
+                .because("Resources that do not fit stay stopped.");
         return Stream.of(homeless.stream().anyMatch(vm -> Capacity.priority(vm) > 0) ? problem.as(Severity.ERROR) : problem);
     }
 }

@@ -21,6 +21,7 @@ public final class DomainRules {
                 new Dom08VotersOnOneHypervisor(),
                 new Dom09SuppliesOnTwoFeeds(),
                 new Dom10FallbackIsIndependent(),
-                new Dom11RoomAfterDomainLoss());
+                new Dom11RoomAfterDomainLoss(),
+                new Dom12StorageUseIsKnown());
     }
 }

@@ -1,8 +1,11 @@
 package org.quorate.rules.domains;
 
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
@@ -15,6 +18,10 @@ record Replicas(String service, List<Primitive> machines) {
     /// All of a design: what is kept apart, or cloned, and meant for guest nodes.
     static Stream<Replicas> of(Facts facts) {
         return Stream.concat(apart(facts), cloned(facts));
+    }
+
+    static Map<String, List<Replicas>> byService(Facts facts) {
+        return of(facts).collect(Collectors.groupingBy(Replicas::service, LinkedHashMap::new, Collectors.toList()));
     }
 
     static List<Primitive> machines(List<Replicas> pairs) {

@@ -82,7 +82,8 @@ public final class FenceRemedy {
             Optional<Edit> instead = facts.fencing().covering(weakened.getFirst())
                     .filter(each -> problem.fixes().isEmpty() && !each.agent().isLastResort()
                             && weakened.stream().allMatch(node -> each.reach(node) == FenceDevice.Reach.YES && !each.sharesPort(node)))
-                    .findFirst().map(each -> setDevices("Write " + each.name() + " instead of " + device, level, List.of(each.name())));
+                    .findFirst().map(each -> setDevices("Change " + device + " to " + each.name() + " in " + level.name(), level,
+                            List.of(each.name())));
             return instead.map(problem::choice).orElse(problem).choice(removeLevel(level));
         }
         return others.isEmpty() ? problem.fix(removeLevel(level))
@@ -96,7 +97,7 @@ public final class FenceRemedy {
     /// Removes the device with its last target: a device without a list may answer for every node.
     public static Edit removeTarget(FenceDevice device, String node) {
         if (isOnlyTarget(device, node)) {
-            return Edit.remove("Remove %s, which fences %s only".formatted(device.name(), node), List.of(device.primitive().id()));
+            return Edit.remove("Remove %s, whose only target is %s".formatted(device.name(), node), List.of(device.primitive().id()));
         }
         Predicate<String> other = entry -> !nodeOf(entry).equalsIgnoreCase(node);
         return targets("Remove " + node + " from the targets of " + device.name(), device, names -> names.filter(other), map -> map
@@ -105,7 +106,9 @@ public final class FenceRemedy {
 
     public static Edit replaceTarget(FenceDevice device, String old, String node) {
         UnaryOperator<String> swap = entry -> nodeOf(entry).equalsIgnoreCase(old) ? node + entry.substring(nodeOf(entry).length()) : entry;
-        return targets("Write " + node + " instead of " + old + " in " + device.name(), device, names -> names.map(swap), map -> map
+        String parameters = Stream.of("pcmk_host_list", "pcmk_host_map").filter(name -> entries(device.primitive(), name, "[\\s,;]+")
+                .map(FenceRemedy::nodeOf).anyMatch(old::equalsIgnoreCase)).collect(Collectors.joining(" and "));
+        return targets("Change " + old + " to " + node + " in " + parameters, device, names -> names.map(swap), map -> map
                 .map(swap));
     }
 
@@ -159,7 +162,8 @@ public final class FenceRemedy {
         return facts.fencing().device(Fencing.WATCHDOG)
                 .filter(device -> has && device.agent() == FenceAgent.WATCHDOG && device.enabled() && facts.fencing().isByWatchdog()
                         && device.reach(node.name()) == FenceDevice.Reach.NO && device.targets().containsAll(like.targets()))
-                .map(device -> Edit.of(copy.label() + ", and the watchdog", copy.then(addTarget(device, node.name()))::apply)).orElse(copy);
+                .map(device -> Edit.of(copy.label() + ", and add the node to the watchdog device",
+                        copy.then(addTarget(device, node.name()))::apply)).orElse(copy);
     }
 
     private static boolean takesNames(FenceDevice device, Node node) {
@@ -172,7 +176,7 @@ public final class FenceRemedy {
     }
 
     private static Edit copy(FenceDevice device, String node, String address) {
-        String label = "Add a device for " + node + " like " + device.name() + ", at " + address;
+        String label = "Add a fence device for " + node + " at " + address + ", copied from " + device.name();
         return Edit.of(label, design -> {
             Elements elements = design.topology().elements();
             List<String> taken = elements.of(Resource.class).map(Resource::name).toList();
@@ -213,6 +217,6 @@ public final class FenceRemedy {
     }
 
     public static Edit removeLevel(FencingLevel level) {
-        return Edit.remove("Remove the fencing level " + level.name(), List.of(level.id()));
+        return Edit.remove("Remove fencing level " + level.name(), List.of(level.id()));
     }
 }

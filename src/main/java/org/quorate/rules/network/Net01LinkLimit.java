@@ -25,22 +25,26 @@ final class Net01LinkLimit implements Rule {
         Corosync corosync = facts.topology().cluster().corosync();
         Optional<Corosync.Link> beyond = corosync.links().stream().filter(link -> link.number() > LAST).findFirst();
         if (beyond.isPresent()) {
-            return Stream.of(Problem.of("ring%d_addr%s is no link: corosync knows the links 0 to %d, and does not start with others."
+            return Stream.of(Problem.of("ring%d_addr%s has an invalid link number; expected 0 to %d."
                     .formatted(beyond.get().number(), address(facts, corosync.links().indexOf(beyond.get())), LAST))
-                    .withCase("link-number").at("ring%d_addr".formatted(beyond.get().number())));
+                    .withCase("link-number").at("ring%d_addr".formatted(beyond.get().number()))
+                    .because("Corosync does not start."));
         }
         int limit = facts.links().most();
         int count = facts.links().count();
         if (count <= limit) {
             return Stream.empty();
         }
-        Problem problem = Problem.of("The cluster has %d links, and %s carries %d.".formatted(count, facts.links().transport(), limit))
+        Problem problem = Problem.of("The cluster has %d corosync links, but the %s transport supports at most %d."
+                .formatted(count, facts.links().transport(), limit))
                 .withCase("link-count").at("transport");
         boolean isCorosync2 = Release.isCorosync2(facts.topology());
         if (isCorosync2 && limit == 1 && count == 2) {
-            return Stream.of(problem.because("corosync 2 uses a second ring only with rrp_mode.").fix(Remedy.setTotemOption("rrp_mode", "passive")));
+            return Stream.of(problem.because("Corosync 2 uses a second ring only if rrp_mode is set.")
+                    .fix(Remedy.setTotemOption("rrp_mode", "passive")));
         }
-        return Stream.of(corosync.totem().containsKey("rrp_mode") && !isCorosync2 ? problem.because("corosync 3 does not read rrp_mode.") : problem);
+        return Stream.of(problem.because(corosync.totem().containsKey("rrp_mode") && !isCorosync2
+                ? "Corosync 3 ignores rrp_mode and does not start." : "Corosync does not start."));
     }
 
     /// of the first node that has one there

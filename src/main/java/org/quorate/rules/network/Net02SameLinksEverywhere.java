@@ -23,11 +23,13 @@ final class Net02SameLinksEverywhere implements Rule {
         List<ClusterNode> nodes = facts.topology().all(ClusterNode.class).toList();
         Optional<ClusterNode> most = nodes.stream().max(Comparator.comparingInt(Links::countOf));
         return most.stream().flatMap(full -> nodes.stream().filter(node -> Links.countOf(node) < Links.countOf(full))
-                .map(node -> Problem.of("%s has %s, and %s has %d.".formatted(node.name(), count(Links.countOf(node)), full.name(), Links.countOf(full)),
-                        node.id(), full.id())));
+                .map(node -> Problem.of("%s has %s, but %s has %d."
+                        .formatted(node.name(), count(Links.countOf(node)), full.name(), Links.countOf(full)),
+                        node.id(), full.id())
+                        .because("Corosync does not start unless every node has an address on every link.")));
     }
 
     private static String count(int addresses) {
-        return addresses == 0 ? "no address" : Count.of(addresses, "address", "addresses");
+        return addresses == 0 ? "no corosync address" : Count.of(addresses, "corosync address", "corosync addresses");
     }
 }

@@ -26,8 +26,9 @@ final class Net03OneFamilyPerLink implements Rule {
         return IntStream.range(0, facts.links().count()).boxed().flatMap(link -> {
             Optional<ClusterNode> v4 = first(nodes, link, address -> V4.matcher(address).matches());
             Optional<ClusterNode> v6 = first(nodes, link, address -> address.contains(":"));
-            return v4.stream().flatMap(four -> v6.stream().map(six -> Problem.of("Link %d has IPv4 on %s and IPv6 on %s."
-                    .formatted(link, four.name(), six.name()), four.id(), six.id())));
+            return v4.stream().flatMap(four -> v6.stream().map(six -> Problem.of("Corosync link %d uses IPv4 on %s but IPv6 on %s."
+                    .formatted(link, four.name(), six.name()), four.id(), six.id())
+                    .because("knet requires one address family per link, so the link cannot connect these nodes.")));
         });
     }
 

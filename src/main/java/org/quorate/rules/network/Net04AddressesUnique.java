@@ -25,8 +25,9 @@ final class Net04AddressesUnique implements Rule {
         facts.topology().all(ClusterNode.class).forEach(node -> node.addresses().stream().filter(address -> !address.isEmpty()).forEach(address ->
                 users.computeIfAbsent(address.toLowerCase(Locale.ROOT), _ -> new ArrayList<>()).add(node)));
         return users.entrySet().stream().filter(entry -> entry.getValue().size() > 1)
-                .map(entry -> Problem.of("The address %s occurs %d times, on %s.".formatted(entry.getKey(), entry.getValue().size(),
+                .map(entry -> Problem.of("Corosync address %s is used %d times, on %s.".formatted(entry.getKey(), entry.getValue().size(),
                                 entry.getValue().stream().map(ClusterNode::name).distinct().collect(Collectors.joining(", "))),
-                        entry.getValue().stream().map(ClusterNode::id).distinct().toList()).atValue(entry.getKey()));
+                        entry.getValue().stream().map(ClusterNode::id).distinct().toList()).atValue(entry.getKey())
+                        .because("Corosync accepts the duplicate and sends traffic to the wrong node."));
     }
 }

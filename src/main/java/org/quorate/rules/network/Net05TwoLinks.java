@@ -15,6 +15,8 @@ import org.quorate.rules.Rule;
 
 final class Net05TwoLinks implements Rule {
 
+    private static final String IMPACT = "Without bonding, one failed cable or switch splits the cluster.";
+
     @Override
     public String id() {
         return "NET-05";
@@ -37,7 +39,8 @@ final class Net05TwoLinks implements Rule {
 
     @Override
     public Optional<String> missing(Facts facts) {
-        return facts.links().count() == 0 ? Optional.of("The design has neither addresses nor networks for corosync's links.") : Optional.empty();
+        return facts.links().count() == 0 ? Optional.of("The design does not specify addresses or networks for the corosync links.")
+                : Optional.empty();
     }
 
     @Override
@@ -48,10 +51,13 @@ final class Net05TwoLinks implements Rule {
         Optional<Network> network = facts.topology().find(facts.links().network(0), Network.class);
         if (network.isPresent()) {
             return network.filter(known -> !known.bonded()).stream()
-                    .map(known -> Problem.of("The cluster nodes have one link between them, and it is not bonded.", known.id()));
+                    .map(known -> Problem.of("The cluster has only one corosync link, and that link is not bonded.", known.id())
+                            .because(IMPACT));
         }
         return facts.platform().isPresent() || areVirtual(facts) ? Stream.empty()
-                : Stream.of(Problem.of("The cluster nodes have one link between them, and nothing says that it is bonded.").as(Severity.INFO));
+                : Stream.of(Problem.of("The cluster has only one corosync link, and it is unknown whether that link is bonded.")
+                        .as(Severity.INFO)
+                        .because(IMPACT));
     }
 
     /// What is below the network of virtual machines is for the hypervisor or the cloud to make redundant.

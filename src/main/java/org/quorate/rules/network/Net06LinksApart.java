@@ -35,7 +35,7 @@ final class Net06LinksApart implements Rule {
     @Override
     public Optional<String> missing(Facts facts) {
         boolean known = IntStream.range(0, facts.links().count()).allMatch(link -> facts.links().network(link).isPresent());
-        return known ? Optional.empty() : Optional.of("The design does not say over which networks corosync's links run.");
+        return known ? Optional.empty() : Optional.of("The design does not specify the network of each corosync link.");
     }
 
     @Override
@@ -45,8 +45,9 @@ final class Net06LinksApart implements Rule {
         }
         List<Node> apart = linkless(facts, facts.faultTree().outage(Set.of()));
         Stream<Problem> unplugged = apart.isEmpty() ? Stream.empty() : Stream.of(Problem
-                .of("No port of %s is on a network that corosync's links run over.".formatted(names(apart)), apart.stream().map(Node::element).toList())
-                .withCase("no-port"));
+                .of("No port of %s is connected to a corosync network.".formatted(names(apart)), apart.stream().map(Node::element).toList())
+                .withCase("no-port")
+                .because("A node without a corosync link cannot join the cluster."));
         return Stream.concat(unplugged, Stream.of(FailureDomain.Kind.NETWORK, FailureDomain.Kind.SWITCH).flatMap(facts.failureDomains()::of)
                 .flatMap(domain -> problem(facts, domain, apart)));
     }
@@ -54,8 +55,9 @@ final class Net06LinksApart implements Rule {
     /// @param apart those that have no link to lose
     private static Stream<Problem> problem(Facts facts, FailureDomain domain, List<Node> apart) {
         List<Node> cut = linkless(facts, facts.failureDomains().outage(domain)).stream().filter(node -> !apart.contains(node)).toList();
-        return cut.isEmpty() ? Stream.empty() : Stream.of(Problem.of("All links of %s run over the %s.".formatted(names(cut), domain),
-                Stream.concat(Stream.of(domain.element()), cut.stream().map(Node::element)).toList()).withCase("shared"));
+        return cut.isEmpty() ? Stream.empty() : Stream.of(Problem.of("All corosync links of %s depend on %s.".formatted(names(cut), domain),
+                Stream.concat(Stream.of(domain.element()), cut.stream().map(Node::element)).toList()).withCase("shared")
+                .because("If %s fails, all of these links fail together and the cluster splits.".formatted(domain)));
     }
 
     private static List<Node> linkless(Facts facts, Outage outage) {

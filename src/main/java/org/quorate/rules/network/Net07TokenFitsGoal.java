@@ -30,17 +30,18 @@ final class Net07TokenFitsGoal implements Rule {
         Totem totem = facts.totem();
         Optional<Integer> goal = facts.topology().intentions().failOver();
         if (goal.filter(seconds -> totem.detection() > seconds * 1000L).isPresent()) {
-            return Stream.of(shortened(problem(totem, "The loss of a node is noticed after %s, and services are to run again after %d s."
+            return Stream.of(shortened(problem(totem, "Corosync takes %s to detect a node failure, but the failover goal is %d s."
                     .formatted(seconds(totem.detection()), goal.get())), facts, goal.get()).as(Severity.ERROR));
         }
         boolean isAsked = facts.platform().filter(platform -> totem.token() <= platform.token()).isPresent();
         return totem.effective() < LONG || isAsked || facts.nodes().clusterNodes().size() < 2 ? Stream.empty()
-                : Stream.of(problem(totem, "The loss of a node is noticed after %s.".formatted(seconds(totem.detection()))));
+                : Stream.of(problem(totem, "Corosync takes %s to detect a node failure, which delays every failover."
+                        .formatted(seconds(totem.detection()))));
     }
 
     private static Problem problem(Totem totem, String message) {
         return Problem.of(message)
-                .at("token").because("The token timeout is %s (%d ms, and %d ms for each node beyond the second), consensus %s."
+                .at("token").because("The token timeout is %s (%d ms, plus %d ms for each node beyond the second), and consensus adds %s."
                 .formatted(seconds(totem.effective()), totem.token(), totem.coefficient(), seconds(totem.consensus())));
     }
 

@@ -23,12 +23,13 @@ final class Net08ConsensusAboveToken implements Rule {
         if (!tokenKnown || !totem.consensusWritten() || totem.consensus() * 10L >= totem.effective() * 12L || nodes < 2) {
             return Stream.empty();
         }
-        Problem problem = Problem.of("consensus is %d ms, below 1.2 times the token timeout of %d ms."
-                .formatted(totem.consensus(), totem.effective())).at("consensus")
+        Problem problem = Problem.of("consensus is %d ms; expected at least %d ms (1.2 × the %d ms token timeout)."
+                .formatted(totem.consensus(), Math.ceilDiv(totem.effective() * 12L, 10), totem.effective())).at("consensus")
+                .because("Corosync can form a new membership repeatedly and never become stable.")
                 .fix(Remedy.removeTotemOption("consensus"));
         if (totem.effective() != totem.token()) {
-            problem = problem.because("That is token, %d ms, and token_coefficient, %d ms, for each node beyond the second."
-                    .formatted(totem.token(), totem.coefficient())).because("Membership can be formed anew again and again.");
+            problem = problem.because("The token timeout is token (%d ms) plus token_coefficient (%d ms) for each node beyond the second."
+                    .formatted(totem.token(), totem.coefficient()));
         }
         return Stream.of(nodes == 2 ? problem.as(Severity.WARNING) : problem);
     }

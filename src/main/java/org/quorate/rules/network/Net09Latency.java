@@ -30,9 +30,11 @@ final class Net09Latency implements Rule {
     }
 
     private static Problem problem(Facts facts, SiteLink link, double time) {
-        Problem problem = Problem.of(String.format(Locale.ROOT, "Cluster nodes at %s and %s are %.1f ms apart.", name(facts, link.from()),
+        Problem problem = Problem.of(String.format(Locale.ROOT,
+                "The round-trip time between the cluster nodes at %s and %s is %.1f ms; expected at most 2 ms.", name(facts, link.from()),
                 name(facts, link.to()), time),
-                link.id(), link.from(), link.to());
+                link.id(), link.from(), link.to())
+                .because("High latency can make corosync unstable, so that healthy nodes are treated as failed.");
         return time > 300 ? problem.as(Severity.ERROR) : problem;
     }
 

@@ -19,7 +19,9 @@ final class Net10TokenLimit implements Rule {
     public Stream<Problem> check(Facts facts) {
         int effective = facts.totem().effective();
         return effective <= LIMIT ? Stream.empty()
-                : Stream.of(Problem.of("The token timeout is %d s, above %d s.".formatted(effective / 1000, LIMIT / 1000)).at("token")
+                : Stream.of(Problem.of("The token timeout is %d s; expected at most %d s.".formatted(effective / 1000, LIMIT / 1000))
+                        .at("token")
+                        .because("Detecting a failed node takes more than twice that time, and Red Hat does not support it.")
                         .fix("Use the default token timeout",
                                 Remedy.removeTotemOption("token").then(Remedy.removeTotemOption("token_coefficient"))));
     }

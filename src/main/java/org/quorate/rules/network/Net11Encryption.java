@@ -36,13 +36,15 @@ final class Net11Encryption implements Rule {
         Optional<String> refusal = encryption.get().refusal(facts.links());
         if (refusal.isPresent()) {
             Problem problem = Problem.of(refusal.get() + ".")
-                    .withCase(facts.links().isKnet() ? "no-hash" : "not-knet").at("crypto_cipher").because("corosync does not start.");
+                    .withCase(facts.links().isKnet() ? "no-hash" : "not-knet").at("crypto_cipher").because("Corosync does not start.");
             return Stream.of(facts.links().isKnet() ? problem.fix("Encrypt with aes256 and sha256", ENCRYPT) : problem.fix(Net12LegacyTransport.USE_KNET)
                     .fix("Remove the crypto options", PLAIN));
         }
         return encryption.get().encrypts() || !facts.links().isKnet() ? Stream.empty()
-                : Stream.of(Problem.of("The traffic between cluster nodes is not encrypted.").withCase("unencrypted").at("crypto_cipher")
-                        .because("Encryption needs the same /etc/corosync/authkey on every node, and a stop of the whole cluster.")
+                : Stream.of(Problem.of("Corosync traffic between the cluster nodes is not encrypted.").withCase("unencrypted")
+                        .at("crypto_cipher")
+                        .because("Anyone on the network can impersonate a cluster node.")
+                        .because("Enabling encryption requires the same /etc/corosync/authkey on every node and a full cluster stop.")
                         .choice("Encrypt with aes256 and sha256", ENCRYPT)
                         .as(Severity.WARNING));
     }

@@ -45,16 +45,21 @@ final class Net12LegacyTransport implements Rule {
         Corosync corosync = facts.topology().cluster().corosync();
         return Release.isCorosync2(facts.topology()) ? refusedByVersion3(facts)
                 : corosync.transport().filter(transport -> transport.equals("udp") || transport.equals("udpu")).stream()
-                .map(transport -> Problem.of("corosync runs over %s.".formatted(transport)).at("transport").fix(USE_KNET));
+                .map(transport -> Problem.of("Corosync uses the deprecated %s transport; expected knet.".formatted(transport))
+                        .at("transport")
+                        .because("This transport supports only one link and no encryption, and some builds do not include it.")
+                        .fix(USE_KNET));
     }
 
     private static Stream<Problem> refusedByVersion3(Facts facts) {
         boolean isUdp = facts.topology().cluster().corosync().transport().isPresent();
         return Encryption.of(facts.topology()).refusal(facts.links())
-                .or(() -> Optional.of(facts.links().transport() + " carries one link, and there are more").filter(_ -> facts.links().count() > 1))
+                .or(() -> Optional.of(facts.links().transport()
+                        + " supports only one link, but several are configured").filter(_ -> facts.links().count() > 1))
                 .filter(_ -> isUdp && Release.isCorosync2Guessed(facts.topology())).stream()
-                .map(reason -> Problem.of("corosync 3 does not start with this file: %s.".formatted(reason)).at("transport")
-                        .because("The file is written for corosync 2 (RHEL 7, SLES 12 and 15), and is judged as such. 'corosync -v' says which one runs.")
+                .map(reason -> Problem.of("Corosync 3 would not start with this corosync.conf: %s.".formatted(reason)).at("transport")
+                        .because(
+                                "Quorate assumes corosync 2 (RHEL 7, SLES 12 and 15) for this file. Confirm with 'corosync -v'.")
                         .as(Severity.INFO));
     }
 }

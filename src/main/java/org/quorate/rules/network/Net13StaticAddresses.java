@@ -42,9 +42,10 @@ final class Net13StaticAddresses implements Rule {
                 topology.all(ClusterNode.class).filter(node -> node.addresses().stream().allMatch(String::isBlank)).toList();
         return bare.isEmpty() || !topology.cluster().corosync().layout().isEmpty() ? Stream.empty() : Stream.of(Problem.alike(bare,
                 some -> Problem
-                        .of("%s %s no address for corosync.".formatted(Names.listed(some.stream().map(ClusterNode::name).toList(), 3),
+                        .of("%s %s no corosync address.".formatted(Names.listed(some.stream().map(ClusterNode::name).toList(), 3),
                                 Count.form(some.size(), "has", "have")), some.stream().map(ClusterNode::id).toList()).withCase("no-address")
-                        .because("Without one an export has no corosync.conf, and its script sets up no cluster.").as(Severity.INFO)));
+                        .because("Without addresses, the export has no corosync.conf and its script does not set up a cluster.")
+                        .as(Severity.INFO)));
     }
 
     private static Stream<Problem> leased(Facts facts) {
@@ -54,8 +55,9 @@ final class Net13StaticAddresses implements Rule {
                 .distinct()
                 .filter(machine -> machine.ports().stream().filter(Port::isDynamic).map(Port::network).anyMatch(carrying::contains))
                 .toList();
-        return dynamic.isEmpty() ? Stream.empty() : Stream.of(Problem.of("%s %s corosync's address from a DHCP server."
-                .formatted(Names.listed(dynamic.stream().map(Machine::name).toList(), 3), Count.form(dynamic.size(), "gets", "get")),
-                dynamic.stream().map(Machine::id).toList()).withCase("dhcp").atValue("dhcp"));
+        return dynamic.isEmpty() ? Stream.empty() : Stream.of(Problem.of("%s %s DHCP for the corosync address."
+                .formatted(Names.listed(dynamic.stream().map(Machine::name).toList(), 3), Count.form(dynamic.size(), "uses", "use")),
+                dynamic.stream().map(Machine::id).toList()).withCase("dhcp").atValue("dhcp")
+                .because("If the lease expires or the address changes, the node becomes unreachable."));
     }
 }

@@ -41,7 +41,8 @@ final class Net14OpenPorts implements Rule {
     private static Problem problem(Network network, Map<String, String> closed) {
         List<String> ports = closed.entrySet().stream().map(each -> "%s (%s)".formatted(each.getKey(), each.getValue())).toList();
         List<String> open = Stream.concat(network.openPorts().stream(), closed.keySet().stream()).toList();
-        return Problem.of("The firewalls on %s do not let %s through.".formatted(network.name(), Names.listed(ports)), network.id())
+        return Problem.of("The firewall on network %s blocks %s.".formatted(network.name(), Names.listed(ports)), network.id())
+                .because("Nodes that cannot communicate on these ports are treated as failed.")
                 .choice(Remedy.change("Open %s on %s".formatted(Names.listed(List.copyOf(closed.keySet())), network.name()), network.id(),
                         Network.class,
                         each -> each.withOpenPorts(open)));
@@ -52,7 +53,7 @@ final class Net14OpenPorts implements Rule {
         Map<String, String> needed = new LinkedHashMap<>();
         IntStream.range(0, facts.links().count()).filter(link -> facts.links().network(link).equals(Optional.of(network.id())))
                 .forEach(link -> {
-                    needed.put(facts.links().port(link) + "/udp", "corosync's link " + link);
+                    needed.put(facts.links().port(link) + "/udp", "corosync link " + link);
                     if (link == 0
                             && facts.resources().clusterStorage()
                                     .anyMatch(primitive -> facts.agent(primitive).is(AgentTrait.LOCK_MANAGER))) {

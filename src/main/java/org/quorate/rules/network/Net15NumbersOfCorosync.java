@@ -32,8 +32,9 @@ final class Net15NumbersOfCorosync implements Rule {
     }
 
     private static Problem problem(Unread unread) {
-        Problem problem = Problem.of("%s is \"%s\" in %s, and corosync does not start with it.".formatted(unread.option(), unread.value(),
-                unread.owner()), unread.subjects()).at(unread.option(), unread.value()).because("It takes " + unread.expected() + ".");
+        Problem problem = Problem.of("%s has the invalid value \"%s\" in %s; expected %s.".formatted(unread.option(), unread.value(),
+                unread.owner(), unread.expected()), unread.subjects()).at(unread.option(), unread.value())
+                .because("Corosync does not start with this value.");
         Optional<String> meant = meant(unread);
         // a node or a quorum device may have the name of a section
         return !unread.subjects().isEmpty() ? problem : switch (unread.owner()) {

@@ -47,12 +47,12 @@ final class Net16AddressesInTheirNetwork implements Rule {
                             .mapToObj(node.addresses()::get)
                             .filter(address -> Addresses.isNumeric(address) && !own.contains(Addresses.plain(address)))
                             .filter(address -> ports.stream().noneMatch(port -> mayHave(facts, port, address)))
-                            .map(address -> Problem.of("corosync uses %s on %s, and no known port of that machine has the address."
+                            .map(address -> Problem.of("Corosync uses %s on %s, but no known port of that node has this address."
                                     .formatted(address, node.name()), node.id()).withCase("no-port").atValue(address)
                                     .because(isImported
-                                            ? "Its ports, which an import takes from the node's own list (ip address), have only "
-                                                    + Names.listed(own, 4) + ". Unless one is missing there, that link is down."
-                                            : "Unless the list of its ports is incomplete, that link is down.")
+                                            ? "The imported output of 'ip address' lists only "
+                                                    + Names.listed(own, 4) + ". If that list is complete, the link is down."
+                                            : "If the design lists all ports of the node, the link is down.")
                                     .as(isImported ? Severity.WARNING : Severity.INFO));
         });
     }
@@ -67,9 +67,10 @@ final class Net16AddressesInTheirNetwork implements Rule {
     private static Stream<Problem> unread(Facts facts) {
         return facts.topology().all(Network.class).filter(network -> network.subnet()
                 .filter(subnet -> Addresses.isIn(subnet, subnet).isEmpty()).isPresent())
-                .map(network -> Problem.of("%s has the subnet %s, which is not read; 10.0.0.0/24 is the form."
+                .map(network -> Problem.of("Network %s has the invalid subnet %s; expected a form such as 10.0.0.0/24."
                         .formatted(network.name(), network.subnet().orElseThrow()), network.id())
-                        .withCase("invalid-subnet").at("subnet").as(Severity.WARNING));
+                        .withCase("invalid-subnet").at("subnet").as(Severity.WARNING)
+                        .because("Quorate cannot check the addresses in this network."));
     }
 
     private static Stream<Problem> outside(Facts facts) {
@@ -80,9 +81,11 @@ final class Net16AddressesInTheirNetwork implements Rule {
                 .flatMap(use -> facts.topology().find(use.network(), Network.class).stream()
                         .filter(network -> network.subnet().flatMap(subnet -> Addresses.isIn(use.address(), subnet))
                                 .equals(Optional.of(false)))
-                        .map(network -> Problem.of("%s of %s is not in %s, which is %s.".formatted(use.address(), use.owner().name(),
-                                network.name(), network.subnet().orElseThrow()), List.of(use.owner().id(), network.id()))
-                                .withCase("outside").atValue(use.address())));
+                        .map(network -> Problem.of("Address %s of %s is outside network %s (%s)."
+                                .formatted(use.address(), use.owner().name(),
+                                        network.name(), network.subnet().orElseThrow()), List.of(use.owner().id(), network.id()))
+                                .withCase("outside").atValue(use.address())
+                                .because("The address is unreachable on that network.")));
     }
 
     private record Use(Element owner, String address, ElementId network) {

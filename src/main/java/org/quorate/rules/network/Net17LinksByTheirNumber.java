@@ -17,11 +17,11 @@ final class Net17LinksByTheirNumber implements Rule {
 
     private static final Pattern RING = Pattern.compile("(?m)^([ \\t]*)ringnumber(?=[ \\t]*:)");
     private static final Pattern LINK = Pattern.compile("(?m)^[ \\t]*linknumber[ \\t]*:");
-    private static final Edit RENAME = Edit.of("Write linknumber for ringnumber", design -> Changes.corosync(design,
+    private static final Edit RENAME = Edit.of("Replace ringnumber with linknumber", design -> Changes.corosync(design,
             corosync -> corosync.withLayout(RING.matcher(corosync.layout()).replaceAll("$1linknumber"))));
 
     private static final String ACTIVE = "active";
-    private static final Edit USE_ALL = Edit.of("Write link_mode for rrp_mode",
+    private static final Edit USE_ALL = Edit.of("Replace rrp_mode with link_mode",
             design -> Changes.totemOption(Changes.totemOption(design, "rrp_mode", Optional.empty()), "link_mode", Optional.of(ACTIVE)));
 
     @Override
@@ -45,14 +45,15 @@ final class Net17LinksByTheirNumber implements Rule {
         Cluster cluster = facts.topology().cluster();
         boolean isOpen = !facts.links().isKnet() && cluster.corosync().transport().isEmpty() && cluster.property("dc-version").isEmpty();
         return Stream.concat(numbers(cluster.corosync()), mode(facts, cluster.corosync())).filter(_ -> isOpen).findAny()
-                .map(_ -> "The file is written for corosync 2. Whether corosync 3 reads it is not known: transport=knet says so.");
+                .map(_ -> "corosync.conf has corosync 2 options, and the version is unknown. For corosync 3, set transport=knet.");
     }
 
     private static Stream<Problem> mode(Facts facts, Corosync corosync) {
         boolean isLost = ACTIVE.equals(corosync.totem().get("rrp_mode")) && !corosync.totem().containsKey("link_mode");
         return facts.links().count() < 2 || !isLost ? Stream.empty()
-                : Stream.of(Problem.of("rrp_mode is active, and corosync 3 uses one link at a time.").withCase("rrp-mode").at("rrp_mode")
-                        .because("It reads link_mode alone, which is passive by default.").fix(USE_ALL));
+                : Stream.of(Problem.of("rrp_mode is active, but corosync 3 ignores this option.").withCase("rrp-mode").at("rrp_mode")
+                        .because("Corosync 3 reads link_mode instead. Its default is passive, which uses only one link at a time.")
+                        .fix(USE_ALL));
     }
 
     private static Stream<Problem> numbers(Corosync corosync) {
@@ -60,9 +61,11 @@ final class Net17LinksByTheirNumber implements Rule {
         return sections < 2 || LINK.matcher(corosync.layout()).find()
                 || corosync.links().stream().noneMatch(Net17LinksByTheirNumber::isSet)
                         ? Stream.empty()
-                        : Stream.of(Problem.of("%d interface sections have a ringnumber, and all of them set link 0.".formatted(sections))
+                        : Stream.of(Problem.of("%d interface sections use ringnumber, so corosync 3 applies all of them to link 0."
+                                .formatted(sections))
                                 .withCase("ringnumber").at("ringnumber")
-                                .because("corosync 3 reads linknumber alone. The last section counts, and the other links have defaults.")
+                                .because(
+                                        "Link 0 gets the settings of the last section, and the other links get defaults.")
                                 .fix(RENAME));
     }
 

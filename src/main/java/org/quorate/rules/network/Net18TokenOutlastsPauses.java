@@ -27,12 +27,11 @@ final class Net18TokenOutlastsPauses implements Rule {
         boolean isRead = facts.corosyncUnread().stream().noneMatch(unread -> unread.option().startsWith("token"));
         return !isRead || facts.nodes().clusterNodes().size() < 2 ? Stream.empty()
                 : platform.stream().map(cloud -> Problem
-                        .of("The token timeout is %s, and %s asks for %s.".formatted(Durations.seconds(facts.totem().token()),
+                        .of("The token timeout is %s, but %s recommends at least %s.".formatted(Durations.seconds(facts.totem().token()),
                                 cloud.title(),
                                 Durations.seconds(cloud.token()))).at("token")
                         .because(
-                                "A machine may stand still that long while the cloud maintains what is below it. "
-                                        + "The others would fence it.")
+                                "Cloud maintenance can pause a virtual machine for that long. The other nodes would fence it.")
                         .choice(raised(facts.totem(), cloud)));
     }
 

@@ -48,10 +48,11 @@ final class Net19OneWordOnAddresses implements Rule {
             return Stream.empty();
         }
         Problem problem =
-                Problem.of("%s is %s, and the nodelist has the addresses of the nodes.".formatted(OPTION, String.join(" and ", written)))
+                Problem.of("%s is set to %s, although the node list already specifies the node addresses."
+                        .formatted(OPTION, String.join(" and ", written)))
                         .at(OPTION);
         return Stream.of((isEarly(facts.topology())
-                ? problem.because("corosync before 2.4.3 takes the first address in that network instead, which can be a floating one.")
-                : problem.because("The list counts, and corosync warns of the other at each start.").as(Severity.INFO)).fix(REMOVE));
+                ? problem.because("Corosync before 2.4.3 binds to the first address in that network, which can be a floating IP address.")
+                : problem.because("Corosync uses the node list and logs a warning at each start.").as(Severity.INFO)).fix(REMOVE));
     }
 }

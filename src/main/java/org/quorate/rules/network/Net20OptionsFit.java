@@ -16,6 +16,6 @@ final class Net20OptionsFit implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return CorosyncRefusals.of(facts)
-                .map(refusal -> Problem.of("corosync does not start: %s.".formatted(refusal.text())).at(refusal.option()));
+                .map(refusal -> Problem.of("Corosync does not start: %s.".formatted(refusal.text())).at(refusal.option()));
     }
 }

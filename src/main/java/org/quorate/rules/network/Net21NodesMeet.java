@@ -22,13 +22,15 @@ final class Net21NodesMeet implements Rule {
         List<ClusterNode> nodes = facts.topology().all(ClusterNode.class).toList();
         Stream<Problem> listed = nodes.stream().filter(_ -> nodes.size() > 1).flatMap(node -> node.addresses().stream()
                 .filter(Net21NodesMeet::isLoopback).limit(1)
-                .map(address -> Problem.of("No other node reaches %s at %s, a loopback address.".formatted(node.name(), address),
-                        node.id()).withCase("loopback").atValue(address)));
+                .map(address -> Problem.of("%s uses the loopback address %s for corosync.".formatted(node.name(), address),
+                        node.id()).withCase("loopback").atValue(address)
+                        .because("The other nodes cannot reach this address, so the node never joins the cluster.")));
         Stream<Problem> bound = facts.topology().cluster().corosync().links().stream()
                 .filter(_ -> nodes.stream().allMatch(node -> node.addresses().isEmpty()))
                 .flatMap(link -> Stream.ofNullable(link.options().get("bindnetaddr"))).filter(Net21NodesMeet::isLoopback)
-                .map(address -> Problem.of("Each node is a cluster of its own: bindnetaddr is %s, a loopback address.".formatted(address))
-                        .withCase("loopback").at("bindnetaddr", address));
+                .map(address -> Problem.of("bindnetaddr is the loopback address %s.".formatted(address))
+                        .withCase("loopback").at("bindnetaddr", address)
+                        .because("The nodes cannot reach each other, so each node forms its own cluster."));
         return Stream.of(listed, bound, nodes.stream().skip(1).flatMap(node -> crossed(nodes.getFirst(), node).stream()))
                 .flatMap(each -> each);
     }
@@ -44,10 +46,11 @@ final class Net21NodesMeet implements Rule {
         return ones.size() < 2 || others.size() < 2 || areNear(ones.get(0), others.get(0)) || !areNear(ones.get(0), others.get(1))
                 || !areNear(ones.get(1), others.get(0)) ? Optional.empty()
                         : Optional.of(Problem
-                                .of("%s has %s on its first link and %s on its second, and %s has these networks the other way round."
+                                .of("%s has %s on its first link and %s on its second, but %s lists these networks in the opposite order."
                                         .formatted(node.name(), others.get(0), others.get(1), first.name()), node.id())
                                 .withCase("crossed").atValue(others.get(0))
-                                .as(Severity.WARNING));
+                                .as(Severity.WARNING)
+                                .because("Each link then connects two different networks, and stays down unless they are routed."));
     }
 
     private static boolean areNear(String one, String other) {

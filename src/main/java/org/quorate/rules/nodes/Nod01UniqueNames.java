@@ -31,7 +31,8 @@ final class Nod01UniqueNames implements Rule {
     }
 
     private static Problem problem(List<Node> same) {
-        return Problem.of("%d cluster nodes have the name %s.".formatted(same.size(), same.getFirst().name()),
-                same.stream().map(Node::element).toList());
+        return Problem.of("%d cluster nodes are named %s.".formatted(same.size(), same.getFirst().name()),
+                same.stream().map(Node::element).toList())
+                .because("Constraints, node attributes and fencing settings that use this name are ambiguous.");
     }
 }

@@ -20,7 +20,7 @@ import org.quorate.text.Names;
 
 final class Nod02NodeIds implements Rule {
 
-    private static final String IN_TOTEM = "The nodeid of the totem section does not do: corosync ignores it, and before 3.1.5 the nodes do not find each other.";
+    private static final String IN_TOTEM = "Corosync ignores nodeid in the totem section. Before 3.1.5, the nodes cannot find each other.";
 
     @Override
     public String id() {
@@ -39,14 +39,17 @@ final class Nod02NodeIds implements Rule {
 
     /// A CIB alone, with ids that corosync does not give: it was written by hand, or by Heartbeat.
     private static Problem ofOtherStack(List<ClusterNode> wrong, Set<Long> used) {
-        Problem problem = Problem.of("%s %s in the CIB, and corosync knows nodes by numbers.".formatted(
-                Names.listed(wrong.stream().map(ClusterNode::name).toList(), 3), Count.form(wrong.size(), "has an id that is no number", "have ids that are no numbers")),
+        Problem problem = Problem.of("%s %s in the CIB, but Corosync identifies nodes by number.".formatted(
+                Names.listed(wrong.stream().map(ClusterNode::name).toList(), 3), Count.form(wrong.size(), "has a non-numeric id",
+                        "have non-numeric ids")),
                 wrong.stream().map(ClusterNode::id).toList()).withCase("not-numbers").as(Severity.WARNING);
-        return problem.fix("Number the nodes", wrong.stream().map(node -> renumbered(node, free(used))).reduce(Edit::then).orElseThrow());
+        return problem.fix("Assign numeric node ids", wrong.stream().map(node -> renumbered(node,
+                free(used))).reduce(Edit::then).orElseThrow());
     }
 
     private static Edit renumbered(ClusterNode node, long id) {
-        return Remedy.change("Give %s the node id %d".formatted(node.name(), id), node.id(), ClusterNode.class, each -> each.withNodeId(Optional.of(Long.toString(id))));
+        return Remedy.change("Set the node id of %s to %d"
+                .formatted(node.name(), id), node.id(), ClusterNode.class, each -> each.withNodeId(Optional.of(Long.toString(id))));
     }
 
     /// what the node says, or what corosync makes of its address
@@ -74,10 +77,13 @@ final class Nod02NodeIds implements Rule {
     }
 
     private static Problem problem(Facts facts, ClusterNode node, long free) {
-        String fact = number(facts, node).map(id -> "shares the node id %d with %s".formatted(id, other(facts, node, id)))
-                .or(() -> node.nodeId().map("has the node id %s, which is no number from 1 to 4294967295"::formatted)).orElse("has no node id");
-        Problem problem = Problem.of("%s %s.".formatted(node.name(), fact), node.id()).withCase("invalid").at("nodeid");
-        return (node.nodeId().isEmpty() && isInTotem(facts) ? problem.withCase("in-totem").because(IN_TOTEM) : problem)
+        String fact = number(facts, node).map(id -> "has the same node id (%d) as %s".formatted(id, other(facts, node, id)))
+                .or(() -> node.nodeId().map("has node id %s; expected a number from 1 to 4294967295"::formatted)).orElse("has no node id");
+        Problem problem = Problem.of("%s %s.".formatted(node.name(), fact), node.id())
+                .withCase(node.nodeId().isEmpty() && number(facts, node).isEmpty() ? "missing"
+                        : number(facts, node).isEmpty() ? "invalid" : "duplicate").at("nodeid");
+        return (node.nodeId().isEmpty() && isInTotem(facts) ? problem.withCase("in-totem").because(IN_TOTEM)
+                : problem.because("Corosync requires a unique node id for each node."))
                 .fix(renumbered(node, free));
     }
 }

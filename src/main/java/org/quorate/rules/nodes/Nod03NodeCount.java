@@ -32,12 +32,13 @@ final class Nod03NodeCount implements Rule {
         }
         Optional<Primitive> storage = facts.resources().clusterStorage().findFirst();
         if (nodes > LIMIT) {
-            return Stream.of(Problem.of("%d cluster nodes are more than the %d that vendors support.".formatted(nodes, LIMIT))
+            return Stream.of(Problem.of("The cluster has %d cluster nodes; vendors support at most %d.".formatted(nodes, LIMIT))
                     .withCase("unsupported").as(Severity.ERROR));
         }
-        return Stream.of(storage.map(primitive -> Problem.of("%d cluster nodes are more than the %d that are supported with %s."
+        return Stream.of(storage.map(primitive -> Problem.of(
+                "The cluster has %d cluster nodes; vendors support at most %d with cluster storage such as %s."
                         .formatted(nodes, TESTED, primitive.name()), primitive.id()).as(Severity.ERROR))
-                .orElseGet(() -> Problem.of("%d cluster nodes are more than the %d that upstream has tested.".formatted(nodes, TESTED))
+                .orElseGet(() -> Problem.of("The cluster has %d cluster nodes; upstream has tested at most %d.".formatted(nodes, TESTED))
                         .withCase("untested")));
     }
 }

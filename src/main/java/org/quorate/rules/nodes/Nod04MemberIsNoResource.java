@@ -17,8 +17,9 @@ final class Nod04MemberIsNoResource implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.capacity().vms().flatMap(vm -> vm.machine().flatMap(facts.nodes()::on).filter(Node::isClusterNode).stream()
-                .map(node -> Problem.of("%s runs on the machine that the resource %s starts and stops."
+                .map(node -> Problem.of("Cluster node %s runs in the VM that resource %s manages."
                         .formatted(node.name(), vm.name()), vm.id(), node.element())
+                .because("Stopping or moving the VM removes a quorum vote that the cluster may need to recover the VM.")
                         .fix(Remedy.remove(vm))));
     }
 }

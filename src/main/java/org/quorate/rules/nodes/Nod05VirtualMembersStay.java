@@ -26,13 +26,17 @@ final class Nod05VirtualMembersStay implements Rule {
 
     private static Stream<Problem> of(Node node, VirtualMachine vm) {
         Stream<Problem> drifting = !vm.drifting() ? Stream.empty()
-                : Stream.of(Problem.of("The hypervisor may migrate %s, on which %s runs."
-                        .formatted(vm.name(), node.name()), vm.id(), node.element()).withCase("migrating").at("drifting")
-                        .fix(set(vm, "Pin " + vm.name(), each -> each.withDrifting(false))));
+                : Stream.of(Problem.of("The hypervisor can migrate VM %s, which runs cluster node %s."
+                        .formatted(vm.name(), node.name()), vm.id(), node.element())
+                        .because("A pause during the migration can exceed the token timeout, so the node leaves the cluster.")
+                        .withCase("migrating").at("drifting")
+                        .fix(set(vm, "Disable automatic migration of " + vm.name(), each -> each.withDrifting(false))));
         Stream<Problem> shared = !vm.reserved().equals(Optional.of(false)) ? Stream.empty()
-                : Stream.of(Problem.of("Processor and memory of %s, on which %s runs, are not reserved."
-                        .formatted(vm.name(), node.name()), vm.id(), node.element()).withCase("unreserved").at("reserved")
-                        .fix(set(vm, "Reserve processor and memory of " + vm.name(), each -> each.withReserved(Optional.of(true)))));
+                : Stream.of(Problem.of("VM %s, which runs cluster node %s, has no reserved CPU and memory."
+                        .formatted(vm.name(), node.name()), vm.id(), node.element())
+                        .because("Under load, a pause can exceed the token timeout, so the node leaves the cluster.")
+                        .withCase("unreserved").at("reserved")
+                        .fix(set(vm, "Reserve CPU and memory for " + vm.name(), each -> each.withReserved(Optional.of(true)))));
         return Stream.concat(drifting, shared);
     }
 

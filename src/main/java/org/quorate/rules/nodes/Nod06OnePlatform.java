@@ -28,8 +28,9 @@ final class Nod06OnePlatform implements Rule {
         if (platforms.size() < 2) {
             return Stream.empty();
         }
-        Problem problem = Problem.of("The cluster nodes are on %s.".formatted(Count.of(platforms.size(), "platform")),
-                platforms.values().stream().flatMap(List::stream).map(ClusterNode::id).toList());
+        Problem problem = Problem.of("The cluster nodes run %s.".formatted(Count.of(platforms.size(), "different platform")),
+                platforms.values().stream().flatMap(List::stream).map(ClusterNode::id).toList())
+                .because("A service that starts on one node can fail on another.");
         return Stream.of(platforms.entrySet().stream().map(each -> "%s: %s.".formatted(
                 Names.listed(each.getValue().stream().map(ClusterNode::name).toList(), 4), each.getKey()))
                 .reduce(problem, Problem::because, (first, _) -> first));

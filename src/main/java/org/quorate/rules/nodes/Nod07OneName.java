@@ -32,7 +32,8 @@ final class Nod07OneName implements Rule {
         List<String> free = facts.topology().all(Host.class).filter(host -> facts.nodes().on(host.id()).isEmpty()).map(Host::name).toList();
         return facts.topology().all(ClusterNode.class).filter(node -> node.machine().isEmpty() && !free.contains(node.name()))
                 .flatMap(node -> NearestName.of(node.name(), free).stream().map(host -> Problem
-                        .of("No host is called %s; probably %s is meant.".formatted(node.name(), host), node.id()).withCase("unknown-host")
+                        .of("No host has the name of node %s. Did you mean %s?"
+                                .formatted(node.name(), host), node.id()).withCase("unknown-host")
                         // all that this node lacks comes with the right name
                         .meant(Remedy.remove(node))));
     }
@@ -40,7 +41,8 @@ final class Nod07OneName implements Rule {
     private static Stream<Problem> called(Facts facts) {
         return facts.topology().all(ClusterNode.class).filter(node -> !node.corosync().getOrDefault("name", node.name()).equals(node.name()))
                 .map(node -> needed(facts, node).map(device -> problem(node).as(Severity.ERROR)
-                        .because("%s fences it by its name in the CIB alone.".formatted(device.name()))).orElseGet(() -> problem(node)));
+                        .because("Fence device %s knows only the CIB name, so it cannot fence the node."
+                                .formatted(device.name()))).orElseGet(() -> problem(node)));
     }
 
     /// a fence device that knows the name in the CIB, and not the one that the node comes with
@@ -50,10 +52,11 @@ final class Nod07OneName implements Rule {
     }
 
     private static Problem problem(ClusterNode node) {
-        return Problem.of("%s is called %s in corosync.conf.".formatted(node.name(), node.corosync().get("name")), node.id())
+        return Problem.of("Node %s is named %s in corosync.conf.".formatted(node.name(), node.corosync().get("name")), node.id())
                 .withCase("two-names")
-                .because("Pacemaker takes the name from there, and what the CIB says of %s is said of another node.".formatted(node.name()))
-                .fix(Remedy.change("Call it %s in corosync.conf".formatted(node.name()), node.id(), ClusterNode.class,
+                .because("Pacemaker uses the name from corosync.conf, so the CIB settings for %s do not apply to this node."
+                        .formatted(node.name()))
+                .fix(Remedy.change("Rename the node to %s in corosync.conf".formatted(node.name()), node.id(), ClusterNode.class,
                         each -> each.withCorosync(withoutName(each.corosync()))));
     }
 

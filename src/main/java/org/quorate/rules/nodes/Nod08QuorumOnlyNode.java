@@ -55,8 +55,9 @@ final class Nod08QuorumOnlyNode implements Rule {
         int least = peers.stream().mapToInt(peer -> memory(facts, peer)).min().orElse(0);
         int own = memory(facts, node);
         return own == 0 || facts.capacity().isHeeded() || (long) own * SMALLER > least ? Optional.empty()
-                : Optional.of(problem(node, there, "which is much smaller than the other cluster nodes")
-                        .because("%s has %d MiB of memory, each of the others at least %d.".formatted(node.name(), own, least)));
+                : Optional.of(problem(node, there, "which is much smaller than the other cluster nodes").withCase("small")
+                        .because("%s has %d MiB of memory; every other cluster node has at least %d MiB."
+                                .formatted(node.name(), own, least)));
     }
 
     /// in MiB; 0: not known
@@ -71,11 +72,12 @@ final class Nod08QuorumOnlyNode implements Rule {
         }
         boolean peersServe = peers.stream().allMatch(peer ->
                 services.stream().filter(service -> facts.locations().allows(service, peer)).count() * 2 > services.size());
-        return !peersServe ? Optional.empty() : Optional.of(problem(node, there, "from which every other service is kept away"));
+        return !peersServe ? Optional.empty() : Optional.of(problem(node, there, "although all other services are banned from that node")
+                .withCase("not-banned"));
     }
 
     private static Problem problem(Node node, List<Resource> there, String why) {
-        return Problem.of("%s may run on %s, %s.".formatted(there.size() > 3 ? Count.of(there.size(), "service")
+        return Problem.of("%s can run on %s, %s.".formatted(there.size() > 3 ? Count.of(there.size(), "service")
                 : Names.listed(there.stream().map(Resource::name).toList()), node.name(), why), node.element());
     }
 }

@@ -24,6 +24,7 @@ final class Nod09SingleNode implements Rule {
     public Stream<Problem> check(Facts facts) {
         List<Node> nodes = facts.nodes().clusterNodes();
         return nodes.size() != 1 ? Stream.empty()
-                : Stream.of(Problem.of("%s is the only cluster node.".formatted(nodes.getFirst().name()), nodes.getFirst().element()));
+                : Stream.of(Problem.of("The cluster has only one cluster node, %s.".formatted(nodes.getFirst().name()), nodes.getFirst().element())
+                        .because("If this node fails, the cluster stops, because there is no failover node."));
     }
 }

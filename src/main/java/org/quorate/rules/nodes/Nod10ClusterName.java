@@ -32,12 +32,15 @@ final class Nod10ClusterName implements Rule {
     public Stream<Problem> check(Facts facts) {
         String name = facts.topology().cluster().name();
         if (name.isBlank()) {
-            return Stream.of(Problem.of("The cluster has no name.").atCluster("cluster_name").fix(rename("cluster")));
+            return Stream.of(Problem.of("The cluster has no name.")
+                    .because("GFS2, the quorum device and SCSI fencing need a cluster name.")
+                    .atCluster("cluster_name").fix(rename("cluster")));
         }
         return FORM.matcher(name).matches() ? Stream.empty() : facts.resources().clusterStorage().limit(1)
-                .map(storage -> Problem.of("The cluster name \"%s\" does not suit %s.".formatted(name, storage.name()), storage.id())
+                .map(storage -> Problem.of("Cluster name \"%s\" is not valid for cluster storage such as %s."
+                        .formatted(name, storage.name()), storage.id())
                         .atCluster("cluster_name")
-                        .because("GFS2 takes letters, digits, _ and -, at most 32.")
+                        .because("GFS2 allows at most 32 letters, digits, underscores and hyphens.")
                         .fix(rename(fitting(name))));
     }
 

@@ -25,8 +25,11 @@ final class Nod11ClocksAgree implements Rule {
                 facts.topology().all(Resource.class).filter(resource -> isTimed(resource.metaAttributes()))).toList();
         List<String> names = Stream.concat(timed.stream().map(Element::name),
                 isTimed(facts.topology().cluster().resourceDefaults()) ? Stream.of("rsc_defaults") : Stream.empty()).toList();
-        return names.isEmpty() ? Stream.empty() : Stream.of(Problem.of("%s %s by the clock, which has to be right on every cluster node."
-                .formatted(Names.listed(names, 3), Count.form(names.size(), "goes", "go")), timed.stream().map(Element::id).toList()));
+        return names.isEmpty() ? Stream.empty() : Stream.of(Problem.of(
+                "%s %s a time-based rule, so the clocks of all cluster nodes must agree."
+                        .formatted(Names.listed(names, 3), Count.form(names.size(), "uses", "use")),
+                timed.stream().map(Element::id).toList())
+                .because("Otherwise resources can move when another node becomes the DC."));
     }
 
     /// OPS-03 speaks of what commands have left behind, which can have an end.

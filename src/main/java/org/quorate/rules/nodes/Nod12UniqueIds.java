@@ -43,7 +43,8 @@ final class Nod12UniqueIds implements Rule {
                 .forEach(id -> byId.computeIfAbsent(id, _ -> new ArrayList<>()).add(element.id())));
         return byId.entrySet().stream().filter(same -> same.getValue().size() > 1)
                 .map(same -> Problem.of(
-                        "The id is \"%s\" for %d objects, and Pacemaker refuses the CIB.".formatted(same.getKey(), same.getValue().size()),
+                        "The id \"%s\" is used by %d objects, so Pacemaker rejects the CIB."
+                                .formatted(same.getKey(), same.getValue().size()),
                         same.getValue().stream().distinct().toList()).at("id", same.getKey()));
     }
 

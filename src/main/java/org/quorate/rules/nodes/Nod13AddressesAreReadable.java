@@ -49,7 +49,8 @@ final class Nod13AddressesAreReadable implements Rule {
                 .collect(Collectors.groupingBy(Use::address, LinkedHashMap::new, Collectors.toList())).values().stream()
                 .flatMap(same -> wrong(same).map(reason -> Problem.of(
                         "%s has the address %s%s.".formatted(same.getFirst().owner().name(), same.getFirst().address(), reason),
-                        same.stream().map(use -> use.owner().id()).distinct().toList()).atValue(same.getFirst().address())).stream());
+                        same.stream().map(use -> use.owner().id()).distinct().toList()).atValue(same.getFirst().address())
+                        .withCase(caseOf(same.getFirst().address()))).stream());
     }
 
     /// @param alone whether a program takes it as it is, so that no length of a network may follow
@@ -59,9 +60,14 @@ final class Nod13AddressesAreReadable implements Rule {
     private static Optional<String> wrong(List<Use> same) {
         String address = same.getFirst().address();
         return !Addresses.isPossible(address) ? Optional
-                .of(", which is none" + (address.contains("#") ? ": a comment needs a line of its own" : ""))
+                .of(", which is not a valid IP address or host name" + (address.contains("#") ? " (put the comment on its own line)" : ""))
                 : address.contains("/") && same.stream().anyMatch(Use::alone)
-                        ? Optional.of("; only %s belongs there".formatted(address.replaceFirst("/.*", ""))) : Optional.empty();
+                        ? Optional.of("; expected %s without a prefix length"
+                                .formatted(address.replaceFirst("/.*", ""))) : Optional.empty();
+    }
+
+    private static String caseOf(String address) {
+        return Addresses.isPossible(address) ? "prefix-length" : address.contains("#") ? "comment" : "malformed";
     }
 
     private static Stream<Use> uses(PhysicalElement element) {

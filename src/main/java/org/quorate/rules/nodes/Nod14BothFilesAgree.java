@@ -26,24 +26,25 @@ final class Nod14BothFilesAgree implements Rule {
     }
 
     private static Problem unseen(ClusterNode node) {
-        return Problem.of("%s is in corosync.conf, and the CIB has no such node.".formatted(node.name()), node.id())
+        return Problem.of("Node %s is in corosync.conf but not in the CIB.".formatted(node.name()), node.id())
                 .withCase("only-in-corosync")
-                .because("Its vote is expected all the same: while it is away, quorum is counted as if a node had failed.")
-                .because("If it has left, remove it from corosync.conf on all nodes. If it is to join, start it.")
+                .because("Its vote is still expected, so quorum is calculated as if a node had failed.")
+                .because("If the node has left the cluster, remove it from corosync.conf on all nodes. If it is new, start it.")
                 .meant(Remedy.remove(node));
     }
 
     private static Problem problem(Facts facts, ClusterNode node) {
-        Problem problem = Problem.of("%s is in the CIB, and corosync.conf has no such node.".formatted(node.name()), node.id())
+        Problem problem = Problem.of("Node %s is in the CIB but not in corosync.conf.".formatted(node.name()), node.id())
                 .withCase("only-in-cib")
-                .because("It is no member. If it has left, remove it with crm_node --remove %s.".formatted(node.name()))
-                .because("If it has another name now, write that in the CIB. If it is to join, give it its addresses.");
+                .because("The node cannot join. If it has left the cluster, run crm_node --remove %s.".formatted(node.name()))
+                .because("If the node was renamed, update the CIB. If it is new, add its addresses.");
         Optional<FenceDevice> device = facts.fencing().devices().stream()
                 .filter(each -> each.enabled() && each.reach(node.name()) == FenceDevice.Reach.YES).findFirst();
         List<String> open = facts.nodes().clusterNodes().stream().filter(member -> !facts.fencing().isCovered(member))
                 .map(member -> member.name()).toList();
         return device.isEmpty() || open.isEmpty() ? problem
                 : problem.as(Severity.ERROR)
-                        .because("%s fences it, and nothing fences %s.".formatted(device.get().name(), Names.listed(open, 3)));
+                        .because("%s targets this node, but no fence device targets %s."
+                                .formatted(device.get().name(), Names.listed(open, 3)));
     }
 }

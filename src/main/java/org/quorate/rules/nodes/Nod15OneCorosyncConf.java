@@ -31,11 +31,13 @@ final class Nod15OneCorosyncConf implements Rule {
 
     private static Problem problem(List<ClusterNode> nodes) {
         List<String> options = nodes.getFirst().deviations();
-        Problem problem = Problem.of("corosync.conf on %s differs from the one that was read, in %s.".formatted(
+        Problem problem = Problem.of("corosync.conf on %s differs from the imported copy in %s.".formatted(
                 Names.listed(nodes.stream().map(ClusterNode::name).toList(), MOST_NAMED), Names.listed(options, MOST_NAMED)),
                 nodes.stream().map(ClusterNode::id).toList());
         List<String> parting = options.stream().filter(option -> option.matches(PARTING)).toList();
-        return parting.isEmpty() ? problem : problem.as(Severity.ERROR)
-                .because("A node that goes by another value of %s does not join the others.".formatted(Names.listed(parting)));
+        return parting.isEmpty()
+                ? problem.because("The nodes can behave differently, often only after the next restart.")
+                : problem.as(Severity.ERROR)
+                        .because("A node with a different %s cannot join the cluster.".formatted(Names.listed(parting)));
     }
 }

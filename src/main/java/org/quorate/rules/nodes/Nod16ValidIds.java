@@ -33,7 +33,7 @@ final class Nod16ValidIds implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.topology().all(ClusterElement.class).flatMap(element -> ids(element).filter(id -> !ID.matcher(id).matches())
-                .map(id -> Problem.of("\"%s\" is not a valid id, so Pacemaker refuses the CIB.".formatted(id), element.id()).at("id", id)
+                .map(id -> Problem.of("\"%s\" is not a valid id, so Pacemaker rejects the CIB.".formatted(id), element.id()).at("id", id)
                         .because("An id starts with a letter or _, and contains only letters, digits, _, - and the full stop.")));
     }
 

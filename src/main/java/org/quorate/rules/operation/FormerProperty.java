@@ -46,7 +46,7 @@ enum FormerProperty {
     /// a default that is set already stays
     private static Edit moved(Nv pair, String name, String kind) {
         String value = pair.text().orElse("");
-        return Edit.of("Make %s the %s default %s=%s".formatted(pair.name(), kind, name, value), design -> Changes.cluster(
+        return Edit.of("Replace %s with the %s default %s=%s".formatted(pair.name(), kind, name, value), design -> Changes.cluster(
                 Changes.property(design, pair.name(), Optional.empty()), cluster -> {
                     boolean ofResources = kind.equals("resource");
                     var defaults = ofResources ? cluster.resourceDefaults() : cluster.operationDefaults();

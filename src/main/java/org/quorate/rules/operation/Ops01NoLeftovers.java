@@ -44,8 +44,10 @@ final class Ops01NoLeftovers implements Rule {
     public Stream<Problem> check(Facts facts) {
         Stream<Problem> properties = Stream.of("maintenance-mode", "stop-all-resources")
                 .filter(name -> facts.topology().cluster().property(name).filter(CibBoolean::isTrue).isPresent())
-                .map(name -> Problem.of("%s is set.".formatted(name))
-                        .withCase(name.equals("maintenance-mode") ? "maintenance" : "stopped").at(name).fix(Remedy.removeProperty(name)));
+                .map(name -> Problem.of("The cluster property %s is true.".formatted(name))
+                        .withCase(name.equals("maintenance-mode") ? "maintenance" : "stopped").at(name)
+                        .because(name.equals("maintenance-mode") ? "Pacemaker does not monitor, start or recover any resource."
+                                : "Pacemaker keeps all resources stopped.").fix(Remedy.removeProperty(name)));
         Stream<Problem> nodes = facts.topology().elements().stream().flatMap(element -> switch (element) {
             case ClusterNode node -> attributes(node, node.name(), node.attributes());
             case RemoteNodeEntry entry -> attributes(entry, entry.name(), entry.attributes());
@@ -56,8 +58,10 @@ final class Ops01NoLeftovers implements Rule {
 
     private static Stream<Problem> defaults(Facts facts) {
         return Stream.of(facts.topology().cluster()).filter(cluster -> Unmanaged.isSaidIn(cluster.resourceDefaults()))
-                .map(_ -> Problem.of("No resource is managed unless it says so itself.")
-                        .withCase("unmanaged").at(Unmanaged.option(facts.topology().cluster().resourceDefaults())).fix(Edit.of("Let the cluster manage its resources",
+                .map(_ -> Problem.of("The resource defaults make all resources unmanaged.")
+                        .withCase("unmanaged").at(Unmanaged.option(facts.topology().cluster().resourceDefaults()))
+                        .because("Pacemaker does not start or recover a resource unless it overrides this default.")
+                        .fix(Edit.of("Manage resources by default",
                         design -> Changes.cluster(design, each -> each.withResourceDefaults(Unmanaged.without(each.resourceDefaults()))))));
     }
 
@@ -66,13 +70,16 @@ final class Ops01NoLeftovers implements Rule {
         Set<Resource> guests = facts.nodes().of(Node.Kind.GUEST).flatMap(guest -> facts.topology().find(guest.element(), Resource.class).stream())
                 .flatMap(machine -> Stream.of(machine, facts.resources().outermost(machine))).collect(Collectors.toSet());
         return facts.resources().all().filter(resource -> Unmanaged.isSaidIn(resource.metaAttributes()) && !guests.contains(resource))
-                .map(resource -> Problem.of("%s is not managed.".formatted(resource.name()), resource.id())
-                        .withCase("unmanaged").at(Unmanaged.option(resource.metaAttributes())).as(Severity.WARNING).fix(Unmanaged.end(resource)));
+                .map(resource -> Problem.of("%s is unmanaged.".formatted(resource.name()), resource.id())
+                        .withCase("unmanaged").at(Unmanaged.option(resource.metaAttributes())).as(Severity.WARNING)
+                        .because("Pacemaker does not start, stop or recover the resource.").fix(Unmanaged.end(resource)));
     }
 
     private static Stream<Problem> attributes(Element element, String node, List<NvSet> attributes) {
         return Stream.of("standby", "maintenance").filter(name -> NvSet.text(attributes, name).filter(CibBoolean::isTrue).isPresent())
-                .map(name -> Problem.of("%s is in %s.".formatted(node, name), element.id()).withCase(name).at(name).as(Severity.WARNING)
+                .map(name -> Problem.of("Node %s is in %s.".formatted(node, name), element.id()).withCase(name).at(name)
+                        .as(Severity.WARNING)
+                        .because("The node is not available for failover.")
                         .fix(Remedy.change("Take %s out of %s".formatted(node, name), element.id(), Element.class, each ->
                                 withAttributes(each, NvSet.with(attributes, name, Optional.empty())))));
     }

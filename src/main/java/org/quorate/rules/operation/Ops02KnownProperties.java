@@ -57,18 +57,21 @@ final class Ops02KnownProperties implements Rule {
     private static Optional<Problem> problem(Nv pair, Optional<String> release) {
         Optional<Parameter> known = OptionCatalogue.CLUSTER_PROPERTIES.find(pair.name());
         if (known.isEmpty()) {
-            Problem unknown = Problem.of("No Pacemaker up to %s has a cluster property %s.".formatted(NEWEST, pair.name()))
+            Problem unknown = Problem.of("No Pacemaker version up to %s has the cluster property %s.".formatted(NEWEST, pair.name()))
                     .withCase("unknown").at(pair.name());
             if (OptionCatalogue.PRIMITIVE_META.find(pair.name()).isPresent()) {
-                return Optional.of(unknown.withCase("meta-attribute").because("It is a meta attribute, and belongs in the resource defaults."));
+                return Optional.of(unknown.withCase("meta-attribute")
+                        .because("The setting has no effect here. It is a meta attribute and belongs in the resource defaults."));
             }
             if (pair.name().startsWith("pcmk_") && OptionCatalogue.FENCE_DEVICE.find(pair.name()).isPresent()) {
-                return Optional.of(unknown.withCase("fence-parameter").because("It is a parameter of fence devices."));
+                return Optional.of(unknown.withCase("fence-parameter")
+                        .because("The setting has no effect here. It is a fence device parameter."));
             }
             return Optional.of(FormerProperty.upgrade(pair)
                     .map(Problem.of("Pacemaker 2.0 and later ignore the cluster property %s.".formatted(pair.name()))
                             .withCase("removed").at(pair.name())::fix).orElseGet(() -> NearestName.of(pair.name(), names(release))
-                    .flatMap(name -> renamed(unknown, pair, name)).orElse(unknown)));
+                                    .flatMap(name -> renamed(unknown, pair, name)).orElse(unknown)
+                                    .because("Pacemaker silently ignores the setting.")));
         }
         return release.filter(version -> !known.get().isKnownTo(version)).map(version -> remedied(Problem.of(words(known.get(), version))
                 .withCase("other-version").at(pair.name()), pair,
@@ -76,8 +79,10 @@ final class Ops02KnownProperties implements Rule {
     }
 
     private static String words(Parameter property, String version) {
-        return property.removed().map(removed -> "Pacemaker %s ignores %s, which ended with %s.".formatted(version, property.name(), removed))
-                .orElseGet(() -> "Pacemaker %s does not know %s, which came with %s.".formatted(version, property.name(), property.since().orElseThrow()));
+        return property.removed().map(removed -> "Pacemaker %s ignores the cluster property %s, which was removed in %s."
+                .formatted(version, property.name(), removed))
+                .orElseGet(() -> "Pacemaker %s ignores the cluster property %s, which was added in %s."
+                        .formatted(version, property.name(), property.since().orElseThrow()));
     }
 
     /// what the property is called in the other versions
@@ -96,7 +101,7 @@ final class Ops02KnownProperties implements Rule {
     }
 
     private static Optional<Problem> renamed(Problem problem, Nv pair, String name) {
-        return pair.text().map(text -> problem.fix("Set %s instead".formatted(name),
+        return pair.text().map(text -> problem.fix("Change %s to %s".formatted(pair.name(), name),
                 Remedy.removeProperty(pair.name()).then(Remedy.setProperty(name, text))));
     }
 }

@@ -62,7 +62,7 @@ final class Ops03NoMovesLeft implements Rule {
             if (last.size() != 1 || open(without, resource).stream().filter(counts).count() < 2) {
                 return Optional.empty();
             }
-            Problem problem = Problem.of("The constraint %s was left over by a manual move, so that %s cannot fail over from %s."
+            Problem problem = Problem.of("Constraint %s is left over from a manual move, so %s cannot fail over from %s."
                     .formatted(left.name(), resource.name(), last.getFirst()), left.id()).as(Severity.ERROR);
             return Optional.of(facts.nodes().setAside(open.stream().filter(counts.negate()).toList()).map(problem::because).orElse(problem));
         });
@@ -84,18 +84,19 @@ final class Ops03NoMovesLeft implements Rule {
     }
 
     private static String loosened(Facts facts, Facts without) {
-        return Drift.loose(without).size() > Drift.loose(facts).size() ? " Without it nothing holds it on its node: set a resource-stickiness first." : "";
+        return Drift.loose(without).size() > Drift.loose(facts).size()
+                ? " Set resource-stickiness before you remove the constraint, or the resource may move." : "";
     }
 
     private static Problem problem(LocationConstraint left) {
-        return Problem.of("The constraint %s was left over by a manual move.".formatted(left.name()), left.id());
+        return Problem.of("Constraint %s is left over from a manual move.".formatted(left.name()), left.id());
     }
 
     private static Optional<String> effect(LocationConstraint left) {
         return left.subject() instanceof LocationConstraint.Named(String resource) && left.place() instanceof LocationConstraint.OnNode(String node, Score score)
-                ? Optional.of((score.orZero() >= 0 ? "As long as it is there %s goes to %s whenever it can."
-                        : left.role().filter(Actions::isPromoted).isPresent() ? "As long as it is there %s cannot be promoted on %s."
-                        : "As long as it is there %s cannot run on %s.")
+                ? Optional.of((score.orZero() >= 0 ? "While the constraint exists, %s moves to %s whenever that node is available."
+                        : left.role().filter(Actions::isPromoted).isPresent() ? "While the constraint exists, %s cannot be promoted on %s."
+                        : "While the constraint exists, %s cannot run on %s.")
                         .formatted(resource, node)) : Optional.empty();
     }
 }

@@ -3,7 +3,10 @@ package org.quorate.rules.operation;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceDevice;
 import org.quorate.finding.Severity;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Cluster;
@@ -22,6 +25,8 @@ final class Ops04StartFailures implements Rule {
     /// who allows more failures does not count them
     private static final int MOST = 100;
 
+    private static final int FEW_NODES = 2;
+
     private static final int INFINITY = 1_000_000;
 
     private static final String ON_FAIL = "on-fail";
@@ -38,6 +43,29 @@ final class Ops04StartFailures implements Rule {
         if (cluster.property("start-failure-is-fatal").filter(CibBoolean::isFalse).isPresent()) {
             return triedForEver(facts);
         }
+        return Stream.concat(fatal(facts, cluster), neverRetried(facts, cluster));
+    }
+
+    /// Fence devices that constraints confine to so few nodes that a short outage of the hardware uses them all up.
+    private static Stream<Problem> neverRetried(Facts facts, Cluster cluster) {
+        List<Primitive> devices = facts.fencing().devices().stream()
+                .filter(device -> device.enabled() && device.agent() != FenceAgent.WATCHDOG).map(FenceDevice::primitive)
+                .filter(device -> isConfined(facts, device) && isRetried(facts, device) && facts.resources()
+                        .inherited(device, "failure-timeout", cluster.resourceDefaults()).flatMap(Durations::millis).orElse(0L) == 0)
+                .toList();
+        return devices.isEmpty() ? Stream.empty() : Stream.of(Problem.alike(devices, some -> Problem
+                .of("%s %s stopped and unmonitored after one failed start on each eligible node.".formatted(
+                        Names.listed(some.stream().map(Primitive::name).toList(), 3), Count.form(some.size(), "stays", "stay")),
+                        some.stream().map(Primitive::id).toList()).withCase("fence-device")
+                .because("Constraints leave at most %d eligible nodes, and no failure-timeout applies.".formatted(FEW_NODES))));
+    }
+
+    private static boolean isConfined(Facts facts, Primitive device) {
+        long eligible = facts.nodes().clusterNodes().stream().filter(node -> facts.locations().allows(device, node)).count();
+        return eligible > 0 && eligible <= FEW_NODES && eligible < facts.nodes().clusterNodes().size();
+    }
+
+    private static Stream<Problem> fatal(Facts facts, Cluster cluster) {
         List<Resource> hopeful = facts.resources().all()
                 .filter(resource -> isSet(resource.metaAttributes()) && facts.resources().primitives(resource).anyMatch(each -> isRetried(facts, each)))
                 .toList();
@@ -45,9 +73,11 @@ final class Ops04StartFailures implements Rule {
         if (hopeful.isEmpty() && !byDefault) {
             return Stream.empty();
         }
-        return Stream.of(Problem.of("A single failed start counts as fatal in spite of migration-threshold.", hopeful.stream()
+        return Stream.of(Problem.of("migration-threshold does not apply to failed starts, because start-failure-is-fatal is true.",
+                hopeful.stream()
                 .map(Resource::id).toList()).withCase("fatal").at("migration-threshold")
-                .because("start-failure-is-fatal is true.").choice(Remedy.setProperty("start-failure-is-fatal", "false")));
+                .because("One failed start bans the resource from that node until a cleanup or failure-timeout.")
+                .choice(Remedy.setProperty("start-failure-is-fatal", "false")));
     }
 
     /// What is started where its start has failed, again and again, and nowhere else.
@@ -61,10 +91,10 @@ final class Ops04StartFailures implements Rule {
     }
 
     private static Problem triedForEver(Facts facts, List<Primitive> stubborn) {
-        Problem problem = Problem.of("%s never %s to another node after a failed start.".formatted(
-                        Names.listed(stubborn.stream().map(Primitive::name).toList(), 3), Count.form(stubborn.size(), "goes", "go")),
+        Problem problem = Problem.of("%s never %s over after a failed start.".formatted(
+                        Names.listed(stubborn.stream().map(Primitive::name).toList(), 3), Count.form(stubborn.size(), "fails", "fail")),
                         stubborn.stream().map(Primitive::id).toList()).withCase("endless")
-                .because("start-failure-is-fatal is false, and there is no migration-threshold: it is tried on the same node for ever.")
+                .because("With start-failure-is-fatal=false and no migration-threshold, Pacemaker retries on the same node indefinitely.")
                 .as(Severity.WARNING);
         // a default does not help what says 0 or INFINITY itself
         return stubborn.stream().anyMatch(primitive -> says(facts, primitive)) ? problem

@@ -30,16 +30,18 @@ final class Ops05RecheckForDates implements Rule {
         if (interval > 0 && interval < DEFAULT) {
             return Stream.empty();
         }
-        String how = interval > 0 ? "which is looked at every %d minutes".formatted(interval / MINUTE) : "which is never looked at by itself";
+        String how = interval > 0 ? "but Pacemaker rechecks it only every %d minutes"
+                .formatted(interval / MINUTE) : "but Pacemaker never rechecks it on a timer";
         Stream<Problem> constraints = facts.topology().all(LocationConstraint.class).filter(Ops05RecheckForDates::usesDates)
-                .map(each -> Problem.of("The constraint %s depends on the time of day, %s.".formatted(each.name(), how), each.id()));
+                .map(each -> Problem.of("Constraint %s depends on the time of day, %s.".formatted(each.name(), how), each.id()));
         Stream<Problem> attributes = facts.resources().all().filter(each -> useDates(each.metaAttributes()) || useDates(each.instanceAttributes()))
-                .map(each -> Problem.of("What %s is set to depends on the time of day, %s.".formatted(each.name(), how), each.id()));
+                .map(each -> Problem.of("An attribute of %s depends on the time of day, %s.".formatted(each.name(), how), each.id()));
         Stream<Problem> defaults = Stream.of(cluster.properties(), cluster.resourceDefaults(), cluster.operationDefaults())
                 .filter(Ops05RecheckForDates::useDates).limit(1)
-                .map(_ -> Problem.of("What holds for all resources depends on the time of day, %s.".formatted(how)));
+                .map(_ -> Problem.of("A cluster property or default depends on the time of day, %s.".formatted(how)));
         return Stream.of(constraints, attributes, defaults).flatMap(problems -> problems)
-                .map(problem -> problem.fix(Remedy.setProperty("cluster-recheck-interval", "5min")));
+                .map(problem -> problem.because("The time-based rule can take effect late.")
+                        .fix(Remedy.setProperty("cluster-recheck-interval", "5min")));
     }
 
     private static boolean usesDates(LocationConstraint location) {

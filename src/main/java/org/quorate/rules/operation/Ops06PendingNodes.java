@@ -39,7 +39,8 @@ final class Ops06PendingNodes implements Rule {
         boolean limited = facts.topology().cluster().property(PROPERTY).flatMap(Durations::millis).filter(millis -> millis > 0).isPresent();
         return !known || limited || facts.nodes().clusterNodes().size() < 2 || !facts.fencing().isEnabled() ? Stream.empty()
                 : Stream.of(
-                        Problem.of("A node that hangs while it joins is waited for without end.").at(PROPERTY)
+                        Problem.of("node-pending-timeout sets no limit, so a node that hangs while joining is never fenced.").at(PROPERTY)
+                                .because("The cluster waits for the node indefinitely, and does not manage its resources meanwhile.")
                                 .choice(Remedy.setProperty(PROPERTY, "2h")));
     }
 }

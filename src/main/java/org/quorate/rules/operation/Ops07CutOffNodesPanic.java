@@ -19,7 +19,9 @@ final class Ops07CutOffNodesPanic implements Rule {
         boolean panics = facts.topology().cluster().property("fence-reaction").or(() -> facts.topology().cluster().property("fencing-reaction"))
                 .filter("panic"::equals).isPresent();
         return panics ? Stream.empty() : facts.fencing().devices().stream().filter(device -> device.agent() == FenceAgent.FABRIC).limit(1)
-                .map(device -> Problem.of("%s cuts nodes off storage, and they go on half alive.".formatted(device.name()), device.primitive().id())
-                        .because("fence-reaction is stop.").choice(Remedy.setProperty("fence-reaction", "panic")));
+                .map(device -> Problem.of("%s cuts nodes off from storage, but fence-reaction is stop; expected panic."
+                        .formatted(device.name()), device.primitive().id())
+                        .because("A fenced node only stops Pacemaker, and stays up without access to its storage.")
+                        .choice(Remedy.setProperty("fence-reaction", "panic")));
     }
 }

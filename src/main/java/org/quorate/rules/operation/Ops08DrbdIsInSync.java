@@ -18,7 +18,8 @@ final class Ops08DrbdIsInSync implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.topology().all(Constraint.class).filter(each -> each.name().startsWith(HANDLER))
-                .map(each -> Problem.of("DRBD has left the constraint %s: %s can be promoted on one node alone."
-                        .formatted(each.name(), String.join(", ", each.resources())), each.id()));
+                .map(each -> Problem.of("The DRBD fencing constraint %s allows %s to be promoted on only one node."
+                        .formatted(each.name(), String.join(", ", each.resources())), each.id())
+                        .because("The resource cannot fail over until DRBD has synchronised and removed the constraint."));
     }
 }

@@ -47,10 +47,12 @@ final class Ops09NumbersOfPacemaker implements Rule {
     private static Problem problem(List<Unread> same) {
         Unread first = same.getFirst();
         String owners = Names.first(same.stream().map(Unread::owner).distinct().toList(), MOST_OWNERS);
-        String taken = first.taken().map(text -> "takes " + text).orElse("does not read it");
-        Problem problem = Problem.of("%s is \"%s\" in %s, and Pacemaker %s.".formatted(first.option(), first.value(), owners, taken),
+        String taken = first.taken().map("Pacemaker uses %s instead."::formatted)
+                .orElse("Pacemaker cannot read the value, so the setting has no effect.");
+        Problem problem = Problem.of("%s has the invalid value \"%s\" in %s; expected %s."
+                .formatted(first.option(), first.value(), owners, first.expected()),
                 same.stream().flatMap(unread -> unread.subjects().stream()).distinct().toList()).at(first.option(), first.value())
-                .because("It takes " + first.expected() + ".");
+                .because(taken);
         return first.partly() ? problem.as(Severity.WARNING) : problem;
     }
 }

@@ -38,8 +38,9 @@ final class Ops10SecretsAreNamed implements Rule {
 
     private static Stream<Problem> inRecipients(Alert alert) {
         return alert.recipients().stream().filter(recipient -> SecretParameters.isSecretOfAlert("value", recipient.value())).limit(1)
-                .map(_ -> Problem.of("The address of a recipient of %s contains a token.".formatted(alert.name()), alert.id())
-                        .because("Replace the address with QUORATE-SECRET(%s-address).".formatted(alert.name())));
+                .map(_ -> Problem.of("A recipient address of alert %s contains a token in plain text.".formatted(alert.name()), alert.id())
+                        .because("Anyone who reads the file can use the token. Replace the address with QUORATE-SECRET(%s-address)."
+                                .formatted(alert.name())));
     }
 
     private static Stream<Problem> inParameters(Facts facts) {
@@ -48,9 +49,10 @@ final class Ops10SecretsAreNamed implements Rule {
                 .filter(pair -> pair.text().filter(text -> element instanceof Alert ? SecretParameters.isSecretOfAlert(pair.name(), text)
                         : SecretParameters.isSecret(pair.name(), text)).isPresent())
                 .map(pair -> Problem
-                        .of("The parameter %s of %s has a password in the open.".formatted(pair.name(), element.name()), element.id())
+                        .of("Parameter %s of %s contains a password in plain text.".formatted(pair.name(), element.name()), element.id())
                         .at(pair.name())
-                        .because("Write a name for it: {secret: %s-%s}.".formatted(element.name(), pair.name()))));
+                        .because("Anyone who reads the file can use the password. Replace it with a named secret: {secret: %s-%s}."
+                                .formatted(element.name(), pair.name()))));
     }
 
     private static List<NvSet> parameters(ClusterElement element) {

@@ -67,6 +67,8 @@ final class Ops11KnownWords implements Rule {
     private static final Set<String> HOST = Set.of("address", "addr", "ip", "server", "hostname", "name");
 
     private static final int SHORTEST = 5;
+    private static final String IGNORED = "Pacemaker silently ignores the attribute.";
+    private static final String NO_QUORUM_DEVICE = "corosync-qdevice does not start, so the cluster gets no vote from the device.";
 
     @Override
     public String id() {
@@ -105,13 +107,15 @@ final class Ops11KnownWords implements Rule {
         return Stream.of(
                 settings.waivers().stream().map(Settings.Waiver::rule).distinct().filter(rule -> !rules.contains(rule))
                         .map(rule -> Problem
-                                .of("A waiver is for rule %s, which there is not.%s".formatted(rule, Similar.hint(rule, rules)))
+                                .of("An accepted finding refers to rule %s, which does not exist.%s"
+                                        .formatted(rule, Similar.hint(rule, rules)))
                                 .withCase("settings").atValue(rule)),
                 settings.severities().keySet().stream().filter(rule -> !rules.contains(rule))
-                        .map(rule -> Problem.of("The severities name %s, which is no rule.%s".formatted(rule, Similar.hint(rule, rules)))
+                        .map(rule -> Problem.of("A severity override refers to rule %s, which does not exist.%s"
+                                .formatted(rule, Similar.hint(rule, rules)))
                                 .withCase("settings").at(rule)),
                 settings.severities().entrySet().stream().filter(entry -> !Checker.isSeverity(entry.getValue()))
-                        .map(entry -> Problem.of("The severity of %s is \"%s\", which there is not; it is error, warning, info or off."
+                        .map(entry -> Problem.of("The severity \"%2$s\" of %1$s is invalid; expected error, warning, info or off."
                                 .formatted(entry.getKey(), entry.getValue()))
                                 .withCase("settings").at(entry.getKey()))).flatMap(problems -> problems);
     }
@@ -129,25 +133,28 @@ final class Ops11KnownWords implements Rule {
         List<String> known = OptionCatalogue.PRIMITIVE_META.all().stream().map(Parameter::name).toList();
         return sets.stream().flatMap(set -> set.pairs().stream()).map(Nv::name).filter(name -> !known.contains(name)).distinct()
                 .flatMap(name -> nearest(name, known).stream().map(right -> Problem
-                        .of("The resource defaults have %s, which is no meta attribute; probably %s is meant.".formatted(name, right))
-                        .withCase("meta-attribute").at(name)));
+                        .of("The resource defaults have the unknown meta attribute %s. Did you mean %s?".formatted(name, right))
+                        .withCase("meta-attribute").at(name)
+                        .because(IGNORED)));
     }
 
     private static Stream<Problem> algorithm(Facts facts) {
         return facts.topology().quorumDevice().stream()
                 .flatMap(device -> device.algorithm().map(String::strip).filter(name -> !ALGORITHMS.contains(name)).stream()
-                        .map(name -> Problem.of("The quorum device %s has the algorithm %s, which there is not; ffsplit and lms are usual."
-                                .formatted(device.name(), name), device.id()).withCase("quorum-device").at("algorithm")));
+                        .map(name -> Problem.of("Quorum device %s has the unknown algorithm %s; expected ffsplit or lms."
+                                .formatted(device.name(), name), device.id()).withCase("quorum-device").at("algorithm")
+                                .because(NO_QUORUM_DEVICE)));
     }
 
     /// The host of qnetd by another name: without `host` corosync-qdevice does not start.
     private static Stream<Problem> arbiter(Facts facts) {
         return facts.topology().quorumDevice().stream().filter(device -> device.host().isEmpty())
                 .flatMap(device -> device.net().entrySet().stream().filter(option -> HOST.contains(option.getKey())).limit(1)
-                        .map(option -> Problem.of("The quorum device %s has the option %s, which there is not; host is meant."
+                        .map(option -> Problem.of("Quorum device %s has the unknown option %s. Did you mean host?"
                                 .formatted(device.name(), option.getKey()), device.id())
                                 .withCase("quorum-device").at(option.getKey()).as(Severity.ERROR)
-                                .fix(Remedy.change("Write host instead", device.id(), QuorumDevice.class,
+                                .because(NO_QUORUM_DEVICE)
+                                .fix(Remedy.change("Change %s to host".formatted(option.getKey()), device.id(), QuorumDevice.class,
                                         each -> each.withNet(Changes.option(
                                                 Changes.option(each.net(), option.getKey(), Optional.empty()), "host",
                                                 Optional.of(option.getValue())))))));
@@ -159,9 +166,10 @@ final class Ops11KnownWords implements Rule {
         List<String> known = CorosyncCatalogue.of(section).stream().filter(CorosyncOption::isPlain).map(CorosyncOption::name).toList();
         return options.entrySet().stream().filter(option -> CorosyncCatalogue.find(section, option.getKey()).isEmpty())
                 .flatMap(option -> nearest(option.getKey(), known).stream().map(right -> Problem
-                        .of("The %s section of corosync.conf has %s, which is no option; probably %s is meant.".formatted(section,
+                        .of("The %s section of corosync.conf has the unknown option %s. Did you mean %s?".formatted(section,
                                 option.getKey(), right)).withCase("corosync-option").at(option.getKey())
-                        .fix("Write %s instead".formatted(right),
+                        .because("Corosync silently ignores the option.")
+                        .fix("Change %s to %s".formatted(option.getKey(), right),
                                 remove.apply(option.getKey()).then(set.apply(right, option.getValue())))));
     }
 
@@ -196,8 +204,9 @@ final class Ops11KnownWords implements Rule {
         boolean isProvider = !right.provider().equals(agent.provider());
         String name = isProvider ? right.toString() : right.type();
         Problem problem =
-                Problem.of("%s has the agent %s, which is not known; probably %s is meant.".formatted(primitive.name(), agent, name),
-                        primitive.id()).withCase("agent").at("type");
+                Problem.of("%s uses the unknown agent %s. Did you mean %s?".formatted(primitive.name(), agent, name),
+                        primitive.id()).withCase("agent").at("type")
+                        .because("The resource cannot start if its agent is not installed.");
         return (isProvider && AgentCatalogue.bundled().isKnown(right) ? problem.as(Severity.ERROR) : problem)
                 .fix(Remedy.change("Use the agent " + name, primitive.id(), Primitive.class, each -> each.withAgent(right)));
     }
@@ -230,10 +239,11 @@ final class Ops11KnownWords implements Rule {
 
     private static Problem attribute(Resource resource, String name, String right) {
         Problem problem =
-                Problem.of("%s sets %s, which is no meta attribute; probably %s is meant.".formatted(resource.name(), name, right),
-                        resource.id()).withCase("meta-attribute").at(name);
+                Problem.of("%s has the unknown meta attribute %s. Did you mean %s?".formatted(resource.name(), name, right),
+                        resource.id()).withCase("meta-attribute").at(name)
+                        .because(IGNORED);
         return NvSet.names(resource.metaAttributes(), right) ? problem
-                : problem.fix(Remedy.change("Write %s instead".formatted(right), resource.id(),
+                : problem.fix(Remedy.change("Change %s to %s".formatted(name, right), resource.id(),
                         Resource.class,
                         each -> each.withMetaAttributes(each.metaAttributes().stream().map(set -> renamed(set, name, right)).toList())));
     }
@@ -247,9 +257,10 @@ final class Ops11KnownWords implements Rule {
         return primitive.operations().stream().map(Operation::name).filter(name -> !OPERATIONS.contains(name)).distinct()
                 .flatMap(name -> nearest(name, OPERATIONS).stream()
                         .map(right -> Problem.of(
-                                "%s has the operation %s, which is not known; probably %s is meant.".formatted(primitive.name(), name,
+                                "%s has the unknown operation %s. Did you mean %s?".formatted(primitive.name(), name,
                                         right),
-                                primitive.id()).withCase("operation").atOperation(name)));
+                                primitive.id()).withCase("operation").atOperation(name)
+                                .because("The intended operation is not configured.")));
     }
 
     private static boolean hasUsualOptions(Primitive primitive) {
@@ -261,18 +272,19 @@ final class Ops11KnownWords implements Rule {
         return Stream.concat(primitive.operations().stream().flatMap(each -> each.options().keySet().stream())
                 .filter(name -> !OF_OPERATIONS.contains(name) && !BY_SCHEMA.contains(name) && nearest(name, OF_OPERATIONS).isEmpty())
                 .distinct()
-                .map(name -> Problem.of("An operation of %s has %s, which is no option of operations.".formatted(primitive.name(), name),
+                .map(name -> Problem.of("An operation of %s has the invalid option %s.".formatted(primitive.name(), name),
                         primitive.id())
                         .withCase("operation-option").at(name)
-                        .because("The CIB's schema refuses it. To pcs a parameter of the agent has to stand before op.")),
+                        .because("The CIB schema rejects the option. In a pcs command, put agent parameters before op.")),
                 misspelt(primitive));
     }
 
     private static Stream<Problem> optionsOfConstraint(Constraint constraint) {
         return ConstraintWords.refusedOptions(constraint).map(name -> Problem
-                .of("The constraint %s has %s, which is no option of its kind.".formatted(constraint.name(), name), constraint.id())
+                .of("Constraint %s has the option %s, which is invalid for this type of constraint.".formatted(constraint.name(), name),
+                        constraint.id())
                 .withCase("constraint-option").at(name)
-                .because("The CIB's schema refuses it."));
+                .because("The CIB schema rejects the option."));
     }
 
     private static Stream<Problem> misspelt(Primitive primitive) {
@@ -283,8 +295,9 @@ final class Ops11KnownWords implements Rule {
 
     private static Stream<Problem> ofOperations(String owner, Stream<String> names, List<ElementId> subjects) {
         return names.filter(name -> !OF_OPERATIONS.contains(name)).distinct().flatMap(name -> nearest(name, OF_OPERATIONS).stream()
-                .map(right -> Problem.of("%s %s, which is no option; probably %s is meant.".formatted(owner, name, right), subjects)
-                        .withCase("misspelt-option").at(name)));
+                .map(right -> Problem.of("%s the unknown option %s. Did you mean %s?".formatted(owner, name, right), subjects)
+                        .withCase("misspelt-option").at(name)
+                        .because("The intended option is not set.")));
     }
 
     private static Stream<String> names(List<NvSet> sets) {

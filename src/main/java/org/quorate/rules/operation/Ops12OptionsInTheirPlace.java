@@ -36,7 +36,7 @@ final class Ops12OptionsInTheirPlace implements Rule {
 
     private static Problem problem(List<Misplaced> alike) {
         Misplaced first = alike.getFirst();
-        return Problem.of("%s %s no effect in %s: %s in %s.".formatted(Names.listed(alike.stream().map(Misplaced::option).toList()),
+        return Problem.of("%s %s no effect in %s; %s in %s.".formatted(Names.listed(alike.stream().map(Misplaced::option).toList()),
                 Count.form(alike.size(), "has", "have"), first.stands(), Count.form(alike.size(), "it belongs", "they belong"),
                 first.belongs()), first.owner().map(Resource::id).stream().toList()).at(first.option());
     }

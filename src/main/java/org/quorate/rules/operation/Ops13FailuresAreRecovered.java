@@ -32,17 +32,18 @@ final class Ops13FailuresAreRecovered implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         List<Primitive> services = facts.topology().all(Primitive.class)
-                .filter(each -> !each.isFenceDevice() && !each.isRemoteConnection() && !facts.agent(each).is(AgentTrait.WATCHER)).toList();
+                .filter(each -> !each.isFenceDevice() && !each.isRemoteConnection() && !facts.agent(each).mayBe(AgentTrait.WATCHER))
+                .toList();
         Stream<Problem> left = Stream.of("block", "stop", "ignore").flatMap(answer -> answered(facts, services, Actions::monitors, answer,
-                names -> "Nothing restarts or moves %s after a failure: the monitor has on-fail=%s.".formatted(names, answer),
+                names -> "Pacemaker does not recover %s after a failure, because the monitor has on-fail=%s.".formatted(names, answer),
                 Severity.WARNING)
                 .map(problem -> problem.withCase("failed-monitor").at(ON_FAIL, answer)));
         Stream<Problem> blocked = answered(facts, facts.fencing().isEnabled() ? services : List.of(),
                 each -> each.operations().stream().filter(operation -> operation.name().equals("stop")), "block",
-                names -> "After a failed stop of %s no other node takes over: on-fail=block keeps the node from being fenced."
+                names -> "After a failed stop, %s cannot fail over, because on-fail=block prevents fencing of the node."
                         .formatted(names), Severity.INFO).map(problem -> problem.withCase("failed-stop").at(ON_FAIL, "block"));
         Stream<Problem> banned = alike(services.stream().filter(each -> isBannedForGood(facts, each)).toList(), some -> problem(some,
-                names -> "One failure keeps %s off a node until a cleanup: migration-threshold is 1, without a failure-timeout."
+                names -> "One failure bans %s from a node until a cleanup: migration-threshold is 1 and failure-timeout is not set."
                         .formatted(names)).withCase("threshold").at("migration-threshold").as(Severity.INFO));
         return Stream.of(left, blocked, banned).flatMap(each -> each);
     }

@@ -24,16 +24,18 @@ final class Ops14NothingStartsTwice implements Rule {
         Cluster cluster = facts.topology().cluster();
         Stream<Problem> blind = cluster.property(PROBES).filter(CibBoolean::isFalse).stream()
                 .map(_ -> Problem
-                        .of("The cluster starts resources without looking whether they run already: %s is false.".formatted(PROBES))
+                        .of("%s is false, so Pacemaker starts resources without probing them first.".formatted(PROBES))
                         .withCase("no-probes").at(PROBES)
+                        .because("A resource that is already running can start a second time, and two nodes can write to one disk.")
                         .fix(Remedy.removeProperty(PROBES)));
         Stream<Problem> hasty = facts.topology().all(Primitive.class)
                 .filter(each -> facts.fencing().isEnabled() && facts.resources().cloneOf(each.name()).isEmpty()
                         && (facts.agent(each).is(AgentTrait.STORAGE) || facts.agent(each).is(AgentTrait.MACHINE)))
                 .flatMap(each -> facts.resources().inherited(each, "requires", cluster.resourceDefaults())
                         .filter(value -> value.equals("nothing") || value.equals("quorum"))
-                        .map(value -> Problem.of("%s starts again before its lost node is fenced: it has requires=%s."
-                                .formatted(each.name(), value), each.id()).withCase("requires").at("requires")).stream());
+                        .map(value -> Problem.of("%s has requires=%s, so it can start elsewhere before its failed node is fenced."
+                                .formatted(each.name(), value), each.id()).withCase("requires").at("requires")
+                                .because("Two nodes can then write to the same disk.")).stream());
         return Stream.concat(blind, hasty);
     }
 }

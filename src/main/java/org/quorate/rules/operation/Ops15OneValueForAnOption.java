@@ -21,8 +21,9 @@ final class Ops15OneValueForAnOption implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.ties().stream()
-                .map(tie -> Problem.of("%s has different values in several sets of %s.".formatted(tie.option(), tie.where()),
+                .map(tie -> Problem.of("%s has conflicting values in several sets of %s.".formatted(tie.option(), tie.where()),
                         tie.owner().stream().toList())
-                        .at(tie.option()).because("No score says which one counts. Pacemaker 2.1.5 takes the last."));
+                        .at(tie.option()).because(
+                                "The sets have the same score. Pacemaker 2.1.5 uses the last one, and other versions may use the first."));
     }
 }

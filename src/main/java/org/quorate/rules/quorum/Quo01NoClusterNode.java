@@ -5,6 +5,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.text.Count;
 
 final class Quo01NoClusterNode implements Rule {
 
@@ -24,7 +25,9 @@ final class Quo01NoClusterNode implements Rule {
         if (!facts.nodes().clusterNodes().isEmpty()) {
             return Stream.empty();
         }
-        Problem problem = Problem.of("The design has no cluster node.");
-        return Stream.of(others == 0 ? problem : problem.because(others + " remote and guest nodes depend on cluster nodes."));
+        Problem problem = Problem.of("The design has no cluster node.")
+                .because("No resource can run without a cluster node.");
+        return Stream.of(others == 0 ? problem : problem.because("%s on cluster nodes.".formatted(
+                Count.of(others, "remote or guest node depends", "remote or guest nodes depend"))));
     }
 }

@@ -32,7 +32,7 @@ final class Quo02SurvivesAsAsked implements Rule {
     @Override
     public Optional<String> missing(Facts facts) {
         return facts.topology().intentions().survive().isEmpty()
-                ? Optional.of("The design does not say how many cluster nodes may fail at once.") : Optional.empty();
+                ? Optional.of("The design does not specify how many cluster nodes may fail at once.") : Optional.empty();
     }
 
     @Override
@@ -43,9 +43,9 @@ final class Quo02SurvivesAsAsked implements Rule {
         if (tolerated.isPresent() && tolerated.getAsInt() >= asked) {
             return Stream.empty();
         }
-        String reached = tolerated.isEmpty() ? "is not there even with all of them" : "lasts for " + tolerated.getAsInt();
-        return Stream.of(Problem.of("The cluster is to survive the loss of %s, and quorum %s.".formatted(Count.of(asked, "cluster node"), reached))
-                .withCase("survival")
-                .because("Quorum is %d of %d expected votes.".formatted(votes.quorum(), votes.expected())));
+        String reached = tolerated.isEmpty() ? "has no quorum even with all nodes up" : "tolerates the loss of " + tolerated.getAsInt();
+        return Stream.of(Problem.of("The cluster must survive the loss of %s, but %s.".formatted(Count.of(asked, "cluster node"), reached))
+                .withCase(tolerated.isEmpty() ? "never-quorate" : "survival")
+                .because("Quorum requires %d of %d expected votes.".formatted(votes.quorum(), votes.expected())));
     }
 }

@@ -33,10 +33,11 @@ final class Quo03TwoNodesNeedTieBreaker implements Rule {
         if (nodes.size() != 2 || votes.twoNode() || votes.tieBreaker() || facts.topology().quorumDevice().isPresent()) {
             return Stream.empty();
         }
-        return Stream.of(Problem.of("%s and %s have neither two_node nor a quorum device nor a tie breaker."
+        return Stream.of(Problem.of("The two-node cluster of %s and %s has no two_node option, quorum device or tie breaker."
                         .formatted(nodes.getFirst().name(), nodes.getLast().name()), nodes.stream().map(Node::element).toList())
-                .because("Quorum is %d of %d votes, %s.".formatted(votes.quorum(), votes.expected(), isIgnored(facts)
-                        ? "and only no-quorum-policy=ignore lets one node go on without the other" : "so the loss of either node stops all"))
+                .because("Quorum requires %d of %d votes, %s.".formatted(votes.quorum(), votes.expected(), isIgnored(facts)
+                        ? "so one node can continue alone only because of no-quorum-policy=ignore"
+                                : "so the loss of either node stops all resources"))
                 .fix(Remedy.setQuorumOption("two_node", "1")));
     }
 }

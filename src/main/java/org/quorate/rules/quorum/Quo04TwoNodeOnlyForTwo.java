@@ -21,8 +21,9 @@ final class Quo04TwoNodeOnlyForTwo implements Rule {
         if (nodes == 2 || facts.topology().quorumDevice().isPresent() || !facts.topology().cluster().corosync().isQuorumOptionOn("two_node")) {
             return Stream.empty();
         }
-        return Stream.of(Problem.of("two_node is set in a cluster of %s.".formatted(Count.of(nodes, "cluster node"))).at("two_node")
-                .because("With two_node a single node is quorate.")
+        return Stream.of(Problem.of("two_node is set, but the cluster has %s; expected 2.".formatted(Count.of(nodes, "cluster node")))
+                .at("two_node")
+                .because("With two_node, a single node has quorum, so several partitions can run the same resources.")
                 .fix(Remedy.removeQuorumOption("two_node")));
     }
 }

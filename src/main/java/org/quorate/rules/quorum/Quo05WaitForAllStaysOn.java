@@ -18,8 +18,8 @@ final class Quo05WaitForAllStaysOn implements Rule {
         if (!facts.votes().twoNode() || !facts.topology().cluster().corosync().isQuorumOptionOff("wait_for_all")) {
             return Stream.empty();
         }
-        return Stream.of(Problem.of("wait_for_all is switched off while two_node is in force.").at("wait_for_all")
-                .because("A node that boots alone is quorate at once.")
+        return Stream.of(Problem.of("wait_for_all is disabled although two_node is set.").at("wait_for_all")
+                .because("A node that boots alone has quorum immediately and fences its peer, which can cause a fencing loop.")
                 .fix(Remedy.removeQuorumOption("wait_for_all")));
     }
 }

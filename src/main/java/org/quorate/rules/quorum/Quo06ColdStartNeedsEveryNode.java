@@ -25,10 +25,11 @@ final class Quo06ColdStartNeedsEveryNode implements Rule {
                 || facts.topology().cluster().property("no-quorum-policy").filter("ignore"::equalsIgnoreCase).isPresent()) {
             return Stream.empty();
         }
-        return Stream.of(Problem.of("After a full outage nothing starts until all %d cluster nodes%s have been up together."
-                        .formatted(facts.nodes().clusterNodes().size(), facts.topology().quorumDevice().isPresent() ? " and the quorum device" : ""))
+        return Stream.of(Problem.of("After a full outage, no resource starts until %s cluster nodes%s have been up at the same time."
+                        .formatted(facts.nodes().clusterNodes().size() == 2 ? "both" : "all " + facts.nodes().clusterNodes().size(), facts.topology().quorumDevice().isPresent() ? " and the quorum device" : ""))
                 .at(facts.topology().cluster().corosync().quorum().containsKey("wait_for_all") ? "wait_for_all" : "two_node")
                 .because(facts.topology().cluster().corosync().quorum().containsKey("wait_for_all")
-                        ? "wait_for_all is set." : "two_node implies wait_for_all."));
+                        ? "wait_for_all is set. If a node stays down, an operator must unblock quorum manually."
+                                : "two_node enables wait_for_all. If a node stays down, an operator must unblock quorum manually."));
     }
 }

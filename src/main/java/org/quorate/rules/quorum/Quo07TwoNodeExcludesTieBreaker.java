@@ -20,8 +20,8 @@ final class Quo07TwoNodeExcludesTieBreaker implements Rule {
         if (!corosync.isQuorumOptionOn("two_node") || !corosync.isQuorumOptionOn("auto_tie_breaker")) {
             return Stream.empty();
         }
-        return Stream.of(Problem.of("two_node and auto_tie_breaker are both set.").at("two_node")
-                .because("corosync keeps auto_tie_breaker and drops two_node.")
+        return Stream.of(Problem.of("two_node and auto_tie_breaker are both set, but they are incompatible.").at("two_node")
+                .because("Corosync ignores two_node, so only the tie breaker node can continue alone.")
                 .fix(Remedy.removeQuorumOption("auto_tie_breaker"))
                 .fix(Remedy.removeQuorumOption("two_node")));
     }

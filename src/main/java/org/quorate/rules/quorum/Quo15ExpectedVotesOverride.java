@@ -8,6 +8,7 @@ import org.quorate.model.ClusterNode;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
+import org.quorate.text.Count;
 
 final class Quo15ExpectedVotesOverride implements Rule {
 
@@ -23,10 +24,11 @@ final class Quo15ExpectedVotesOverride implements Rule {
         if (votes.expected() == sum || facts.nodes().clusterNodes().isEmpty()) {
             return Stream.empty();
         }
-        Problem found = Problem.of("expected_votes is %d, and all votes together are %d.".formatted(votes.expected(), sum))
+        Problem found = Problem.of("expected_votes is %d, but the cluster has %s.".formatted(votes.expected(), Count.of(sum, "vote")))
                 .at("expected_votes")
-                .because(votes.twoNode() ? "With two_node one vote is enough, whatever is expected."
-                        : "Quorum follows from the written number: %d.".formatted(votes.quorum()));
+                .because(votes.twoNode() ? "With two_node, one vote is enough for quorum regardless of expected_votes."
+                        : "Corosync calculates a quorum of %d from this value, so %s.".formatted(votes.quorum(), votes.expected() < sum
+                                ? "a minority of the nodes may have quorum" : "the cluster may lose quorum too early or never reach it"));
         // without a node list corosync has nothing else to go by
         Problem problem = hasNodeList(facts) ? found.fix(Remedy.removeQuorumOption("expected_votes")) : found;
         return Stream.of(votes.expected() < votes.nodeVotes() || sum < votes.expected() / 2 + 1 ? problem.as(Severity.ERROR) : problem);

@@ -23,16 +23,19 @@ final class Quo17LastManStopsAtTwo implements Rule {
         if (!facts.votes().lastManStanding() || facts.votes().tieBreaker() || isEnough || nodes < 3) {
             return Stream.empty();
         }
-        Problem problem = Problem.of((asked.isPresent() ? "The last of %d cluster nodes is to go on alone, and last_man_standing has no auto_tie_breaker."
-                : "The last of %d cluster nodes cannot go on alone: last_man_standing has no auto_tie_breaker.").formatted(nodes))
-                .at("last_man_standing")
-                .because("Without a tie breaker expected votes shrink to two and no further.")
-                .because("With one, only the lower node id of the last two goes on alone. For either, use a quorum device with lms instead.");
+        Problem problem = Problem.of((asked.isPresent()
+                ? "The last of %d cluster nodes must continue alone, but last_man_standing is set without auto_tie_breaker."
+                : "The last of %d cluster nodes cannot continue alone: last_man_standing is set without auto_tie_breaker.")
+                        .formatted(nodes))
+                .withCase(asked.isPresent() ? "goal" : "no-goal").at("last_man_standing")
+                .because("Without a tie breaker, the expected votes never drop below 2, so a single node has no quorum.")
+                .because(
+                        "With auto_tie_breaker, only the lower node ID can continue alone. For any node, use a quorum device with lms.");
         Edit tieBreaker = Remedy.setQuorumOption("auto_tie_breaker", "1");
-        String effect = ": of the last two, the lower node id goes on";
+        String effect = " (of the last two nodes, the lower node ID continues)";
         return Stream.of(facts.votes().nodeVotes() % 2 == 0 || facts.votes().waitForAll()
                 ? problem.choice(Edit.of("Set auto_tie_breaker" + effect, tieBreaker::apply))
-                : problem.because("With an odd number of votes corosync heeds auto_tie_breaker only beside wait_for_all.")
+                : problem.because("With an odd number of votes, auto_tie_breaker also requires wait_for_all.")
                         .choice(Edit.of("Set auto_tie_breaker and wait_for_all" + effect,
                                 tieBreaker.then(Remedy.setQuorumOption("wait_for_all", "1"))::apply)));
     }

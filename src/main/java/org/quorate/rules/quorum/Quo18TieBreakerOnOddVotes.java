@@ -23,9 +23,10 @@ final class Quo18TieBreakerOnOddVotes implements Rule {
             return Stream.empty();
         }
         boolean fatal = facts.votes().lastManStanding();
-        Problem problem = Problem.of("auto_tie_breaker is set with %d votes and without wait_for_all.".formatted(votes))
+        Problem problem = Problem.of("auto_tie_breaker is set without wait_for_all, but the number of votes is odd (%d).".formatted(votes))
                 .at("auto_tie_breaker")
-                .because(fatal ? "With last_man_standing corosync does not start." : "corosync switches it off and only logs that.")
+                .because(fatal ? "Corosync does not start, because last_man_standing is also set."
+                        : "Corosync disables the tie breaker and only logs a message.")
                 .fix(Remedy.removeQuorumOption("auto_tie_breaker"))
                 .fix(Remedy.setQuorumOption("wait_for_all", "1"));
         return Stream.of(fatal ? problem.as(Severity.ERROR) : problem);

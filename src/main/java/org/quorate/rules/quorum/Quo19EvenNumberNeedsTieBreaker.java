@@ -23,8 +23,9 @@ final class Quo19EvenNumberNeedsTieBreaker implements Rule {
             // QUO-15 speaks of an expected_votes that lets both halves go on
             return Stream.empty();
         }
-        return Stream.of(Problem.of("%d cluster nodes have no quorum device and no tie breaker.".formatted(nodes)).at("auto_tie_breaker")
-                .because("Each half of a split has %d of %d votes, and quorum is %d."
+        return Stream.of(Problem.of("The cluster has an even number of nodes (%d) but no quorum device or tie breaker.".formatted(nodes))
+                .at("auto_tie_breaker")
+                .because("After an even split, each partition has %d of %d votes (%d required), so both lose quorum."
                         .formatted(nodes / 2, facts.votes().expected(), facts.votes().quorum()))
                 .fix(Remedy.setQuorumOption("auto_tie_breaker", "1")));
     }

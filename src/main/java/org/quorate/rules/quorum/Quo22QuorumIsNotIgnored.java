@@ -24,18 +24,19 @@ final class Quo22QuorumIsNotIgnored implements Rule {
     public Stream<Problem> check(Facts facts) {
         String better = facts.resources().clusterStorage().findAny().isPresent() ? "freeze" : "stop";
         return facts.topology().cluster().property("no-quorum-policy").filter("ignore"::equalsIgnoreCase).stream()
-                .map(_ -> reasoned(Problem.of("no-quorum-policy is ignore.").at("no-quorum-policy"), facts)
+                .map(_ -> reasoned(Problem.of("no-quorum-policy is set to ignore.").at("no-quorum-policy"), facts)
                         .fix(Remedy.setProperty("no-quorum-policy", better)));
     }
 
     private static Problem reasoned(Problem problem, Facts facts) {
         boolean pair = facts.nodes().clusterNodes().size() == 2;
         if (!facts.fencing().isEnabled()) {
-            return problem.because(pair ? "A node that starts alone does not wait for its peer: the same services may run on both."
-                    : "A minority goes on as the majority does: the same services run on both sides.");
+            return problem.because(pair ? "A node that starts alone does not wait for its peer, so both nodes can run the same resources."
+                    : "A partition without quorum keeps running resources, so they can run in both partitions at once.");
         }
-        return pair ? problem.because("A node that starts alone does not wait for its peer, and fences it.")
-                .because("Two nodes need it no more: corosync's two_node keeps the quorum.").as(Severity.WARNING)
-                : problem.because("A minority goes on and may fence the majority.");
+        return pair ? problem.because("A node that starts alone fences its peer instead of waiting for it.")
+                .because("A two-node cluster no longer needs this setting, because corosync's two_node option keeps quorum.")
+                .as(Severity.WARNING)
+                : problem.because("A partition without quorum keeps running resources and can fence the majority.");
     }
 }

@@ -28,18 +28,21 @@ final class Quo23ClusterFilesystemFreezes implements Rule {
             return Stream.empty();
         }
         return facts.resources().clusterStorage().limit(1)
-                .map(primitive -> Problem.of("%s belongs to %s, and no-quorum-policy is %s."
-                        .formatted(primitive.name(), hasFileSystem(facts) ? "a cluster file system" : "storage that the nodes lock together", policy),
+                .map(primitive -> Problem.of("%s is part of %s, but no-quorum-policy is %s; expected freeze."
+                        .formatted(primitive.name(),
+                                hasFileSystem(facts) ? "a cluster file system" : "shared storage with cluster-wide locking", policy),
                         primitive.id()).atCluster("no-quorum-policy")
+                        .withCase(hasFileSystem(facts) ? "file-system" : "shared-locks")
                         .because(consequence(policy.toLowerCase(Locale.ROOT), facts.fencing().isEnabled()))
                         .fix(Remedy.setProperty("no-quorum-policy", "freeze")));
     }
 
     private static String consequence(String policy, boolean fencing) {
         return switch (policy) {
-            case "ignore" -> "Without quorum nobody gets a lock: whatever uses it waits.";
-            case "fence", "suicide" -> "Without quorum its node is fenced.";
-            default -> fencing ? "Without quorum it cannot be stopped, so the node is fenced." : "Without quorum it cannot be stopped, and stays blocked.";
+            case "ignore" -> "Without quorum, the lock manager grants no locks, so applications that use the storage hang.";
+            case "fence", "suicide" -> "A node that loses quorum is fenced instead of waiting for quorum to return.";
+            default -> fencing ? "Without quorum, the resource cannot stop, so its node is fenced."
+                    : "Without quorum, the resource cannot stop and stays blocked.";
         };
     }
 

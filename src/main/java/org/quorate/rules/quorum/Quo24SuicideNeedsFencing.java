@@ -24,8 +24,8 @@ final class Quo24SuicideNeedsFencing implements Rule {
         return facts.topology().cluster().property("no-quorum-policy")
                 .filter(policy -> policy.equalsIgnoreCase("fence") || policy.equalsIgnoreCase("suicide"))
                 .filter(_ -> !facts.fencing().isEnabled()).stream()
-                .map(policy -> Problem.of("no-quorum-policy is %s while fencing is switched off.".formatted(policy)).at("no-quorum-policy")
-                        .because("Pacemaker then takes it for stop.")
+                .map(policy -> Problem.of("no-quorum-policy is %s, but fencing is disabled.".formatted(policy)).at("no-quorum-policy")
+                        .because("Pacemaker uses no-quorum-policy=stop instead.")
                         .fix(Remedy.setProperty("stonith-enabled", "true"))
                         .fix(Remedy.setProperty("no-quorum-policy", "stop")));
     }

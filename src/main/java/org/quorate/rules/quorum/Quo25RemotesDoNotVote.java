@@ -6,6 +6,7 @@ import org.quorate.analysis.Votes;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
+import org.quorate.text.Count;
 
 final class Quo25RemotesDoNotVote implements Rule {
 
@@ -23,9 +24,11 @@ final class Quo25RemotesDoNotVote implements Rule {
         if (!counted) {
             return Stream.empty();
         }
-        return Stream.of(Problem.of("expected_votes is %d, which counts %d remote and guest nodes.".formatted(votes.expected(), others))
+        return Stream.of(Problem.of("expected_votes is %d, which includes %s.".formatted(votes.expected(),
+                Count.of(others, "remote or guest node")))
                 .at("expected_votes")
-                .because("Only the %d cluster nodes and a quorum device vote.".formatted(facts.nodes().clusterNodes().size()))
+                .because("Only cluster nodes (%d) and a quorum device vote, so the cluster loses quorum earlier than intended."
+                        .formatted(facts.nodes().clusterNodes().size()))
                 .fix(Remedy.removeQuorumOption("expected_votes")));
     }
 }

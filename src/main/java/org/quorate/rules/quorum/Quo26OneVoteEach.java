@@ -17,8 +17,11 @@ final class Quo26OneVoteEach implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.topology().all(ClusterNode.class).filter(node -> node.votes().orElse(1) != 1)
-                .map(node -> Problem.of("%s has %d votes.".formatted(node.name(), node.votes().orElse(1)), node.id()).at("quorum_votes")
-                        .because("Expected votes are %d, quorum is %d.".formatted(facts.votes().expected(), facts.votes().quorum()))
+                .map(node -> Problem.of("Cluster node %s has %d votes; expected 1.".formatted(node.name(), node.votes().orElse(1)),
+                        node.id()).at("quorum_votes")
+                        .because(
+                                "Quorum (%2$d of %1$d votes) then depends on which nodes fail, not on how many."
+                                        .formatted(facts.votes().expected(), facts.votes().quorum()))
                         .fix(Remedy.oneVoteEach()));
     }
 }

@@ -27,15 +27,16 @@ final class Quo27WatchdogEndsFreeze implements Rule {
 
     @Override
     public Optional<String> missing(Facts facts) {
-        return policy(facts).isPresent() && facts.sbd().disks().isUnknown() ? Optional.of("Which disks sbd has is not known (SBD_DEVICE).")
+        return policy(facts).isPresent() && facts.sbd().disks().isUnknown() ? Optional.of("The SBD disks are unknown (SBD_DEVICE).")
                 : Optional.empty();
     }
 
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.sbd().isWithoutDisks() ? policy(facts).stream()
-                .map(policy -> Problem.of("no-quorum-policy is %s, and SBD without disks resets a node that loses quorum.".formatted(policy))
-                        .at("no-quorum-policy"))
+                .map(policy -> Problem.of("no-quorum-policy is %s, but diskless SBD resets a node that loses quorum.".formatted(policy))
+                        .at("no-quorum-policy")
+                        .because("The resources that the policy should keep running stop when the watchdog expires."))
                 : Stream.empty();
     }
 

@@ -26,10 +26,10 @@ final class Quo28QuorumProvider implements Rule {
             return Stream.empty();
         }
         return Stream.of((provider.isEmpty()
-                ? Problem.of("corosync.conf names no quorum provider.").at("provider")
-                        .because("Pacemaker stops with \"Corosync quorum is not configured\", and no node comes online.")
-                : Problem.of("The quorum section of corosync.conf has the provider %s, which corosync does not know.".formatted(provider))
-                        .at("provider")
-                        .because("corosync does not start.")).fix(VOTEQUORUM));
+                ? Problem.of("corosync.conf does not specify a quorum provider.").withCase("missing").at("provider")
+                        .because("Pacemaker exits with \"Corosync quorum is not configured\", and no node comes online.")
+                : Problem.of("The quorum provider %s in corosync.conf is unknown; expected corosync_votequorum.".formatted(provider))
+                        .withCase("unknown").at("provider")
+                        .because("Corosync does not start.")).fix(VOTEQUORUM));
     }
 }

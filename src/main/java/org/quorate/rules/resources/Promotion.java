@@ -3,12 +3,15 @@ package org.quorate.rules.resources;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Actions;
+import org.quorate.analysis.DependentNodes;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;
@@ -19,6 +22,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
+import org.quorate.simulate.prevention.Admission;
 
 /// What waits for the promotion of a clone, and what runs beside its promoted instance.
 ///
@@ -81,29 +85,42 @@ record Promotion(Facts facts, Resource promoted) {
     /// With the remedy that makes a resource run beside the promoted instance, unless other constraints are against it.
     Problem placed(Problem problem, Resource resource) {
         Resource whole = facts.resources().outermost(resource);
-        return isAgainst(whole) ? problem : problem.fix(ResourceRemedy.runBesidePromoted(whole.name(), promoted.name()));
+        return offering(problem, whole, ResourceRemedy.runBesidePromoted(whole.name(), promoted.name()));
     }
 
     /// With the remedy that makes a resource wait for the promotion and run beside it, unless other constraints are against it.
     Problem remedied(Problem problem, Resource resource) {
         Resource whole = facts.resources().outermost(resource);
+        Edit beside = ResourceRemedy.runBesidePromoted(whole.name(), promoted.name());
+        Edit after = ResourceRemedy.startAfterPromotion(whole.name(), promoted.name());
+        return offering(problem, whole, isBefore(resource) ? beside : isBeside(whole) ? after
+                : Edit.of(after.label() + ", and colocate it with the promoted role", after.then(beside)::apply));
+    }
+
+    /// An address must also be allowed wherever the clone can be promoted. Its location constraints may be intended, so removing them is a
+    /// choice.
+    private Problem offering(Problem problem, Resource whole, Edit edit) {
         if (isAgainst(whole)) {
             return problem;
         }
-        Edit beside = ResourceRemedy.runBesidePromoted(whole.name(), promoted.name());
-        if (isBefore(resource)) {
-            return problem.fix(beside);
+        List<Node> allowed = facts.locations().allowed(whole);
+        List<Node> promotable = facts.locations().allowed(promoted);
+        List<Node> missing = DependentNodes.missing(facts, whole, promoted, true);
+        boolean isConfined = allowed.stream().noneMatch(promotable::contains) || allowed.size() == 1 && promotable.size() > 1;
+        if (isAddress(whole) && !missing.isEmpty() && (isConfined || !allowed.containsAll(facts.nodes().clusterNodes()))) {
+            return new Admission(facts, whole).releasing(missing).map(release -> problem.choice(release.and(edit))).orElse(problem);
         }
-        Edit after = ResourceRemedy.startAfterPromotion(whole.name(), promoted.name());
-        return isBeside(whole) ? problem.fix(after)
-                : problem.fix(after.label() + ", and on the same node", after.then(beside));
+        return isConfined ? problem : problem.fix(edit);
     }
 
-    private boolean isAgainst(Resource whole) {
+    /// Whether a resource consists only of IP addresses, which need no software or data on their node.
+    boolean isAddress(Resource whole) {
+        return facts.resources().primitives(whole).allMatch(each -> facts.agent(each).is(AgentTrait.ADDRESS));
+    }
+
+    /// Whether the promotion waits for a resource, or a colocation keeps one of the two away from something.
+    boolean isAgainst(Resource whole) {
         return whole instanceof Clone || earlier(promoted.name()).contains(whole.name())
-                || facts.locations().allowed(whole).stream().noneMatch(facts.locations().allowed(promoted)::contains)
-                // an address that is confined to one node could not follow the promotion
-                || facts.locations().allowed(whole).size() == 1 && facts.locations().allowed(promoted).size() > 1
                 || facts.colocations().all().stream().anyMatch(each -> each.weight() < 0
                         && each.resources().stream().anyMatch(name -> isOf(name, promoted) || isOf(name, whole)));
     }

@@ -11,6 +11,8 @@ import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 final class Res01OrderingCycle implements Rule {
 
@@ -40,17 +42,21 @@ final class Res01OrderingCycle implements Rule {
     }
 
     private static Problem twice(Group group, String member) {
-        return Problem.of("%s is twice in the group %s.".formatted(member, group.name()), group.id())
+        return Problem.of("%s is listed more than once in group %s.".formatted(member, group.name()), group.id())
+                .because("A CIB can contain each resource only once.")
                 .withCase("repeated-member").atValue(member)
-                .fix(Remedy.change("Leave it in once", group.id(), Group.class,
+                .fix(Remedy.change("Remove the duplicate of " + member, group.id(), Group.class,
                         each -> each.withMembers(each.members().stream().distinct().toList())));
     }
 
     private static Problem problem(StartOrder.Cycle cycle) {
-        Problem problem = Problem.of("%s wait for each other.".formatted(String.join(", ", cycle.resources())),
-                cycle.constraints().stream().map(OrderConstraint::id).toList()).withCase("loop");
+        Problem problem = Problem.of("%s %s in an ordering loop.".formatted(Names.listed(cycle.resources()),
+                Count.form(cycle.resources().size(), "is", "are")),
+                cycle.constraints().stream().map(OrderConstraint::id).toList())
+                .because("No resource in the loop can start.")
+                .withCase("loop");
         for (OrderConstraint order : cycle.constraints()) {
-            problem = problem.because("%s comes before %s.".formatted(order.first(), order.then()));
+            problem = problem.because("%s is ordered before %s.".formatted(order.first(), order.then()));
         }
         for (OrderConstraint order : cycle.constraints().reversed()) {
             problem = problem.fix(Remedy.remove(order));

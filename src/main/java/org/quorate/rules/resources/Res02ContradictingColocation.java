@@ -20,8 +20,9 @@ final class Res02ContradictingColocation implements Rule {
         Colocations colocations = facts.colocations();
         return colocations.constraints().stream()
                 .filter(each -> each.weight() <= -Score.LIMIT && colocations.areTied(each.resource(), each.with()))
-                .map(each -> Problem.of("%s and %s are tied to one node and kept apart.".formatted(each.resource(), each.with()), each.id())
-                        .because("%s keeps them apart.".formatted(each.name()))
+                .map(each -> Problem.of("%s and %s must run both on the same node and on different nodes."
+                        .formatted(each.resource(), each.with()), each.id())
+                        .because("%s separates them and contradicts their colocation, so one of them never starts.".formatted(each.name()))
                         .fix(Remedy.remove(each)));
     }
 }

@@ -25,7 +25,9 @@ final class Res03MutualColocation implements Rule {
         return ties.stream().filter(each -> {
             seen.putIfAbsent(List.of(each.resource(), each.with()), each);
             return seen.containsKey(List.of(each.with(), each.resource()));
-        }).map(each -> Problem.of("%s and %s are each colocated with the other.".formatted(each.with(), each.resource()),
-                seen.getOrDefault(List.of(each.with(), each.resource()), each).id(), each.id()).fix(Remedy.remove(each))).toList().stream();
+        }).map(each -> Problem.of("%s and %s are colocated with each other in both directions.".formatted(each.with(), each.resource()),
+                seen.getOrDefault(List.of(each.with(), each.resource()), each).id(), each.id())
+                .because("Their placement is hard to predict.")
+                .fix(Remedy.remove(each))).toList().stream();
     }
 }

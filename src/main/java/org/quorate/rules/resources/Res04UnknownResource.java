@@ -49,13 +49,15 @@ final class Res04UnknownResource implements Rule {
     ///
     /// Source: lib/pacemaker/pcmk_sched_constraints.c (`pcmk__find_constraint_resource`); crm_verify
     private static Problem within(Constraint constraint, String name, Clone clone) {
-        return Problem.of("The constraint %s speaks of %s, and not of its clone %s.".formatted(constraint.name(), name, clone.name()),
+        return Problem.of("Constraint %s refers to %s instead of its clone %s.".formatted(constraint.name(), name, clone.name()),
                 constraint.id(), clone.id()).withCase("clone-member").atValue(name)
-                .because("Pacemaker ignores it when the cluster starts (\"not a valid resource or tag\"), and later takes one instance for it.");
+                .because("Pacemaker ignores the constraint at cluster start, and later applies it to only one instance.");
     }
 
     private static Problem problem(Facts facts, Constraint constraint, String name) {
-        Problem problem = Problem.of("The constraint %s speaks of %s, which is no resource.".formatted(constraint.name(), name), constraint.id())
+        Problem problem = Problem.of("Constraint %s refers to resource %s, which does not exist."
+                .formatted(constraint.name(), name), constraint.id())
+                .because("Pacemaker rejects a CIB with this constraint.")
                 .withCase("unknown").atValue(name);
         List<String> resources = facts.resources().all().map(Resource::name).filter(other -> !constraint.resources().contains(other)).toList();
         Optional<String> nearest = NearestName.of(name, resources).filter(right -> !isSaidAlready(facts, constraint, name, right));
@@ -86,6 +88,6 @@ final class Res04UnknownResource implements Rule {
 
     private static Edit spelled(Constraint constraint, String wrong, String right) {
         UnaryOperator<String> swap = text -> text.equals(wrong) ? right : text;
-        return Remedy.change("Speak of %s instead".formatted(right), constraint.id(), Constraint.class, each -> each.speakingOf(swap));
+        return Remedy.change("Change %s to %s".formatted(wrong, right), constraint.id(), Constraint.class, each -> each.speakingOf(swap));
     }
 }

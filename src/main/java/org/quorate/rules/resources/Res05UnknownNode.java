@@ -56,7 +56,9 @@ final class Res05UnknownNode implements Rule {
     }
 
     private static Problem problem(Facts facts, LocationConstraint location, String name) {
-        Problem problem = Problem.of("The constraint %s speaks of %s, which is no node.".formatted(location.name(), name), location.id())
+        Problem problem = Problem.of("Location constraint %s refers to node %s, which does not exist."
+                .formatted(location.name(), name), location.id())
+                .because("Pacemaker silently ignores the constraint.")
                 .atValue(name);
         List<String> nodes = facts.nodes().all().stream().map(Node::name).toList();
         Optional<String> nearest = NearestName.of(name, nodes).filter(right -> NearestName.otherIn(location.name(), right, nodes).isEmpty());
@@ -70,7 +72,7 @@ final class Res05UnknownNode implements Rule {
     }
 
     private static Edit spelled(LocationConstraint location, String node) {
-        return Remedy.change("Speak of %s instead".formatted(node), location.id(), LocationConstraint.class, each ->
+        return Remedy.change("Change the node to %s".formatted(node), location.id(), LocationConstraint.class, each ->
                 each.place() instanceof LocationConstraint.OnNode(String _, Score score) ? each.withPlace(new LocationConstraint.OnNode(node, score)) : each);
     }
 }

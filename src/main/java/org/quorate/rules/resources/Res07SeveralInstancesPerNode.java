@@ -36,7 +36,9 @@ final class Res07SeveralInstancesPerNode implements Rule {
 
     /// Without `clone-node-max` all goes on as it does. Unique instances need an agent that tells them apart.
     private static Problem problem(Facts facts, Clone clone) {
-        Problem problem = Problem.of("%s asks for several instances on a node without globally-unique.".formatted(clone.name()), clone.id())
+        Problem problem = Problem.of("%s has clone-node-max=%s, which requires globally-unique=true."
+                .formatted(clone.name(), clone.meta("clone-node-max").orElseThrow()), clone.id())
+                .because("Pacemaker starts only one instance per node.")
                 .at("clone-node-max")
                 .fix(Remedy.removeMeta(clone, "clone-node-max"));
         return facts.resources().primitives(clone).anyMatch(each -> facts.agent(each).is(AgentTrait.ANONYMOUS)) ? problem

@@ -37,19 +37,22 @@ final class Res08PromotableHasRoles implements Rule {
 
     private static Problem problem(Facts facts, Clone clone, Primitive primitive) {
         boolean dropped = !primitive.agent().standard().equals("ocf");
-        Problem problem = Problem.of(dropped ? "%s is promotable, and %s uses %s.".formatted(clone.name(), primitive.name(), primitive.agent())
-                : "%s is promotable, and %s of %s has no roles.".formatted(clone.name(), primitive.agent(), primitive.name()), clone.id(),
-                primitive.id()).withCase("no-roles").at("promotable")
-                .because(dropped ? "Only OCF agents know roles." : "The agent has no action `promote`: none of its instances is ever promoted.");
+        Problem problem = Problem.of(dropped ? "%s is promotable, but %s uses %s, which is not an OCF agent."
+                .formatted(clone.name(), primitive.name(), primitive.agent())
+                : "%s is promotable, but the agent %s of %s does not support promotion."
+                        .formatted(clone.name(), primitive.agent(), primitive.name()), clone.id(),
+                primitive.id()).withCase(dropped ? "not-ocf" : "no-roles").at("promotable")
+                .because(dropped ? "Only OCF agents support promotion, so Pacemaker ignores the clone."
+                        : "The agent has no promote action, so no instance is ever promoted.");
         // whether anything else is meant to run on each node or on one, only its owner knows
         return facts.agent(primitive).is(AgentTrait.PER_NODE) ? problem.fix(plain(clone))
                 : facts.agent(primitive).is(AgentTrait.EXCLUSIVE) ? problem.withCase("single-node")
-                        .because("Its instances all run, and it is mostly meant for one node at a time.")
+                        .because("All instances run at the same time, but this agent is normally meant for one node.")
                 : problem.choice(plain(clone));
     }
 
     private static Edit plain(Clone clone) {
-        return Remedy.change("Make %s a clone without roles".formatted(clone.name()), clone.id(), Clone.class,
+        return Remedy.change("Remove promotable from %s".formatted(clone.name()), clone.id(), Clone.class,
                 each -> new Clone(each.id(), each.name(), each.description(), each.child(), each.instanceAttributes(),
                         NvSet.with(each.metaAttributes(), "promotable", Optional.empty()), false, each.foreign()));
     }

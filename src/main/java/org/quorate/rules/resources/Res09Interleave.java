@@ -31,18 +31,19 @@ final class Res09Interleave implements Rule {
 
     private static Stream<Problem> problem(Facts facts, OrderConstraint order, Clone first, Clone then) {
         if (Misplaced.meta(facts.topology(), then, "interleave").filter(CibBoolean::isTrue).isEmpty()) {
-            return Stream.of(Problem.of("Every instance of %s waits for all instances of %s."
+            return Stream.of(Problem.of("%s is ordered after %s but does not have interleave=true."
                     .formatted(then.name(), first.name()), then.id(), order.id()).withCase("not-set").at("interleave")
-                    .because("interleave is not set on %s. Each time one of those starts, all of %s start anew, on healthy nodes too."
-                            .formatted(then.name(), then.name()))
+                    .because("Each time an instance of %s starts, %s restarts on all nodes, including healthy ones."
+                            .formatted(first.name(), then.name()))
                     .fix(Remedy.setMeta(then, "interleave", "true")));
         }
         String ofFirst = first.meta("clone-node-max").orElse("1");
         String ofThen = then.meta("clone-node-max").orElse("1");
         return ofFirst.equals(ofThen) ? Stream.empty()
-                : Stream.of(Problem.of("%s cannot interleave with %s: clone-node-max is %s and %s."
-                        .formatted(then.name(), first.name(), ofThen, ofFirst),
+                : Stream.of(Problem.of("%s (clone-node-max=%s) cannot be interleaved with %s (clone-node-max=%s)."
+                        .formatted(then.name(), ofThen, first.name(), ofFirst),
                         then.id(), first.id(), order.id())
+                        .because("A change to one instance restarts all instances of the dependent clone.")
                         .withCase("different-node-max").at("clone-node-max").as(Severity.ERROR).fix(Remedy.setMeta(then, "clone-node-max", ofFirst)));
     }
 }

@@ -13,6 +13,7 @@ import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.text.Names;
 
 final class Res10ApartAfterLoss implements Rule {
 
@@ -35,10 +36,12 @@ final class Res10ApartAfterLoss implements Rule {
         }
         List<ColocationConstraint> constraints = facts.colocations().constraints().stream()
                 .filter(each -> each.weight() <= -Score.LIMIT && set.contains(each.resource()) && set.contains(each.with())).toList();
-        return Stream.of(Problem.of("%s must not share a node, and after the loss of %d of %d nodes %d are left."
-                                .formatted(String.join(", ", set), losses, eligible.size(), Math.max(0, eligible.size() - losses)),
+        return Stream.of(Problem.of("%s need %d separate nodes, but a failure of %d of their %d eligible nodes leaves %d."
+                                .formatted(Names.listed(List.copyOf(set)), set.size(), losses, eligible.size(),
+                Math.max(0, eligible.size() - losses)),
                         constraints.stream().map(ColocationConstraint::id).toList())
-                .fix(Edit.put("Prefer separate nodes with the score -1000", constraints.stream()
+                .because("Pacemaker then stops a resource instead of letting two share a node.")
+                .fix(Edit.put("Change the colocation score to -1000", constraints.stream()
                         .map(each -> each.withScore(Optional.of(new Score("-1000")))).toList())));
     }
 }

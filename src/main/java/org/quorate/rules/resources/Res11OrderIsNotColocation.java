@@ -32,8 +32,9 @@ final class Res11OrderIsNotColocation implements Rule {
                         .filter(then -> single(facts, first) && single(facts, then))
                         .filter(then -> isLocal(facts, first) && !facts.colocations().areTied(first.name(), then.name()))
                         .filter(then -> facts.colocations().apart(first.name(), then.name()).isEmpty())
-                        .map(then -> Problem.of("%s starts after %s, and may start on another node."
+                        .map(then -> Problem.of("%s is ordered after %s but is not colocated with it."
                                 .formatted(then.name(), first.name()), order.id())
+                        .because("The two resources can start on different nodes.")
                                 .fix(colocate(facts.resources().outermost(then).name(), first.name())))));
     }
 

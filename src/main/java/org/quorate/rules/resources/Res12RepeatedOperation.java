@@ -45,7 +45,7 @@ final class Res12RepeatedOperation implements Rule {
         Set<String> taken = primitive.operations().stream().map(Res12RepeatedOperation::key).collect(Collectors.toSet());
         String free = Stream.iterate(millis + 1000, next -> next + 1000).filter(next -> !taken.contains(operation.name() + " " + next)).findFirst()
                 .map(Durations::seconds).orElseThrow();
-        return Remedy.change("Repeat the second one every " + free, primitive.id(), Primitive.class, each -> {
+        return Remedy.change("Change the interval of the second operation to " + free, primitive.id(), Primitive.class, each -> {
             List<Operation> all = new ArrayList<>(each.operations());
             all.set(all.lastIndexOf(operation), operation.withInterval(free));
             return each.withOperationSet(each.operationSet().withList(all));
@@ -57,12 +57,15 @@ final class Res12RepeatedOperation implements Rule {
     }
 
     private static Problem problem(Primitive primitive, Operation operation) {
-        Problem problem = Problem.of("%s has the operation %s with the interval %s twice."
-                .formatted(primitive.name(), operation.name(), operation.interval()), primitive.id()).at("interval", operation.interval());
+        Problem problem = Problem.of("%s has more than one %s operation with interval %s."
+                .formatted(primitive.name(), operation.name(), operation.interval()), primitive.id())
+                .because("Pacemaker rejects the duplicate operation.")
+                .at("interval", operation.interval())
+                .withCase(operation.name());
         boolean ofOtherRole = primitive.operations().stream().anyMatch(first -> key(first).equals(key(operation))
                 && !Objects.equals(first.options().get(ROLE), operation.options().get(ROLE)));
         return ofOtherRole ? Durations.millis(operation.interval()).map(millis -> problem.fix(apart(primitive, operation, millis))).orElse(problem)
-                : problem.fix(Remedy.change("Remove the second one", primitive.id(), Primitive.class, each -> {
+                : problem.fix(Remedy.change("Remove the duplicate operation", primitive.id(), Primitive.class, each -> {
                     List<Operation> rest = new ArrayList<>(each.operations());
                     rest.remove(rest.lastIndexOf(operation));
                     return each.withOperationSet(each.operationSet().withList(rest));

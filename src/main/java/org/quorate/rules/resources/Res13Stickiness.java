@@ -33,6 +33,8 @@ final class Res13Stickiness implements Rule {
         List<Primitive> loose = facts.capacity().vms().filter(vm -> !NvSet.names(vm.metaAttributes(), "resource-stickiness")).toList();
         return loose.isEmpty() ? Stream.empty()
                 : Stream.of(Problem.of("%s %s no resource-stickiness.".formatted(Names.first(loose.stream().map(Element::name).toList(), 3), Count.form(loose.size(), "has", "have")),
-                        loose.stream().map(Primitive::id).toList()).fix(Remedy.setResourceDefault("resource-stickiness", "100")));
+                        loose.stream().map(Primitive::id).toList())
+                        .because("Pacemaker can move a running virtual machine whenever scores or the load balance change.")
+                        .fix(Remedy.setResourceDefault("resource-stickiness", "100")));
     }
 }

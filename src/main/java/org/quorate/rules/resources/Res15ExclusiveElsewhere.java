@@ -34,8 +34,11 @@ final class Res15ExclusiveElsewhere implements Rule {
     }
 
     private static Problem problem(LocationConstraint location, String resource, String node) {
-        return Problem.of("%s prefers %s, and is confined to other nodes.".formatted(resource, node), location.id())
-                .fix(Remedy.change("Admit %s there too".formatted(resource), location.id(), LocationConstraint.class,
+        return Problem.of("%s prefers %s, but resource-discovery=exclusive restricts it to other nodes."
+                .formatted(resource, node), location.id())
+                .because("The preference has no effect.")
+                .fix(Remedy.change("Set resource-discovery=exclusive in %s"
+                        .formatted(location.name()), location.id(), LocationConstraint.class,
                         each -> each.withDiscovery(Optional.of("exclusive"))))
                 .fix(Remedy.remove(location));
     }

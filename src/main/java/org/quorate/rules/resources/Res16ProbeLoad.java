@@ -7,6 +7,7 @@ import org.quorate.model.Resource;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
+import org.quorate.text.Count;
 
 final class Res16ProbeLoad implements Rule {
 
@@ -30,9 +31,10 @@ final class Res16ProbeLoad implements Rule {
         if (probes.count() <= MANY_PROBES || remotes <= MANY_REMOTES || probes.everywhere().isEmpty()) {
             return Stream.empty();
         }
-        return Stream.of(Problem.of("The first start takes %d probes, and %d resources are looked for on every node."
-                .formatted(probes.count(), probes.everywhere().size()),
+        return Stream.of(Problem.of("The first cluster start requires %d probes, because %s probed on every node."
+                .formatted(probes.count(), Count.of(probes.everywhere().size(), "resource is", "resources are")),
                         probes.everywhere().stream().map(Resource::id).toList())
-                .because("There are %d nodes, %d of them remote or guest nodes.".formatted(facts.nodes().all().size(), remotes)));
+                .because("Probing %d nodes, including %d remote or guest nodes, slows the start."
+                        .formatted(facts.nodes().all().size(), remotes)));
     }
 }

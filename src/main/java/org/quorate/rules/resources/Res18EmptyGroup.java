@@ -24,6 +24,8 @@ final class Res18EmptyGroup implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.topology().all(Group.class).filter(group -> group.members().isEmpty())
-                .map(group -> Problem.of("The group %s has no members.".formatted(group.name()), group.id()).fix(Remedy.remove(group)));
+                .map(group -> Problem.of("Group %s has no members.".formatted(group.name()), group.id())
+                .because("Pacemaker rejects a CIB with an empty group.")
+                .fix(Remedy.remove(group)));
     }
 }

@@ -57,13 +57,13 @@ final class Res19LookedForInVain implements Rule {
     private static Problem problem(Facts facts, List<Node> remotes, List<Resource> services) {
         List<Node> closed =
                 remotes.stream().filter(node -> services.stream().anyMatch(resource -> isKeptOff(facts, resource, node))).toList();
-        Problem problem = Problem.of("Pacemaker looks for %s on %s too, where %s."
+        Problem problem = Problem.of("Pacemaker probes %s on %s, where %s."
                 .formatted(Names.listed(services.stream().map(Element::name).toList(), NAMED),
                         Names.listed(closed.stream().map(Node::name).toList(), NAMED),
-                        Count.form(services.size(), "it never runs", "they never run")),
+                        Count.form(services.size(), "the resource cannot run", "these resources cannot run")),
                 Stream.concat(services.stream().map(Resource::id), closed.stream().map(Node::element)).toList())
-                .because("Where the software is missing, the search can fail. A stop follows, and if that fails too, %s."
-                        .formatted(facts.fencing().isEnabled() ? "the node is fenced" : "the service is blocked"));
+                .because("If the software is missing there, the probe can fail. If the following stop also fails, %s."
+                        .formatted(facts.fencing().isEnabled() ? "the node is fenced" : "the resource is blocked"));
         List<List<LocationConstraint>> bans = services.stream().map(resource -> bans(facts, resource)).toList();
         return bans.stream().anyMatch(List::isEmpty) ? problem
                 : problem.choice(notLooking(bans.stream().flatMap(List::stream).distinct().toList()));
@@ -92,6 +92,6 @@ final class Res19LookedForInVain implements Rule {
     /// More than the agents themselves, and what every system has.
     private static boolean needsSoftware(Facts facts, Primitive primitive) {
         return !primitive.isFenceDevice() && primitive.agent().provider().filter("pacemaker"::equals).isEmpty()
-                && !facts.agent(primitive).is(AgentTrait.ADDRESS);
+                && !facts.agent(primitive).mayBe(AgentTrait.ADDRESS);
     }
 }

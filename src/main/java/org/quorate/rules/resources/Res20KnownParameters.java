@@ -74,8 +74,8 @@ final class Res20KnownParameters implements Rule {
     private static Optional<Problem> slip(Primitive primitive, Nv pair, List<String> known) {
         return NearestName.of(pair.name(), known).filter(name -> primitive.parameter(name).isEmpty()).map(name -> {
             Problem problem = problem(primitive, pair)
-                    .because("It has %s; what newer agents than those of %s have is not known.".formatted(name, CATALOGUE));
-            return pair.text().map(text -> problem.fix("Set %s instead".formatted(name),
+                    .because("Did you mean %s? The agent ignores unknown parameters (checked against %s).".formatted(name, CATALOGUE));
+            return pair.text().map(text -> problem.fix("Change %s to %s".formatted(pair.name(), name),
                     ResourceRemedy.removeParameter(primitive, pair.name()).then(ResourceRemedy.setParameter(primitive, name, text)))).orElse(problem);
         });
     }
@@ -86,11 +86,12 @@ final class Res20KnownParameters implements Rule {
         boolean isOfKnownPackage = primitive.agent().provider().filter("heartbeat"::equals).isPresent()
                 || primitive.agent().type().startsWith("fence_");
         return isOfKnownRelease && isOfKnownPackage ? Optional.of(problem(primitive, pair).as(Severity.INFO)
-                .because("The agent ignores it. None of %s and the releases before has it.".formatted(CATALOGUE))) : Optional.empty();
+                .because("The agent ignores the parameter, which does not exist in %s or earlier."
+                        .formatted(CATALOGUE))) : Optional.empty();
     }
 
     private static Problem problem(Primitive primitive, Nv pair) {
-        return Problem.of("%s sets %s, which %s does not have."
+        return Problem.of("%s sets %s, which is not a parameter of %s."
                 .formatted(primitive.name(), pair.name(), primitive.agent()), primitive.id()).at(pair.name());
     }
 }

@@ -1,11 +1,10 @@
 package org.quorate.rules.resources;
 
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
@@ -27,6 +26,8 @@ import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 import org.quorate.simulate.Idle;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.explain.RootCause;
+import org.quorate.simulate.explain.RootCauses;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -61,46 +62,44 @@ final class Res22RunsNowhere implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        List<Idle> idle = Placement.estimate(facts).idle();
-        Set<String> stopped = idle.stream().map(Idle::resource).collect(Collectors.toSet());
-        Set<Resource> named = new HashSet<>();
-        Map<String, Idle> byName = idle.stream().collect(Collectors.toMap(Idle::resource, each -> each));
-        List<Stopped> all = idle.stream()
+        Placement placement = Placement.estimate(facts);
+        RootCauses causes = RootCauses.of(facts, placement);
+        Map<Resource, Idle> idle = new LinkedHashMap<>();
+        placement.idle().stream()
                 .filter(each -> !ELSEWHERE.contains(each.root()) && !isFenceDevice(facts, each.resource()) && !isTiedToMachine(facts, each))
-                .flatMap(each -> facts.resources().find(each.resource()).map(resource -> whole(facts, resource, stopped)).filter(named::add)
-                        .flatMap(resource -> problem(facts, resource, each).map(problem -> new Stopped(resource, problem,
-                                disabled(facts, each, byName, new HashSet<>()).map(root -> whole(facts, root, stopped))))).stream())
-                .toList();
-        return Problem.byCause(all, each -> each.disabled().orElse(each.resource()).id(), Res22RunsNowhere::merged);
+                .forEach(each -> causes.whole(each.resource()).ifPresent(whole -> idle.merge(whole, each,
+                        (first, later) -> later.isRootCause() && !first.isRootCause() ? later : first)));
+        Map<Resource, Problem> problems = new LinkedHashMap<>();
+        idle.forEach((resource, each) -> problem(facts, resource, each).ifPresent(problem -> problems.put(resource,
+                causes.behind(resource.name()).flatMap(RootCause::enable).filter(_ -> each.isRootCause()).map(problem::choice)
+                        .orElse(problem))));
+        List<Stopped> all = problems.entrySet().stream()
+                .map(each -> new Stopped(each.getKey(), each.getValue(), causes.behind(each.getKey().name()))).toList();
+        return Problem.byCause(all, each -> each.cause().map(RootCause::resource).orElse(each.resource()).id(),
+                same -> merged(same, problems));
     }
 
-    /// @param disabled the disabled resource that it is, or that it depends on
-    private record Stopped(Resource resource, Problem problem, Optional<Resource> disabled) {
+    private record Stopped(Resource resource, Problem problem, Optional<RootCause> cause) {
     }
 
-    private static Optional<Resource> disabled(Facts facts, Idle idle, Map<String, Idle> byName, Set<String> seen) {
-        if (idle.reason() == Reason.TARGET_ROLE) {
-            return facts.resources().find(idle.resource());
-        }
-        return idle.obstacle().needed().filter(needed -> idle.root() == Reason.TARGET_ROLE && seen.add(needed))
-                .flatMap(facts.resources()::find).stream().flatMap(facts.resources()::primitives)
-                .flatMap(needed -> Stream.ofNullable(byName.get(needed.name()))).findFirst()
-                .flatMap(needed -> disabled(facts, needed, byName, seen));
-    }
-
-    private static Problem merged(List<Stopped> same) {
+    /// Describes a root cause with the dependents whose findings are not accepted.
+    private static Problem merged(List<Stopped> same, Map<Resource, Problem> problems) {
         if (same.size() == 1) {
             return same.getFirst().problem();
         }
-        Resource disabled = same.getFirst().disabled().orElseThrow();
-        List<Resource> dependents = same.stream().map(Stopped::resource).filter(each -> !each.equals(disabled)).toList();
+        RootCause cause = same.getFirst().cause().orElseThrow();
+        Problem root = problems.getOrDefault(cause.resource(),
+                Problem.of(cause.headline() + ".", cause.resource().id()).withCase("dependency"));
+        List<Resource> dependents = same.stream().map(Stopped::resource).filter(each -> !each.equals(cause.resource())).toList();
         List<String> names = dependents.stream().map(Resource::name).toList();
         boolean isError = same.stream().anyMatch(each -> each.problem().severity().isEmpty());
-        Problem problem = Problem.of("%s is disabled by target-role, so %s %s not start.".formatted(disabled.name(),
-                Names.listed(names, NAMED), Count.form(names.size(), "does", "do")),
-                Stream.concat(Stream.of(disabled), dependents.stream()).map(Resource::id).toList())
-                .withCase("disabled").at("target-role").as(isError ? Severity.ERROR : Severity.WARNING);
-        return names.size() <= NAMED ? problem : problem.because("Its dependents are %s.".formatted(Names.listed(names, names.size())));
+        String message = "%s %s %s on %s and cannot start.".formatted(root.message(), Names.listed(names, NAMED),
+                Count.form(names.size(), "depends", "depend"), cause.resource().name());
+        Problem problem = new Problem(message,
+                Stream.concat(root.subjects().stream(), dependents.stream().map(Resource::id)).distinct().toList(),
+                root.because(), root.fixes(), Optional.of(isError ? Severity.ERROR : Severity.WARNING), root.meant(), Optional.empty(),
+                root.caseId(), root.target(), Optional.empty());
+        return names.size() <= NAMED + 1 ? problem : problem.because("The stopped dependents are %s.".formatted(Names.listed(names)));
     }
 
     /// the rules on fencing speak of these: a device that does not run can fence
@@ -115,19 +114,12 @@ final class Res22RunsNowhere implements Rule {
                 .filter(needed -> needed instanceof Primitive machine && machine.guestNode().isPresent()).isPresent();
     }
 
-    /// the group or clone of which nothing runs
-    private static Resource whole(Facts facts, Resource resource, Set<String> stopped) {
-        return facts.resources().parent(resource.name())
-                .filter(parent -> facts.resources().primitives(parent).allMatch(primitive -> stopped.contains(primitive.name())))
-                .map(parent -> whole(facts, parent, stopped)).orElse(resource);
-    }
-
     private static Optional<Problem> problem(Facts facts, Resource resource, Idle idle) {
         String name = resource.name();
         List<Constraint> constraints = idle.obstacle().constraints().stream()
                 .flatMap(each -> facts.topology().named(Constraint.class, each).stream()).toList();
         if (idle.reason() == Reason.TARGET_ROLE) {
-            return Optional.of(Problem.of("%s is switched off by target-role.".formatted(name), resource.id())
+            return Optional.of(Problem.of("%s is disabled by target-role.".formatted(name), resource.id())
                     .withCase("disabled").at("target-role").as(Severity.INFO));
         }
         if (idle.obstacle().needed().isPresent()) {
@@ -136,10 +128,10 @@ final class Res22RunsNowhere implements Rule {
         return switch (idle.reason()) {
             case BANNED -> constraints.isEmpty() ? Optional.empty() : Optional.of(banned(facts, resource, constraints));
             case NO_NODE ->
-                    Optional.of(about("%s does not start: no node that may run it is in service.".formatted(name), resource, constraints)
+                    Optional.of(about("%s cannot start: none of its eligible nodes is available.".formatted(name), resource, constraints)
                             .withCase("no-node-online")
                             .as(Severity.WARNING));
-            default -> Optional.of(about("%s can run nowhere: %s.".formatted(name, idle.reason().text()), resource, constraints)
+            default -> Optional.of(about("%s cannot start: %s.".formatted(name, idle.reason().text()), resource, constraints)
                     .withCase(caseOf(idle.reason())));
         };
     }
@@ -148,14 +140,15 @@ final class Res22RunsNowhere implements Rule {
         List<String> unknown = constraints.stream().filter(LocationConstraint.class::isInstance).map(LocationConstraint.class::cast)
                 .flatMap(ToldAttributes::asked).distinct().filter(facts.toldAttributes().unknown()::contains).toList();
         if (!unknown.isEmpty()) {
-            return about("%s runs only where something sets the node attribute %s, and nothing in the configuration does."
+            return about("%s cannot start until node attribute %s is set, but the configuration never sets it."
                     .formatted(resource.name(), Names.listed(unknown)), resource, constraints)
                     .withCase("missing-attribute").as(Severity.WARNING)
-                    .because("%s %s for it.".formatted(Names.listed(constraints.stream().map(Element::name).toList()),
-                            Count.form(constraints.size(), "asks", "ask")));
+                    .because("%s %s on the attribute.".formatted(Names.listed(constraints.stream().map(Element::name).toList()),
+                            Count.form(constraints.size(), "depends", "depend")));
         }
-        Problem problem = about("%s can run nowhere: %s %s every node out for it.".formatted(resource.name(),
-                Names.listed(constraints.stream().map(Element::name).toList()), Count.form(constraints.size(), "rules", "rule")), resource,
+        Problem problem = about("%s has no eligible node: %s %s every node.".formatted(resource.name(),
+                Names.listed(constraints.stream().map(Element::name).toList()), Count.form(constraints.size(), "excludes", "exclude")),
+                resource,
                 constraints).withCase("banned");
         List<Constraint> left = constraints.stream().filter(Constraint::isLeftByCommand).toList();
         return left.isEmpty() ? problem : problem.fix(ResourceRemedy.drop(left));
@@ -167,7 +160,7 @@ final class Res22RunsNowhere implements Rule {
                 .filter(other -> idle.reason() == Reason.COLOCATION && facts.locations().areApart(resource, other)
                         && constraints.stream().anyMatch(each -> each instanceof ColocationConstraint pair && pair.weight() > 0));
         if (apart.isPresent()) {
-            return about("%s can run nowhere: it has to run with %s%s, but may run only on %s, and %s only on %s."
+            return about("%s has no eligible node: it is colocated with %s%s, but is allowed only on %s, and %s only on %s."
                     .formatted(resource.name(), needed, by, allowed(facts, resource), needed, allowed(facts, apart.get())), resource,
                     constraints).withCase("no-eligible-node");
         }
@@ -179,16 +172,18 @@ final class Res22RunsNowhere implements Rule {
         }
         if (idle.roleLacks()) {
             return idle.reason() == Reason.COLOCATION
-                    ? about("%s can run nowhere: %s leaves it no node%s.".formatted(resource.name(), needed, by), resource, constraints)
+                    ? about("%s has no eligible node because of its colocation with %s%s."
+                            .formatted(resource.name(), needed, by), resource, constraints)
                             .withCase("no-eligible-node")
                     : unpromoted(facts,
-                            about("%s can run nowhere: it needs %s promoted, which never is%s.".formatted(resource.name(), needed, by),
+                            about("%s cannot start: it waits for the promotion of %s, which is never promoted%s."
+                                    .formatted(resource.name(), needed, by),
                                     resource, constraints).withCase("dependency"), needed);
         }
         boolean isOff = idle.root() == Reason.TARGET_ROLE;
         Problem problem =
-                about("%s %s: it needs %s, which %s%s.".formatted(resource.name(), isOff ? "does not start" : "can run nowhere", needed,
-                        isOff ? "is stopped" : "can run nowhere", by), resource, constraints).withCase("dependency");
+                about("%s cannot start: it depends on %s, which %s%s.".formatted(resource.name(), needed,
+                        isOff ? "is stopped" : "cannot run", by), resource, constraints).withCase("dependency");
         return isOff || idle.root() == Reason.NO_NODE ? problem.as(Severity.WARNING) : problem;
     }
 
@@ -202,7 +197,7 @@ final class Res22RunsNowhere implements Rule {
                 .flatMap(group -> facts.colocations().constraints().stream().filter(each -> each.resource().equals(member.name()))
                         .findFirst()
                         .map(own -> Problem
-                                .of("%s can run nowhere: %s ties it to %s, and %s of its group %s is placed without regard to that."
+                                .of("%s has no eligible node: %s colocates it with %s, but does not apply to %s in the same group (%s)."
                                         .formatted(member.name(), own.name(), own.with(), needed, group.name()), own.id(), member.id())
                                 .withCase("group-member")));
     }
@@ -218,6 +213,8 @@ final class Res22RunsNowhere implements Rule {
         return switch (reason) {
             case REFUSED -> "needs-fencing";
             case GROUP -> "group-member";
+            case CAPACITY -> "capacity";
+            case UNNOTIFIED, UNNAMED, MISCONFIGURED -> "agent-refuses";
             default -> "no-eligible-node";
         };
     }

@@ -43,7 +43,8 @@ final class Res23TimeToStartAndStop implements Rule {
     private record Hurried(Primitive primitive, List<Time> times) {
 
         private String text() {
-            return Names.listed(times.stream().map(time -> "%s to %s (advised: %s)".formatted(time.given(), time.action(), time.advised()))
+            return Names.listed(times.stream().map(time -> "a %s timeout of %s (recommended: %s)"
+                    .formatted(time.action(), time.given(), time.advised()))
                     .toList());
         }
     }
@@ -81,17 +82,19 @@ final class Res23TimeToStartAndStop implements Rule {
         Problem problem = Problem.of("%s %s %s.".formatted(Names.listed(alike.stream().map(each -> each.primitive().name()).toList(), 3),
                 Count.form(alike.size(), "has", "have"), first.text()), alike.stream().map(each -> each.primitive().id()).toList())
                 .atOperation(first.times().getFirst().action());
-        Problem explained = first.times().stream().noneMatch(time -> time.action().equals(STOP)) ? problem
+        Problem explained = first.times().stream().noneMatch(time -> time.action().equals(STOP))
+                ? problem.because("Pacemaker treats an operation that times out as failed, even on a healthy node.")
                 : problem.because(facts.actions().neverStops(first.primitive())
-                        ? "Each stop waits %s for NFSv4 leases to expire (wait_for_leasetime_on_stop), so every one fails: %s.".formatted(
+                        ? "Each stop waits %s for NFSv4 leases (wait_for_leasetime_on_stop), so it always times out and %s.".formatted(
                                 Durations.seconds(Actions.waitAtStop(first.primitive())),
                                 isFenced(facts) ? "the node is fenced" : "the resource is blocked")
-                        : isFenced(facts) ? "A stop that takes longer gets the node fenced."
-                        : "After a stop that takes longer the resource is blocked.");
+                        : isFenced(facts) ? "If the stop times out, Pacemaker fences the node."
+                        : "If the stop times out, the resource is blocked.");
         Map<String, String> advised = first.times().stream().collect(Collectors.toMap(Time::action, Time::advised, (one, _) -> one,
                 LinkedHashMap::new));
         Edit edit = alike.stream().map(each -> OperationRemedy.allow(each.primitive(), advised)).reduce(Edit::then).orElseThrow();
-        return explained.fix("Give %s %s".formatted(Names.listed(alike.stream().map(each -> each.primitive().name()).toList(), 3),
-                Names.listed(first.times().stream().map(time -> time.advised() + " to " + time.action()).toList())), edit);
+        return explained.fix("Set the timeouts of %s: %s"
+                .formatted(Names.listed(alike.stream().map(each -> each.primitive().name()).toList(), 3),
+                        Names.listed(first.times().stream().map(time -> time.action() + " " + time.advised()).toList())), edit);
     }
 }

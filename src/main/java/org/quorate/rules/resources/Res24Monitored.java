@@ -52,9 +52,11 @@ final class Res24Monitored implements Rule {
                         && Actions.monitors(primitive).allMatch(Actions::isOfPromoted))
                         .map(alike -> Problem.alike(alike, some -> remedied(facts, some, unpromoted(some)))),
                 facts.topology().all(Primitive.class).filter(each -> isOfSapInstance(each) && Actions.monitors(each).findAny().isPresent())
-                        .map(each -> Problem.of("%s has a monitor that recurs, and is to have none.".formatted(each.name()), each.id())
+                        .map(each -> Problem.of("%s has a recurring monitor, which SAPStartSrv must not have."
+                                .formatted(each.name()), each.id())
                                 .withCase("unwanted").atOperation("monitor")
-                                .because("SAPInstance restarts sapstartsrv by itself; a failed monitor restarts the whole instance.")))
+                                .because(
+                                        "SAPInstance restarts sapstartsrv itself, but a failed monitor restarts the whole instance.")))
                 .flatMap(problems -> problems);
     }
 
@@ -79,10 +81,10 @@ final class Res24Monitored implements Rule {
     }
 
     private static Problem unmonitored(List<Primitive> alike) {
-        Problem problem = problem(alike, "never monitored").withCase("unmonitored");
+        Problem problem = problem(alike, "not monitored").withCase("unmonitored");
         return alike.getFirst().isRemoteConnection()
-                ? problem.withCase("remote-node").because("Nobody notices when such a node is lost.").as(Severity.ERROR)
-                : problem;
+                ? problem.withCase("remote-node").because("The cluster does not detect a failure of the remote node.").as(Severity.ERROR)
+                : problem.because("Without a recurring monitor, Pacemaker does not detect a failure.");
     }
 
     private static Problem remedied(Facts facts, List<Primitive> alike, Problem problem) {
@@ -97,14 +99,14 @@ final class Res24Monitored implements Rule {
     }
 
     private static Problem promoted(List<Primitive> alike) {
-        return problem(alike, "not monitored when promoted").withCase("role")
-                .because("A monitor without a role is for instances that are not promoted.");
+        return problem(alike, "not monitored in the promoted role").withCase("promoted")
+                .because("A monitor without a role covers only unpromoted instances, so a failed primary is not detected.");
     }
 
     private static Problem unpromoted(List<Primitive> alike) {
-        return problem(alike, "not monitored while not promoted").withCase("role")
+        return problem(alike, "not monitored in the unpromoted role").withCase("unpromoted")
                 .because(
-                        "Its monitor is for promoted instances alone: a dead replica is noticed when it has to take over.");
+                        "A failed replica is not detected until it must take over.");
     }
 
     private static Problem problem(List<Primitive> alike, String what) {

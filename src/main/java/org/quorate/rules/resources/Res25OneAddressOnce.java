@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 import org.quorate.agents.Asset;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Ownership;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.ElementId;
-import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
@@ -33,16 +33,16 @@ final class Res25OneAddressOnce implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Map<String, List<User>> users = new LinkedHashMap<>();
-        facts.topology().all(Primitive.class)
-                .forEach(primitive -> facts.agent(primitive).owned(Asset.ADDRESS).map(Addresses::plain).forEach(
-                        address -> users.computeIfAbsent(address, _ -> new ArrayList<>())
-                                .add(new User(primitive.name(), primitive.id()))));
+        Ownership.of(facts, Asset.ADDRESS::equals).forEach(owned -> users.put(owned.name(),
+                new ArrayList<>(owned.owners().stream().map(owner -> new User(owner.name(), owner.id())).toList())));
         // two nodes with one address are a matter of other rules
         nodes(facts).distinct().forEach(node -> Optional.ofNullable(users.get(node.getKey())).ifPresent(same -> same.add(node.getValue())));
         return users.entrySet().stream().filter(entry -> entry.getValue().size() > 1)
-                .map(entry -> Problem.of("%s have the same address, %s."
+                .map(entry -> Problem.of("%s have the same IP address (%s)."
                         .formatted(Names.listed(entry.getValue().stream().map(User::name).toList()), entry.getKey()),
-                        entry.getValue().stream().map(User::element).toList()).atValue(entry.getKey()));
+                        entry.getValue().stream().map(User::element).toList())
+                        .because("Two hosts can answer on the address, so connections fail at random.")
+                        .atValue(entry.getKey()));
     }
 
     private record User(String name, ElementId element) {

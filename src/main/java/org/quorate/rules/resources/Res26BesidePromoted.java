@@ -54,8 +54,11 @@ final class Res26BesidePromoted implements Rule {
         Promotion promotion = new Promotion(facts, promoted);
         return promotion.isOfDrbd() && promotion.isOne() && !promotion.isBeside(beside) && !promotion.isBefore(beside)
                 && facts.resources().primitives(beside).allMatch(primitive -> facts.agent(primitive).is(AgentTrait.ADDRESS))
-                        ? Optional.of(promotion.placed(Problem.of("%s runs beside any instance of %s, not only where it is promoted."
-                                .formatted(beside.name(), promoted.name()), beside.id(), colocation.id()).withCase("any-instance"), beside))
+                        ? Optional.of(promotion.placed(Problem.of(
+                                "%s is colocated with any instance of %s instead of the promoted instance."
+                                        .formatted(beside.name(), promoted.name()), beside.id(), colocation.id())
+                                .because("The IP address can run on a node that does not have the data.")
+                                .withCase("any-instance"), beside))
                         : Optional.empty();
     }
 
@@ -66,15 +69,18 @@ final class Res26BesidePromoted implements Rule {
                         && facts.resources().isIn(each.resource(), promoted) && facts.colocations().areTied(each.with(), then.name()))
                 .findFirst();
         if (reversed.isPresent()) {
-            return reversed.map(each -> Problem.of("%s is promoted only where %s is placed, and %s waits for that promotion."
+            return reversed.map(each -> Problem.of("The promoted role of %s is colocated with %s, but %s waits for the promotion."
                     .formatted(promoted.name(), each.with(), then.name()), each.id(), order.id()).withCase("reversed")
-                    .because("%s is the wrong way round: where that node's copy may not be promoted, no other is.".formatted(each.name())));
+                    .because("%s is reversed. If the instance on the chosen node cannot be promoted, no instance is promoted."
+                            .formatted(each.name())));
         }
         if (!local && isReachedByAddress(facts, then, promoted)) {
             return Optional.empty();
         }
-        Problem problem = Problem.of("%s starts after %s is promoted, and may start on another node."
-                .formatted(then.name(), promoted.name()), then.id(), order.id()).withCase("not-colocated");
+        Problem problem = Problem.of("%s starts after %s is promoted, but is not colocated with the promoted instance."
+                .formatted(then.name(), promoted.name()), then.id(), order.id())
+                .because("The resource can start on a node that has only a read-only replica.")
+                .withCase("not-colocated");
         return Optional.of(local ? new Promotion(facts, promoted).remedied(problem.as(Severity.ERROR), then) : problem);
     }
 

@@ -1,21 +1,28 @@
 package org.quorate.rules.resources;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.StorageUse;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Constraint;
 import org.quorate.model.Resource;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.prevention.Admission;
 
 final class Res28SomewhereElseToGo implements Rule {
+
+    private static final int CHOICES = 3;
 
     @Override
     public String id() {
@@ -42,11 +49,32 @@ final class Res28SomewhereElseToGo implements Rule {
     }
 
     private static Problem problem(Facts facts, Resource resource, Node node) {
-        Problem problem = Problem.of("%s may run on %s alone, and is down with it.".formatted(resource.name(), node.name()),
+        Problem problem = Problem.of("%s can run only on %s, so it cannot fail over.".formatted(resource.name(), node.name()),
                 Stream.concat(Stream.of(resource.id()), facts.locations().of(resource).stream().map(Constraint::id)).toList());
+        for (Edit edit : facts.wantsFixes() ? failoverNodes(facts, resource, node) : List.<Edit>of()) {
+            problem = problem.choice(edit);
+        }
         return facts.nodes()
                 .setAside(facts.locations().allowed(resource).stream().filter(other -> !other.equals(node)).map(Node::name).toList())
                 .map(problem::because).orElse(problem);
+    }
+
+    /// Offers nodes of the same kind that can run the resource, first those that share the fewest failure domains with its node.
+    private static List<Edit> failoverNodes(Facts facts, Resource resource, Node present) {
+        List<Resource> primaries = facts.colocations().followed(resource);
+        List<Node> nodes = facts.nodes().of(present.kind())
+                .filter(node -> facts.nodes().takesOver(node.name()) && !facts.locations().allows(resource, node)
+                        && primaries.stream().allMatch(primary -> facts.locations().allows(primary, node))).toList();
+        List<Node> blind = StorageUse.of(facts).withoutAccess(resource, nodes);
+        List<FailureDomain> domains = facts.failureDomains().all().stream().filter(domain -> isIn(present, domain)).toList();
+        Admission admission = new Admission(facts, resource);
+        return nodes.stream().filter(node -> !blind.contains(node))
+                .sorted(Comparator.comparingLong(node -> domains.stream().filter(domain -> isIn(node, domain)).count()))
+                .flatMap(node -> admission.adding(List.of(node)).stream()).limit(CHOICES).toList();
+    }
+
+    private static boolean isIn(Node node, FailureDomain domain) {
+        return node.machine().filter(domain.machines()::contains).isPresent();
     }
 
     /// the one node that a resource has; none where it has several, or a guest node, which moves.

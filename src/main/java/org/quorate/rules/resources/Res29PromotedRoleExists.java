@@ -79,10 +79,10 @@ final class Res29PromotedRoleExists implements Rule {
     private static Problem unpromoted(Primitive primitive, Resource outermost) {
         return outermost instanceof Clone clone
                 ? Problem
-                        .of("%s is never promoted: %s is not promotable.".formatted(primitive.name(), clone.name()), clone.id(),
+                        .of("%s is never promoted because %s is not promotable.".formatted(primitive.name(), clone.name()), clone.id(),
                                 primitive.id()).withCase("never-promoted")
                         .fix(Remedy.setMeta(clone, "promotable", "true"))
-                : Problem.of("%s is never promoted: it stands in no promotable clone.".formatted(primitive.name()), primitive.id())
+                : Problem.of("%s is never promoted because it is not in a promotable clone.".formatted(primitive.name()), primitive.id())
                         .withCase("never-promoted");
     }
 
@@ -91,15 +91,16 @@ final class Res29PromotedRoleExists implements Rule {
         return Optional.of(order).filter(each -> each.thenAction().isEmpty() && each.firstAction().filter("promote"::equals).isPresent())
                 .flatMap(each -> facts.resources().find(each.then())).filter(then -> !isPromotable(facts.resources().outermost(then)))
                 .map(then -> remedied(facts, order, then,
-                        Problem.of("%s does not wait for %s: without then-action %s means a promotion of %s."
-                                .formatted(then.name(), order.first(), order.name(), then.name()), order.id(), then.id())
+                        Problem.of("%s does not wait for %s because %s has no then-action."
+                                .formatted(then.name(), order.first(), order.name()), order.id(), then.id())
+                                .because("then-action defaults to promote, but %s is never promoted.".formatted(then.name()))
                                 .withCase("no-then-action")));
     }
 
     private static Problem remedied(Facts facts, OrderConstraint order, Resource then, Problem problem) {
         return facts.resources().outermost(then).equals(then)
                 ? facts.resources().find(order.first()).map(first -> new Promotion(facts, first).remedied(problem, then)).orElse(problem)
-                : problem.fix(Remedy.change("Let %s start after the promotion".formatted(then.name()), order.id(), OrderConstraint.class,
+                : problem.fix(Remedy.change("Start %s after the promotion".formatted(then.name()), order.id(), OrderConstraint.class,
                         each -> each.withActions("promote", "start")));
     }
 
@@ -130,11 +131,11 @@ final class Res29PromotedRoleExists implements Rule {
     }
 
     private static Problem problem(Facts facts, Resource resource, List<String> speaking) {
-        Problem problem = Problem.of("%s is not promotable, but %s %s of its promoted role.".formatted(resource.name(),
-                Names.listed(speaking, 3), Count.form(speaking.size(), "speaks", "speak")), resource.id()).withCase("not-promotable");
+        Problem problem = Problem.of("%s is not promotable, but %s %s to its promoted role.".formatted(resource.name(),
+                Names.listed(speaking, 3), Count.form(speaking.size(), "refers", "refer")), resource.id()).withCase("not-promotable");
         boolean mayBe = facts.resources().primitives(resource).allMatch(each -> Actions.mayPromote(each.agent()));
         return resource instanceof Clone clone ? mayBe ? problem.fix(Remedy.setMeta(clone, "promotable", "true"))
-                : problem.because("Its agent has no roles.")
+                : problem.because("The agent does not support promotion.")
                 : following(facts, problem, resource, speaking.size());
     }
 
@@ -144,7 +145,8 @@ final class Res29PromotedRoleExists implements Rule {
                 .filter(each -> isPromoted(each.role()) && each.weight() > 0 && each.resource().equals(resource.name())).toList();
         Problem explained = problem;
         for (ColocationConstraint each : idle) {
-            explained = explained.because("%s has no effect: %s does not follow %s.".formatted(each.name(), resource.name(), each.with()));
+            explained = explained.because("%s has no effect, so %s is not colocated with %s."
+                    .formatted(each.name(), resource.name(), each.with()));
         }
         return idle.size() == 1 && speaking == 1 && facts.topology().find(idle.getFirst().id(), ColocationConstraint.class).isPresent()
                 ? explained.fix(Remedy.change("Remove the role of %s from %s".formatted(resource.name(), idle.getFirst().name()),

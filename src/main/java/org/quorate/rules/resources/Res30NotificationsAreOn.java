@@ -36,16 +36,16 @@ final class Res30NotificationsAreOn implements Rule {
 
     private static Problem problem(Facts facts, Resource outermost, Primitive primitive) {
         if (AgentNeeds.missesPromotions(facts, primitive)) {
-            return Problem.of("The replicas of %s are not told of a promotion: %s needs notify=true on %s."
+            return Problem.of("Replicas of %s are not notified of a promotion: %s requires notify=true on %s."
                     .formatted(primitive.name(), primitive.agent(), outermost.name()), outermost.id(), primitive.id())
                     .withCase("replicas").at(AgentNeeds.NOTIFY)
                     .fix(Remedy.setMeta(outermost, AgentNeeds.NOTIFY, "true"));
         }
         return outermost instanceof Clone clone
-                ? Problem.of("%s does not start: %s needs notify=true on %s.".formatted(primitive.name(), primitive.agent(), clone.name()),
+                ? Problem.of("%s cannot start: %s requires notify=true on %s.".formatted(primitive.name(), primitive.agent(), clone.name()),
                         clone.id(), primitive.id())
                         .withCase("no-start").at(AgentNeeds.NOTIFY).fix(Remedy.setMeta(clone, AgentNeeds.NOTIFY, "true"))
-                : Problem.of("%s does not start: %s needs a promotable clone with notify=true around it."
+                : Problem.of("%s cannot start: %s requires a promotable clone with notify=true."
                         .formatted(primitive.name(), primitive.agent()), primitive.id()).withCase("no-clone");
     }
 }

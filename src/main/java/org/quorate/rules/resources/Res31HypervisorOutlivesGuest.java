@@ -40,11 +40,14 @@ final class Res31HypervisorOutlivesGuest implements Rule {
             return Optional.empty();
         }
         Problem problem = Problem.of(
-                "%s may be stopped while %s still migrates away from its node.".formatted(daemon.name(), machine.name()),
-                machine.id(), daemon.id());
-        return Optional.of(orders.stream().findFirst().map(order -> problem.because("The order %s is optional.".formatted(order.name()))
+                "%s can stop while %s is still migrating away from the node.".formatted(daemon.name(), machine.name()),
+                machine.id(), daemon.id())
+                .because("The migration then fails, and so does the following stop.");
+        return Optional.of(orders.stream().findFirst().map(order -> problem.because(
+                "Ordering constraint %s does not enforce the stop order.".formatted(order.name()))
                 .fix(Remedy.change("Make %s mandatory".formatted(order.name()), order.id(), OrderConstraint.class,
-                        each -> each.withKind(Optional.empty())))).orElseGet(() -> problem.because("No order says that it stops first.")));
+                        each -> each.withKind(Optional.empty())))).orElseGet(() -> problem.because(
+                                "No ordering constraint links the two resources.")));
     }
 
     /// it counts for the stops as well

@@ -51,18 +51,21 @@ final class Res32PromotedBeforeUse implements Rule {
         boolean hasVolumes = drbd.getOrDefault(true, List.of()).isEmpty() && mounts.isEmpty()
                 && facts.primitives(AgentTrait.VOLUME_GROUP).findAny().isPresent();
         return drbd.getOrDefault(false, List.of()).stream().filter(_ -> isShort || hasVolumes)
-                .map(loose -> Problem.of("Nothing ties %s to what uses its device: it may be promoted too late, or on another node."
-                        .formatted(loose.name()), loose.id()).as(Severity.WARNING));
+                .map(loose -> Problem.of("%s has no constraints with the resources that use its DRBD device."
+                        .formatted(loose.name()), loose.id())
+                        .because("The device can be promoted too late or on the wrong node.")
+                        .as(Severity.WARNING));
     }
 
     /// A service that needs what is on the device, and waits neither for the promotion nor for a file system.
     private static Optional<Problem> early(Promotion promotion, Resource service) {
         Facts facts = promotion.facts();
         return facts.resources().primitives(service)
-                .filter(part -> !facts.agent(part).is(AgentTrait.ADDRESS) && !facts.agent(part).is(AgentTrait.WATCHER)).findFirst()
+                .filter(part -> !facts.agent(part).mayBe(AgentTrait.ADDRESS) && !facts.agent(part).mayBe(AgentTrait.WATCHER)).findFirst()
                 .filter(part -> !promotion.isBefore(part) && mounts(facts).noneMatch(mount -> promotion.isAfter(part, mount)))
-                .map(part -> promotion.remedied(Problem.of("%s may start before %s is promoted."
+                .map(part -> promotion.remedied(Problem.of("%s can start before %s is promoted."
                         .formatted(service.name(), promotion.promoted().name()), service.id(), promotion.promoted().id())
+                        .because("The data on the DRBD device is not available until the promotion.")
                         .as(Severity.WARNING), part));
     }
 
@@ -85,10 +88,11 @@ final class Res32PromotedBeforeUse implements Rule {
         }
         List<Promotion> meant = joined.isEmpty() ? managed : joined;
         if (meant.size() > 1) {
-            return Optional.of(Problem.of("%s may start before its DRBD device is promoted.".formatted(mount.name()), mount.id()));
+            return Optional.of(Problem.of("%s can start before its DRBD device is promoted, so the mount can fail."
+                    .formatted(mount.name()), mount.id()));
         }
         Promotion promotion = meant.getFirst();
-        return Optional.of(promotion.remedied(Problem.of("%s may start before %s is promoted, and cannot be mounted then."
+        return Optional.of(promotion.remedied(Problem.of("%s can start before %s is promoted, so the mount can fail."
                 .formatted(mount.name(), promotion.promoted().name()), mount.id(), promotion.promoted().id()), mount));
     }
 

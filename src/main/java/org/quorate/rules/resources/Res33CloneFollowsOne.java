@@ -53,9 +53,10 @@ final class Res33CloneFollowsOne implements Rule {
     }
 
     private static Problem problem(Facts facts, ColocationConstraint colocation, Clone clone, Resource with) {
-        Problem problem = Problem.of("%s runs on one node alone, that of %s.".formatted(clone.name(), with.name()),
+        Problem problem = Problem.of("Clone %s runs on only one node because it is colocated with %s.".formatted(clone.name(), with.name()),
                 clone.id(), colocation.id())
-                .because("%s ties every instance to %s, which runs once.".formatted(colocation.name(), with.name()));
+                .because("%s requires every instance to run on the node of %s, so the other instances stay stopped."
+                        .formatted(colocation.name(), with.name()));
         List<Node> ofWith = facts.locations().allowed(facts.resources().outermost(with));
         boolean fits = ofWith.stream().anyMatch(facts.locations().allowed(clone)::contains);
         boolean isPlain = facts.topology().find(colocation.id(), ColocationConstraint.class).filter(colocation::equals).isPresent();
@@ -63,7 +64,7 @@ final class Res33CloneFollowsOne implements Rule {
     }
 
     private static Edit turnedRound(ColocationConstraint colocation) {
-        return Remedy.change("Let %s follow %s instead".formatted(colocation.with(), colocation.resource()), colocation.id(),
+        return Remedy.change("Colocate %s with %s instead".formatted(colocation.with(), colocation.resource()), colocation.id(),
                 ColocationConstraint.class,
                 each -> each.withResource(each.with()).withWith(each.resource()).withWithRole(Optional.empty()));
     }

@@ -32,10 +32,12 @@ final class Res34ColocationHasAScore implements Rule {
 
     /// A score of 0 may be there to switch the constraint off.
     private static Problem problem(ColocationConstraint colocation) {
-        Problem problem = Problem.of("%s has %s and no effect: %s and %s may run on different nodes.".formatted(colocation.name(),
-                colocation.score().isEmpty() ? "no score" : "the score 0", colocation.resource(), colocation.with()), colocation.id())
-                .at("score");
-        Edit tie = Remedy.change("Tie %s to %s".formatted(colocation.resource(), colocation.with()), colocation.id(),
+        Problem problem = Problem.of("Colocation constraint %s has %s, so %s and %s can run on different nodes."
+                .formatted(colocation.name(),
+                        colocation.score().isEmpty() ? "no score" : "score 0", colocation.resource(), colocation.with()), colocation.id())
+                .withCase(colocation.score().isEmpty() ? "no-score" : "zero").at("score");
+        Edit tie = Remedy.change("Colocate %s with %s, with score INFINITY"
+                .formatted(colocation.resource(), colocation.with()), colocation.id(),
                 ColocationConstraint.class, each -> each.withScore(Optional.of(Score.INFINITY)));
         return colocation.score().isEmpty() ? problem.fix(tie) : problem.choice(tie);
     }

@@ -72,7 +72,7 @@ final class Res35ReportsMoveNothing implements Rule {
     }
 
     private static List<String> names(Facts facts, List<Primitive> members) {
-        return members.stream().filter(each -> !facts.agent(each).is(AgentTrait.WATCHER)).map(Primitive::name).toList();
+        return members.stream().filter(each -> !facts.agent(each).mayBe(AgentTrait.WATCHER)).map(Primitive::name).toList();
     }
 
     private static Optional<Found> colocated(Facts facts, ColocationConstraint colocation) {
@@ -84,7 +84,7 @@ final class Res35ReportsMoveNothing implements Rule {
         if (isWatcher(facts, with.get())) {
             return Optional
                     .of(needed(with.get(), List.of(colocation.resource()), colocation, written(facts, colocation).map(_ -> Remedy.change(
-                            "Let %s follow %s".formatted(colocation.with(), colocation.resource()), colocation.id(),
+                            "Colocate %s with %s instead".formatted(colocation.with(), colocation.resource()), colocation.id(),
                             ColocationConstraint.class,
                             each -> new ColocationConstraint(each.id(), each.name(), /* resource= */ each.with(),
                                     /* role= */ each.withRole(), /* with= */ each.resource(), /* withRole= */ each.role(),
@@ -106,21 +106,23 @@ final class Res35ReportsMoveNothing implements Rule {
         Optional<Resource> watcher = facts.resources().find(order.first()).filter(first -> isWatcher(facts, first));
         boolean waits = order.isMandatory() && order.waitingAction().equals("start") && order.firstAction().filter("stop"::equals).isEmpty()
                 && facts.resources().find(order.then()).filter(then -> !isWatcher(facts, then)).isPresent();
-        return watcher.filter(_ -> waits).map(first -> new Found(Problem.of("%s only reports, and %s does not start without it."
-                .formatted(first.name(), order.then()), first.id(), order.id()).withCase("required"),
+        return watcher.filter(_ -> waits).map(first -> new Found(Problem.of("%s cannot start if the monitoring resource %s fails."
+                .formatted(order.then(), first.name()), first.id(), order.id()).withCase("required"),
                 facts.topology().find(order.id(), OrderConstraint.class).map(_ -> Remedy.change(
                         "Start %s without waiting for %s".formatted(order.then(), first.name()), order.id(), OrderConstraint.class,
                         each -> each.withKind(Optional.of("Optional"))))));
     }
 
     private static Found needed(Resource watcher, List<String> services, Element binding, Optional<Edit> mend) {
-        return new Found(Problem.of("%s only reports, and %s cannot run without it.".formatted(watcher.name(), Names.listed(services, 3)),
+        return new Found(Problem.of("%s cannot run if the monitoring resource %s fails."
+                .formatted(Names.listed(services, 3), watcher.name()),
                 watcher.id(), binding.id()).withCase("required"), mend.map(edit -> Remedy.both(edit, uncritical(watcher))));
     }
 
     private static Found followed(Resource watcher, List<String> services, Element binding) {
         return new Found(Problem.of(
-                "%s only reports, and takes %s along when it fails to start.".formatted(watcher.name(), Names.listed(services, 3)),
+                "If the monitoring resource %s fails to start, Pacemaker also moves %s."
+                        .formatted(watcher.name(), Names.listed(services, 3)),
                 watcher.id(), binding.id()).withCase("critical"), Optional.of(uncritical(watcher)));
     }
 
@@ -135,7 +137,7 @@ final class Res35ReportsMoveNothing implements Rule {
     }
 
     private static Edit moveToEnd(Group group, Resource watcher) {
-        return Remedy.change("Start %s last in %s".formatted(watcher.name(), group.name()), group.id(), Group.class, each -> {
+        return Remedy.change("Move %s to the end of %s".formatted(watcher.name(), group.name()), group.id(), Group.class, each -> {
             List<String> members = new ArrayList<>(each.members());
             return members.remove(watcher.name()) ? each.withMembers(Stream.concat(members.stream(), Stream.of(watcher.name())).toList())
                     : each;

@@ -37,21 +37,22 @@ final class Res36GaleraNamesNodes implements Rule {
                 .filter(node -> AgentNeeds.replicas(facts.agent(database)).stream().noneMatch(node::equalsIgnoreCase)).toList();
         String harm = AgentNeeds.listsNoNode(facts, database) ? "is never promoted" : "cannot fail over to " + Names.listed(left, 3);
         return left.isEmpty() ? Optional.empty()
-                : Optional.of(Problem.of("%s %s: its node_list has %s, which %s.".formatted(database.name(), harm,
+                : Optional.of(Problem.of("%s %s: node_list contains %s, which %s.".formatted(database.name(), harm,
                         Names.listed(strange.stream().map("\"%s\""::formatted).toList(), 3),
-                        Count.form(strange.size(), "is no node", "are no nodes")), database.id()).withCase("node-list").at("node_list")
+                        Count.form(strange.size(), "is not a node name", "are not node names")), database.id())
+                        .withCase(AgentNeeds.listsNoNode(facts, database) ? "no-listed-node" : "node-list").at("node_list")
                         .because(
-                                "The agent gives promotion scores only to the replicas in that list, which has spaces between the names."));
+                                "The agent promotes only replicas in node_list, which must be separated by spaces."));
     }
 
     private static Optional<Problem> problem(Primitive galera, List<Node> left) {
         return left.isEmpty() ? Optional.empty()
-                : Optional.of(Problem.of("%s does not start on %s: its wsrep_cluster_address does not name %s."
+                : Optional.of(Problem.of("%s cannot start on %s: wsrep_cluster_address does not list %s."
                         .formatted(galera.name(), Names.listed(left.stream().map(Node::name).toList(), 3),
-                                left.size() == 1 ? "it" : "them"),
+                                left.size() == 1 ? "that node" : "those nodes"),
                         Stream.concat(Stream.of(galera.id()), left.stream().<ElementId>map(Node::element)).toList())
                         .withCase("cluster-address").at("wsrep_cluster_address")
-                        .because("The agent looks there for the node's name, or for what cluster_host_map makes of it.")
-                        .because("Its error \"not configured\" keeps the other instances from running, too."));
+                        .because("The agent requires the node name in that list, or its mapping in cluster_host_map.")
+                        .because("The resulting \"not configured\" error also stops the instances on all other nodes."));
     }
 }

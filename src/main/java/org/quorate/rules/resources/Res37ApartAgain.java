@@ -26,9 +26,9 @@ final class Res37ApartAgain implements Rule {
     private static Optional<Problem> problem(Facts facts, ColocationConstraint apart) {
         boolean parts = stickiness(facts, apart.resource()) <= -apart.weight() || stickiness(facts, apart.with()) < -apart.weight();
         return parts ? Optional.empty() : Optional.of(Problem
-                .of("Once %s and %s are on one node, they stay there: their stickiness outweighs the %d of %s."
+                .of("%s and %s stay on one node after a failover: their stickiness overrides the score %d of %s."
                         .formatted(apart.resource(), apart.with(), apart.weight(), apart.name()), apart.id()).at("score")
-                .because("The stickiness of %s is %s, that of %s %s; a group has the sum of its members'.".formatted(apart.resource(),
+                .because("The stickiness of %s is %s, and that of %s is %s (summed over group members).".formatted(apart.resource(),
                         words(stickiness(facts, apart.resource())), apart.with(), words(stickiness(facts, apart.with())))));
     }
 

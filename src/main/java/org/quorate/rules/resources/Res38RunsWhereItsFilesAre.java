@@ -33,11 +33,7 @@ final class Res38RunsWhereItsFilesAre implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        List<Prerequisite> needs = Prerequisite.all(facts.topology()).toList();
-        // of two resources that bring the same, one is enough
-        Set<List<Object>> met = needs.stream().filter(need -> isTied(facts, need.user(), need.bringer()))
-                .map(Res38RunsWhereItsFilesAre::wanted).collect(Collectors.toSet());
-        return needs.stream().filter(need -> !met.contains(wanted(need)))
+        return Prerequisite.unmet(Prerequisite.all(facts), need -> need.isColocated(facts)).flatMap(List::stream)
                 .flatMap(need -> isMount(facts, need.user()) ? volume(facts, need).stream()
                         : isMount(facts, need.bringer()) && facts.resources().cloneOf(need.user().name()).isEmpty()
                                 ? files(facts, need).stream()
@@ -53,16 +49,12 @@ final class Res38RunsWhereItsFilesAre implements Rule {
         if (machines.isEmpty()) {
             return Optional.empty();
         }
-        Set<String> mounted = Prerequisite.all(facts.topology()).map(Prerequisite::what).collect(Collectors.toSet());
+        Set<String> mounted = Prerequisite.all(facts).map(Prerequisite::what).collect(Collectors.toSet());
         List<String> open =
                 machines.stream().flatMap(vm -> facts.agent(vm).owned(Asset.MACHINE)).filter(path -> !mounted.contains(path)).toList();
         return open.isEmpty() || check(facts).findAny().isPresent() ? Optional.empty()
-                : Optional.of("Whether %s is available on each node is not known: no resource mounts or monitors its directory."
+                : Optional.of("Cannot tell whether %s is available on every node: no resource mounts or monitors the directory."
                         .formatted(Names.listed(open, 3)));
-    }
-
-    private static List<Object> wanted(Prerequisite need) {
-        return List.of(need.user().id(), need.brought());
     }
 
     private static boolean isMount(Facts facts, Primitive primitive) {
@@ -75,23 +67,26 @@ final class Res38RunsWhereItsFilesAre implements Rule {
         return Optional.of(need.bringer())
                 .filter(volume -> facts.agent(volume).is(AgentTrait.STORAGE) && !isMount(facts, volume)
                         && facts.resources().cloneOf(volume.name()).isEmpty())
-                .filter(volume -> !isTied(facts, mount, volume) && mayPart(facts, mount, volume))
-                .map(volume -> colocated(facts, mount, volume, Problem.of("%s mounts %s, which %s activates, and may run on another node."
-                        .formatted(mount.name(), need.what(), volume.name()), mount.id()).atValue(need.what())
-                        .because("There the volume is not active, and the mount fails.")));
+                .filter(volume -> mayPart(facts, mount, volume))
+                .map(volume -> colocated(facts, mount, volume, Problem.of(
+                        "%s mounts %s but is not colocated with %s, which activates the volume."
+                                .formatted(mount.name(), need.what(), volume.name()), mount.id()).atValue(need.what())
+                        .withCase("volume").because("On a node where the volume is not active, the mount fails.")));
     }
 
     private static Optional<Problem> files(Facts facts, Prerequisite need) {
         Primitive primitive = need.user();
         Primitive mount = need.bringer();
         boolean isEverywhere = facts.resources().cloneOf(mount.name()).isPresent();
-        String where = isEverywhere ? "may run where that has failed" : "may run on another node";
+        String where = isEverywhere ? "can run where the mount has failed" : "can run on a different node";
         return Optional.of(need.what())
-                .filter(_ -> !isTied(facts, primitive, mount) && (isEverywhere || mayPart(facts, primitive, mount)))
+                .filter(_ -> isEverywhere || mayPart(facts, primitive, mount))
                 .map(text -> colocated(facts, primitive, isEverywhere ? facts.resources().outermost(mount) : mount, Problem
-                        .of("%s uses %s, which %s mounts, and %s.".formatted(primitive.name(), text, mount.name(), where), primitive.id())
+                        .of("%s uses %s but is not colocated with %s, which mounts that path."
+                                .formatted(primitive.name(), text, mount.name()), primitive.id())
                         .atValue(need.what())
-                        .because("There it finds an empty directory, or old files.")));
+                        .withCase(isEverywhere ? "cloned-mount" : "mount").because("%s %s and find an empty directory or old files."
+                                .formatted(primitive.name(), where))));
     }
 
     /// With the remedy, unless the user may not follow everywhere: it would then stop where it ran on before.
@@ -99,10 +94,6 @@ final class Res38RunsWhereItsFilesAre implements Rule {
         return !facts.locations().allowed(user).containsAll(facts.locations().allowed(bringer)) ? problem
                 : problem.fix(ResourceRemedy.colocate("Colocate %s with %s".formatted(user.name(), bringer.name()),
                         facts.resources().outermost(user).name(), bringer.name(), Score.INFINITY));
-    }
-
-    private static boolean isTied(Facts facts, Primitive user, Primitive bringer) {
-        return facts.colocations().follows(facts.resources().outermost(user), facts.resources().outermost(bringer));
     }
 
     /// Constraints may keep both on one node each for itself.

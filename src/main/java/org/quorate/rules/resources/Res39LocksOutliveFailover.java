@@ -49,9 +49,9 @@ final class Res39LocksOutliveFailover implements Rule {
             return Optional.empty();
         }
         Problem problem =
-                Problem.of("%s cannot take over: %s is to stop before it starts and after it has started.".formatted(central.name(),
-                        replicator.name()), order.id(), right.id(), replicator.id(), central.id()).withCase("contradiction")
-                        .because("%s contradicts %s. Pacemaker then recovers nothing.".formatted(order.name(), right.name()))
+                Problem.of("%s cannot fail over: %s is ordered to stop both before and after %s starts.".formatted(central.name(),
+                        replicator.name(), central.name()), order.id(), right.id(), replicator.id(), central.id()).withCase("contradiction")
+                        .because("%s contradicts %s, so Pacemaker recovers no resources.".formatted(order.name(), right.name()))
                         .as(Severity.ERROR);
         return Optional
                 .of(facts.topology().find(order.id(), OrderConstraint.class).map(plain -> problem.fix(ResourceRemedy.drop(List.of(plain))))
@@ -67,9 +67,11 @@ final class Res39LocksOutliveFailover implements Rule {
 
     private static Problem problem(Facts facts, OrderConstraint order, Primitive central, Primitive replicator) {
         Problem problem = Problem.of(
-                "%s may stop before %s has started on its node: SAP's locks are lost then.".formatted(replicator.name(), central.name()),
+                "%s can stop before %s has started on its node, which loses the SAP lock table."
+                        .formatted(replicator.name(), central.name()),
                 order.id(), replicator.id(), central.id()).withCase("early-stop")
-                .because("%s has %s start after %s, and not stop after it.".formatted(order.name(), replicator.name(), central.name()));
+                .because("%s starts %s after %s; expected a stop instead of a start."
+                        .formatted(order.name(), replicator.name(), central.name()));
         // a set may order more than these two
         return facts.topology().find(order.id(), OrderConstraint.class).isEmpty() ? problem
                 : problem.fix(Remedy.change("Stop %s only after %s has started".formatted(order.then(), order.first()), order.id(),

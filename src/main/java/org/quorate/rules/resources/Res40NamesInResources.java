@@ -51,7 +51,7 @@ final class Res40NamesInResources implements Rule {
     }
 
     private static String label(String right, String wrong) {
-        return "Write %s instead of %s".formatted(right, wrong);
+        return "Change %s to %s".formatted(wrong, right);
     }
 
     /// What stands in another group or clone already is not what was meant.
@@ -59,12 +59,13 @@ final class Res40NamesInResources implements Rule {
         List<String> free =
                 facts.resources().topLevel().filter(each -> !each.equals(resource) && !(each instanceof Clone)).map(Resource::name)
                         .toList();
-        Problem problem = Problem.of("%s contains %s, which is no resource.".formatted(resource.name(), name), resource.id()).atValue(name);
+        Problem problem = Problem.of("%s contains resource %s, which does not exist."
+                .formatted(resource.name(), name), resource.id()).atValue(name);
         return NearestName.of(name, free).map(right -> problem.fix(spelled.apply(right))).orElse(problem);
     }
 
     private static Problem noTemplate(Facts facts, Primitive primitive, String name) {
-        Problem problem = Problem.of("%s is made from %s, which is no template.".formatted(primitive.name(), name), primitive.id())
+        Problem problem = Problem.of("%s uses template %s, which does not exist.".formatted(primitive.name(), name), primitive.id())
                 .atValue(name);
         return NearestName.of(name, facts.topology().all(Template.class).map(Template::name).toList())
                 .map(right -> problem.fix(

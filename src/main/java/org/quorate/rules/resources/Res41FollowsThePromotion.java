@@ -52,10 +52,12 @@ final class Res41FollowsThePromotion implements Rule {
         if (held < colocation.weight()) {
             return Optional.empty();
         }
-        Problem problem = Problem.of("%s stays where it is when the promotion of %s moves: its stickiness is %d, and the score of %s %d."
-                .formatted(resource.name(), colocation.with(), held, colocation.name(), colocation.weight()), resource.id(),
-                colocation.id());
-        Problem explained = members.size() < 2 ? problem : problem.because("The stickiness of a group is the sum of that of its members.");
+        Problem problem = Problem.of(
+                "%s does not follow the promoted instance of %s: the score of %s is %d; expected more than %d (the stickiness)."
+                        .formatted(resource.name(), colocation.with(), colocation.name(), colocation.weight(), held), resource.id(),
+                colocation.id())
+                .because("After another node is promoted, clients can reach the wrong instance.");
+        Problem explained = members.size() < 2 ? problem : problem.because("The stickiness of a group is the sum over its members.");
         long enough = 2 * held;
         return Optional.of(enough >= Score.LIMIT || facts.topology().find(colocation.id(), ColocationConstraint.class).isEmpty() ? explained
                 : explained.choice(Remedy.change("Set the score of %s to %d".formatted(colocation.name(), enough), colocation.id(),

@@ -63,9 +63,12 @@ final class Res42StaysWhenNodesReturn implements Rule {
                                 ? each.resources().stream()
                                         .filter(name -> facts.topology().named(Clone.class, name).filter(Clone::isPromotable).isPresent())
                                         .map(name -> Problem.of(
-                                                "The promotion of %s goes back to %s as soon as that has returned.".formatted(name, node),
+                                                "The promoted role of %s fails back to %s as soon as that node returns."
+                                                        .formatted(name, node),
                                                 each.id())
-                                                .withCase("promotion").because("%s has the score INFINITY.".formatted(each.name()))
+                                                .withCase("promotion").because(
+                                                        "%s has score INFINITY, so each node failure causes a second outage."
+                                                                .formatted(each.name()))
                                                 .as(Severity.INFO))
                                 : Stream.empty());
     }
@@ -109,20 +112,20 @@ final class Res42StaysWhenNodesReturn implements Rule {
     private static Problem problem(Facts facts, List<Return> alike) {
         Return first = alike.getFirst();
         String names = Names.listed(alike.stream().map(each -> each.resource().name()).toList(), 3);
-        Problem problem = Problem.of(alike.size() == 1 ? "%s goes back to %s as soon as that has returned, and is interrupted once more."
+        Problem problem = Problem.of(alike.size() == 1 ? "%s fails back to %s as soon as that node returns, which causes a second outage."
                 .formatted(names, first.home().name())
-                : "%s go back to the nodes that they prefer as soon as those have returned, and are interrupted once more."
+                : "%s fail back as soon as their preferred nodes return, which causes a second outage."
                         .formatted(names),
                 alike.stream().map(each -> each.resource().id()).toList())
                 .withCase("failback").as(first.isUnset() ? Severity.WARNING : Severity.INFO);
         List<String> constraints =
                 alike.stream().flatMap(each -> facts.locations().of(each.resource()).stream()).map(Element::name).distinct()
                         .toList();
-        Problem explained = problem.because("%s %s more than the stickiness, which is %s.".formatted(Names.listed(constraints, 3),
-                Count.form(constraints.size(), "weighs", "weigh"),
-                alike.stream().allMatch(each -> each.held() == 0) ? "0" : alike.size() == 1 ? Integer.toString(first.held()) : "lower"));
+        Problem explained = problem.because("%s %s a higher score than the stickiness%s.".formatted(Names.listed(constraints, 3),
+                Count.form(constraints.size(), "has", "have"),
+                alike.stream().allMatch(each -> each.held() == 0) ? " (0)" : alike.size() == 1 ? " (" + first.held() + ")" : ""));
         return alike.stream().anyMatch(each -> each.drawn() >= Score.LIMIT / 2) ? explained
-                : explained.choice("Let %s stay".formatted(names),
+                : explained.choice("Raise the stickiness of %s".formatted(names),
                         alike.stream().map(each -> Remedy.setMeta(each.resource(), Stickiness.OPTION,
                                 Integer.toString(2 * each.drawn()))).reduce(Edit::then).orElseThrow());
     }

@@ -54,8 +54,9 @@ final class Res43ToldByEachNode implements Rule {
 
     private static Problem problem(Facts facts, Primitive primitive, String attribute, LocationConstraint location) {
         Problem problem = Problem.of(
-                "%s runs on one node, and %s asks every node for %s.".formatted(primitive.name(), location.name(), attribute),
-                primitive.id(), location.id()).because("The other nodes have no %s, however well they are connected.".formatted(attribute));
+                "%s is not cloned, but %s needs its attribute %s on every node.".formatted(primitive.name(), location.name(), attribute),
+                primitive.id(), location.id()).because("The other nodes have no %s attribute, so they appear to have no connectivity."
+                        .formatted(attribute));
         boolean alone = facts.resources().outermost(primitive).equals(primitive)
                 && facts.topology().all(Constraint.class).noneMatch(
                         constraint -> constraint instanceof LocationConstraint(_, _, LocationConstraint.Named(String name), _, _, _, _)
@@ -64,7 +65,7 @@ final class Res43ToldByEachNode implements Rule {
     }
 
     private static Edit cloned(Primitive primitive) {
-        return Edit.of("Run %s on every node".formatted(primitive.name()), design -> {
+        return Edit.of("Clone %s".formatted(primitive.name()), design -> {
             String name = primitive.name() + "-clone";
             Clone clone =
                     new Clone(NaturalId.free(design.topology().elements(), Clone.class, name), name, Optional.empty(), primitive.name(),

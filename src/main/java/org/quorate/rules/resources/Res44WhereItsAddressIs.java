@@ -42,7 +42,7 @@ final class Res44WhereItsAddressIs implements Rule {
                         .stream())
                 .toList();
         return facts.topology().all(Primitive.class)
-                .filter(each -> !each.isFenceDevice() && !each.isRemoteConnection() && !facts.agent(each).is(AgentTrait.DNS))
+                .filter(each -> !each.isFenceDevice() && !each.isRemoteConnection() && !facts.agent(each).mayBe(AgentTrait.DNS))
                 .filter(each -> FloatingAddress.of(facts, each).isEmpty())
                 .flatMap(user -> user.instanceAttributes().stream().flatMap(set -> set.pairs().stream())
                         .filter(pair -> OWN.contains(pair.name())).distinct()
@@ -80,17 +80,19 @@ final class Res44WhereItsAddressIs implements Rule {
         }
         if (isPromotable) {
             Promotion promotion = new Promotion(facts, whole);
-            return promotion.isBeside(brought) ? Optional.empty() : Optional.of(promotion.placed(
-                    Problem.of("%s counts on %s where it is promoted, and nothing keeps %s there.".formatted(user.name(),
+            return promotion.isBeside(brought) ? Optional.empty() : Optional.of(promotion.remedied(
+                    Problem.of("%s needs %s on the promoted node, but %s is not colocated with the promoted role.".formatted(user.name(),
                             address.address(), address.by().name()), address.by().id(), user.id())
                             .withCase("promoted").atValue(address.address())
-                            .because("Its %s has that address.".formatted(parameter)),
+                            .because("The address is set in %s. If it runs on a replica, clients cannot write.".formatted(parameter)),
                     brought));
         }
-        Problem problem = Problem.of("%s uses the address of %s, and may run on another node.".formatted(user.name(), address.by().name()),
+        Problem problem = Problem.of("%s uses the IP address of %s but is not colocated with it."
+                .formatted(user.name(), address.by().name()),
                 user.id(), address.by().id())
                 .withCase("not-colocated").at(parameter)
-                .because("Its %s is %s.".formatted(parameter, user.parameter(parameter).orElse("")));
+                .because("%s is %s, and the service cannot use that address on a different node."
+                        .formatted(parameter, user.parameter(parameter).orElse("")));
         return Optional.of(facts.colocations().apart(whole.name(), brought.name()).isPresent() ? problem
                 : problem.fix(
                         ResourceRemedy.colocate("Colocate %s with %s".formatted(whole.name(), brought.name()), whole.name(), brought.name(),

@@ -39,8 +39,11 @@ final class Res45WaitsForTheWay implements Rule {
 
     private static Problem problem(Resource proxy, List<Resource> addresses, List<Resource> early) {
         return Problem.of(
-                "%s %s for %s, and not for %s, by which it is reached.".formatted(names(early), Count.form(early.size(), "waits", "wait"),
-                        proxy.name(), names(addresses)), Stream.concat(early.stream(), addresses.stream()).map(Element::id).toList());
+                "%s %s for load balancer %s but not for %s, which clients use to reach it."
+                        .formatted(names(early), Count.form(early.size(), "waits", "wait"),
+                                proxy.name(), names(addresses)),
+                Stream.concat(early.stream(), addresses.stream()).map(Element::id).toList())
+                .because("The service can fail to connect at start.");
     }
 
     private static String names(List<Resource> resources) {

@@ -41,9 +41,9 @@ final class Res46AgentsAcceptIt implements Rule {
     }
 
     private static Problem problem(Primitive primitive, AgentValues.Unfit unfit) {
-        Problem problem = Problem.of("%s is \"%s\" in %s, and %s takes %s.".formatted(unfit.parameter(), unfit.value(), primitive.name(),
+        Problem problem = Problem.of("%s of %s is \"%s\"; %s expects %s.".formatted(unfit.parameter(), primitive.name(), unfit.value(),
                 primitive.agent(), unfit.expected()), primitive.id()).withCase("wrong-type").at(unfit.parameter()).as(Severity.WARNING);
-        return unfit.isOff() ? problem.withCase("not-boolean").because("A word that the agent does not know switches nothing on.")
+        return unfit.isOff() ? problem.withCase("not-boolean").because("The agent treats an unknown value as false.")
                 : problem;
     }
 
@@ -51,12 +51,12 @@ final class Res46AgentsAcceptIt implements Rule {
     private static Stream<Problem> quoted(Primitive primitive) {
         return primitive.instanceAttributes().stream().flatMap(set -> set.pairs().stream())
                 .filter(pair -> pair.text().filter(text -> QUOTED.matcher(text).matches()).isPresent())
-                .map(pair -> Problem.of("%s of %s stands in typographic quotes, which the agent takes for a part of the value."
+                .map(pair -> Problem.of("%s of %s is enclosed in typographic quotes, which the agent reads as part of the value."
                         .formatted(pair.name(), primitive.name()), primitive.id()).withCase("quoted").at(pair.name()));
     }
 
     private static Problem problem(Primitive primitive, AgentDemand demand) {
-        Problem problem = Problem.of("%s does not %s: %s needs %s.".formatted(primitive.name(),
+        Problem problem = Problem.of("%s cannot %s: %s requires %s.".formatted(primitive.name(),
                 demand.otherwise().isEmpty() ? "start" : "work", primitive.agent(), demand.text()), primitive.id())
                 .withCase(demand.otherwise().isEmpty() ? "no-start" : "no-effect");
         Problem located = demand.parameter().map(problem::at).orElse(problem);

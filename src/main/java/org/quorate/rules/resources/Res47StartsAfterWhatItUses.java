@@ -2,10 +2,8 @@ package org.quorate.rules.resources;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
@@ -47,7 +45,7 @@ final class Res47StartsAfterWhatItUses implements Rule {
                         && facts.resources().groupOf(order.first()).isEmpty()
                         && orders.stream().noneMatch(other -> other.then().equals(order.first())
                                 && other.waitingAction().equals("stop")))
-                .map(order -> Problem.of("%s may be unmounted while %s still runs: %s has symmetrical=false."
+                .map(order -> Problem.of("%s can be unmounted while %s is still running, because %s has symmetrical=false."
                         .formatted(order.first(), order.then(), order.name()), order.id()).withCase("asymmetrical").at("symmetrical"));
     }
 
@@ -59,17 +57,13 @@ final class Res47StartsAfterWhatItUses implements Rule {
                 .findFirst().flatMap(address -> members
                         .subList(0, members.indexOf(address)).stream().filter(each -> facts.agent(each).is(AgentTrait.VIRTUAL_HOST))
                         .findFirst()
-                        .map(sap -> Problem.of("%s uses its virtual host name, and starts before %s has brought the address."
+                        .map(sap -> Problem.of("%s starts before %s, which provides the IP address of its virtual host name."
                                 .formatted(sap.name(), address.name()), sap.id(), address.id()).withCase("sap-address")
-                                .because("The members of %s start in their order.".formatted(group.name()))));
+                                .because("The members of group %s start in the listed order.".formatted(group.name()))));
     }
 
     private static Stream<Problem> named(Facts facts) {
-        // of several that bring the same, each may be meant for other nodes
-        return Prerequisite.all(facts.topology())
-                .collect(Collectors.groupingBy(each -> List.of(each.user().name(), each.what(), each.brought()), LinkedHashMap::new,
-                        Collectors.toList()))
-                .values().stream().filter(same -> same.stream().noneMatch(each -> facts.startOrder().isBefore(each.bringer(), each.user())))
+        return Prerequisite.unmet(Prerequisite.all(facts), need -> need.isOrdered(facts))
                 .flatMap(same -> same.stream().filter(each -> isMeant(facts, each)).limit(1)).map(each -> problem(facts, each));
     }
 
@@ -77,7 +71,7 @@ final class Res47StartsAfterWhatItUses implements Rule {
     private static boolean isMeant(Facts facts, Prerequisite need) {
         Resource user = facts.resources().outermost(need.user());
         // a link may point to what is not there yet
-        return !facts.agent(need.user()).is(AgentTrait.LINK) && !(user instanceof Bundle)
+        return !facts.agent(need.user()).mayBe(AgentTrait.LINK) && !(user instanceof Bundle)
                 && (!(user instanceof Clone) || facts.resources().outermost(need.bringer()) instanceof Clone)
                 && !Collections.disjoint(facts.locations().allowed(need.user()), facts.locations().allowed(need.bringer()));
     }
@@ -86,14 +80,15 @@ final class Res47StartsAfterWhatItUses implements Rule {
         Primitive user = need.user();
         Primitive bringer = need.bringer();
         boolean isReversed = facts.startOrder().isBefore(user, bringer);
-        Problem problem = Problem.of("%s uses %s, and %s before %s has brought it.".formatted(user.name(), need.what(),
-                isReversed ? "starts" : "may start", bringer.name()), user.id(), bringer.id()).withCase("unordered").atValue(need.what());
+        Problem problem = Problem.of("%s uses %s but %s before %s, which provides it.".formatted(user.name(), need.what(),
+                isReversed ? "starts" : "can start", bringer.name()), user.id(), bringer.id()).withCase("unordered").atValue(need.what());
         Optional<Group> group = facts.resources().groupOf(user.name()).filter(each -> each.members().contains(bringer.name()));
         if (group.isEmpty() || !isReversed) {
-            return isReversed ? problem.as(Severity.ERROR).because("The order is the wrong way round.")
-                    : problem.because("No order says that it waits. A colocation does not.");
+            return isReversed ? problem.as(Severity.ERROR).because("The ordering constraint is reversed.")
+                    : problem.because("No ordering constraint links the two resources, and colocation does not control the start order.");
         }
-        Problem explained = problem.as(Severity.ERROR).because("The members of %s start in their order.".formatted(group.get().name()));
+        Problem explained = problem.as(Severity.ERROR).because("The members of group %s start in the listed order."
+                .formatted(group.get().name()));
         return isFreeToMove(facts, group.get(), need) ? explained.fix(move(group.get(), user.name(), bringer.name())) : explained;
     }
 
@@ -108,7 +103,7 @@ final class Res47StartsAfterWhatItUses implements Rule {
     }
 
     private static Edit move(Group group, String user, String bringer) {
-        return Remedy.change("Put %s after %s in %s".formatted(user, bringer, group.name()), group.id(), Group.class, each -> {
+        return Remedy.change("Move %s after %s in group %s".formatted(user, bringer, group.name()), group.id(), Group.class, each -> {
             List<String> members = new ArrayList<>(each.members());
             if (members.remove(user)) {
                 members.add(members.indexOf(bringer) + 1, user);

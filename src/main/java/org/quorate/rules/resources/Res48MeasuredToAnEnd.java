@@ -46,21 +46,22 @@ final class Res48MeasuredToAnEnd implements Rule {
         boolean counts =
                 !facts.topology().cluster().property(STRATEGY).orElse("none").equals("none") || !asking(facts, attribute).isEmpty();
         return counts ? Optional.empty() : Optional.of(Problem
-                .of("Nothing leaves a node that %s finds ill: there is no %s.".formatted(watcher.name(), STRATEGY), watcher.id())
+                .of("Resources stay on a node that %s reports as unhealthy: %s is not set."
+                        .formatted(watcher.name(), STRATEGY), watcher.id())
                 .withCase("health"));
     }
 
     private static Optional<Problem> network(Facts facts, Primitive watcher, String attribute) {
         List<LocationConstraint> asking = asking(facts, attribute);
-        String lead = "Nothing leaves a node that %s finds cut off: ".formatted(watcher.name());
+        String lead = "Resources stay on a node where %s detects lost connectivity: ".formatted(watcher.name());
         if (asking.isEmpty()) {
-            Problem problem = Problem.of(lead + "no location rule asks for %s.".formatted(attribute), watcher.id())
+            Problem problem = Problem.of(lead + "no location rule uses %s.".formatted(attribute), watcher.id())
                     .withCase("connectivity");
             Resource whole = facts.resources().outermost(watcher);
             // what nothing runs with may be there only to be looked at
             boolean isCountedOn = whole instanceof Group
                     || facts.colocations().all().stream().anyMatch(each -> facts.resources().isIn(each.with(), whole));
-            return Optional.of(isCountedOn ? problem.because("The agent goes on running there, and so does what runs with it.")
+            return Optional.of(isCountedOn ? problem.because("The agent keeps running on that node, so colocated resources also stay.")
                     : problem.as(Severity.INFO));
         }
         ConnectionLoss loss = new ConnectionLoss(facts);
@@ -72,13 +73,13 @@ final class Res48MeasuredToAnEnd implements Rule {
         LocationConstraint first = asking.getFirst();
         if (weight == 0) {
             return Optional.of(Problem.of(lead + "%s gives the same score when %s is 0.".formatted(first.name(), attribute), first.id())
-                    .withCase("connectivity")
-                    .because("The attribute stays defined there."));
+                    .withCase("same-score")
+                    .because("The attribute is still defined when connectivity is lost."));
         }
         int held = asking.stream().mapToInt(each -> stickiness(facts, each)).min().orElseThrow();
         return weight >= held ? Optional.empty() : Optional.of(
-                Problem.of(lead + "%s weighs %d, and the stickiness is %d.".formatted(attribute, weight, held), first.id())
-                        .withCase("connectivity"));
+                Problem.of(lead + "the score from %s is %d, below the stickiness of %d.".formatted(attribute, weight, held), first.id())
+                        .withCase("low-score"));
     }
 
     /// 0 where it is not that of one service.

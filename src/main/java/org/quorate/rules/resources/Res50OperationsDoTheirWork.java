@@ -34,23 +34,26 @@ final class Res50OperationsDoTheirWork implements Rule {
 
     private static Optional<Problem> problem(Facts facts, Primitive primitive, Operation operation) {
         if (ONCE.contains(operation.name()) && Durations.millis(operation.interval()).orElse(0L) > 0) {
-            return Optional.of(Problem.of("Pacemaker ignores the operation %s of %s: it has the interval %s, and cannot recur."
+            return Optional.of(Problem.of("The %s operation of %s has interval=%s; expected 0s."
                     .formatted(operation.name(), primitive.name(), operation.interval()), primitive.id())
+                    .because("Pacemaker ignores the operation, including its timeout.")
                     .withCase("recurring").at("interval", operation.interval()));
         }
         boolean isRisky = operation.name().equals("stop") && "ignore".equals(operation.options().get("on-fail"))
-                && facts.agent(primitive).is(AgentTrait.EXCLUSIVE) && !facts.agent(primitive).is(AgentTrait.ADDRESS)
+                && facts.agent(primitive).is(AgentTrait.EXCLUSIVE) && !facts.agent(primitive).mayBe(AgentTrait.ADDRESS)
                 && facts.resources().cloneOf(primitive.name()).isEmpty();
         return !isRisky ? Optional.empty() : Optional.of(Problem
-                .of("%s may run on two nodes: a stop that fails counts as done (on-fail=ignore).".formatted(primitive.name()),
-                        primitive.id()).withCase("ignored-stop").at("on-fail", "ignore"));
+                .of("The stop operation of %s has on-fail=ignore.".formatted(primitive.name()),
+                        primitive.id())
+                .because("After a failed stop, the resource can run on two nodes and corrupt its data.")
+                .withCase("ignored-stop").at("on-fail", "ignore"));
     }
 
     /// RES-23 speaks of a stop that has no time for it.
     private static Optional<Problem> slow(Facts facts, Primitive primitive) {
         long wait = Actions.waitAtStop(primitive);
         return wait == 0 || facts.actions().neverStops(primitive) ? Optional.empty()
-                : Optional.of(Problem.of("Each move of %s takes %s longer: it waits for NFSv4 leases (wait_for_leasetime_on_stop)."
+                : Optional.of(Problem.of("wait_for_leasetime_on_stop delays each move of %s by %s (the NFSv4 lease time)."
                         .formatted(primitive.name(), Durations.seconds(wait)), primitive.id())
                         .withCase("lease-time").at("wait_for_leasetime_on_stop").as(Severity.INFO));
     }
@@ -58,8 +61,9 @@ final class Res50OperationsDoTheirWork implements Rule {
     private static Optional<Problem> hurried(Facts facts, Primitive primitive, Operation monitor) {
         return facts.actions().timeout(primitive, monitor).filter(given -> given < SHORTEST)
                 .flatMap(given -> Res23TimeToStartAndStop.advice(primitive, "monitor").filter(advised -> advised > 2 * given)
-                        .map(advised -> Problem.of("%s counts as failed when its monitor takes %s (advised: %s)."
+                        .map(advised -> Problem.of("The monitor timeout of %s is %s; the agent recommends %s."
                                 .formatted(primitive.name(), Durations.seconds(given), Durations.seconds(advised)), primitive.id())
+                                .because("Under load, the monitor can time out and restart a healthy service.")
                                 .withCase("short-monitor").atOperation("monitor")));
     }
 }

@@ -28,15 +28,18 @@ final class Res51MigrationIsPossible implements Rule {
     private static Optional<Problem> unable(Primitive primitive) {
         return AgentCatalogue.bundled().find(primitive.agent()).map(AgentMetadata::actions)
                 .filter(actions -> !actions.isEmpty() && actions.stream().noneMatch(action -> action.name().equals("migrate_to")))
-                .map(_ -> Problem.of("%s has allow-migrate, and %s cannot migrate.".formatted(primitive.name(), primitive.agent()),
-                        primitive.id()).at("allow-migrate").because("Pacemaker tries it all the same, and counts a failure."));
+                .map(_ -> Problem.of("%s has allow-migrate=true, but %s does not support live migration."
+                        .formatted(primitive.name(), primitive.agent()),
+                        primitive.id()).at("allow-migrate").because("Pacemaker attempts the migration anyway and records a failure."));
     }
 
     private static Optional<Problem> held(Facts facts, Primitive primitive) {
         return facts.startOrder().neededBy(primitive.name()).stream()
                 .filter(first -> facts.colocations().areTied(first.name(), primitive.name()) && !mayMigrate(facts, first))
-                .findFirst().map(first -> Problem.of("%s never migrates live: it needs %s, which has to stop when they move."
-                        .formatted(primitive.name(), first.name()), primitive.id(), first.id()).at("allow-migrate"));
+                .findFirst().map(first -> Problem.of("%s cannot migrate live because it depends on %s, which must stop during a move."
+                        .formatted(primitive.name(), first.name()), primitive.id(), first.id())
+                        .because("Pacemaker restarts the resource instead.")
+                        .at("allow-migrate"));
     }
 
     private static boolean mayMigrate(Facts facts, Primitive primitive) {

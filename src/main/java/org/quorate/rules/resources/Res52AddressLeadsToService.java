@@ -39,8 +39,10 @@ final class Res52AddressLeadsToService implements Rule {
                         && facts.locations().of(probe).isEmpty()
                         && facts.topology().all(Primitive.class).anyMatch(each -> FloatingAddress.of(facts, each).isPresent())
                         && facts.colocations().all().stream().noneMatch(each -> each.resources().contains(probe.name())))
-                .map(probe -> Problem.of("%s draws the load balancer's clients to its node, and no address runs with it."
-                        .formatted(probe.name()), probe.id()).withCase("load-balancer"));
+                .map(probe -> Problem.of("Load balancer probe %s is not colocated with a floating IP address."
+                        .formatted(probe.name()), probe.id())
+                        .because("The load balancer can send clients to a node that does not have the address.")
+                        .withCase("load-balancer"));
     }
 
     private static Optional<Problem> beforeExport(Facts facts, Group group) {
@@ -48,10 +50,11 @@ final class Res52AddressLeadsToService implements Rule {
         List<Primitive> later = members.stream().dropWhile(each -> FloatingAddress.of(facts, each).isEmpty()).toList();
         return later.stream().filter(each -> facts.agent(each).is(AgentTrait.EXPORT)).findFirst()
                 .filter(_ -> facts.topology().all(Primitive.class).noneMatch(each -> facts.agent(each).is(AgentTrait.PORT_FILTER)))
-                .map(export -> Problem.of("%s answers clients while %s is not exported.".formatted(later.getFirst().name(), export.name()),
+                .map(export -> Problem.of("IP address %s starts before export %s and stops after it."
+                        .formatted(later.getFirst().name(), export.name()),
                         group.id())
                         .withCase("before-export").atValue(later.getFirst().name())
-                        .because("It starts earlier in %s, and stops later: at each move clients can get %s."
+                        .because("Each time group %s moves, clients can get %s."
                                 .formatted(group.name(),
                                         facts.agent(export).claims(Asset.FSID) ? "\"Stale file handle\"" : "I/O errors")));
     }
@@ -67,10 +70,11 @@ final class Res52AddressLeadsToService implements Rule {
                 .flatMap(promotion -> resources.find(colocation.resource()).stream().flatMap(resources::primitives)
                         .filter(each -> facts.agent(each).claims(Asset.ADDRESS)).findFirst()
                         .filter(address -> !promotion.isBefore(address) && !facts.startOrder().isBefore(address, promotion.promoted()))
-                        .map(address -> Problem
-                                .of("%s can start before %s is promoted. Clients can then reach a replica that takes no writes."
+                        .map(address -> promotion.remedied(Problem
+                                .of("%s can start before %s is promoted."
                                         .formatted(address.name(), promotion.promoted().name()), address.id(), colocation.id())
-                                .withCase("before-promotion").as(Severity.INFO)));
+                                .because("Clients can then reach a read-only replica.")
+                                .withCase("before-promotion").as(Severity.INFO), address)));
     }
 
     /// RES-26 speaks of what waits for the promotion.
@@ -88,7 +92,9 @@ final class Res52AddressLeadsToService implements Rule {
                 && facts.locations().of(address).stream().flatMap(ToldAttributes::asked).findAny().isEmpty()
                 && resources.primitives(address).allMatch(each -> facts.agent(each).is(AgentTrait.ADDRESS)
                         && !new Promotion(facts, clone).isBefore(each)))
-                .map(address -> Problem.of("%s may lead to a replica of %s: %s names no role.".formatted(address.name(), clone.name(),
-                        colocation.name()), colocation.id(), address.id()).withCase("no-role"));
+                .map(address -> new Promotion(facts, clone)
+                        .remedied(Problem.of("%s can run on a read-only replica of %s, because %s specifies no role."
+                                .formatted(address.name(), clone.name(),
+                                        colocation.name()), colocation.id(), address.id()).withCase("no-role"), address));
     }
 }

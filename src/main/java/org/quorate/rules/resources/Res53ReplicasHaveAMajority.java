@@ -16,7 +16,7 @@ final class Res53ReplicasHaveAMajority implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return AgentNeeds.withoutMajority(facts).map(each -> Problem
-                .of("%s has two instances, and needs three to fail over.".formatted(each.name()), each.id())
-                .because("The agent promotes a replica only when it has heard from most of them. A quorum device does not count."));
+                .of("%s has 2 instances; automatic failover requires at least 3.".formatted(each.name()), each.id())
+                .because("The agent promotes a replica only if a majority of replicas is online. A quorum device does not count."));
     }
 }

@@ -25,9 +25,9 @@ final class Res54BindMountsStopAlone implements Rule {
         return !Release.isBefore(facts.topology(), "2.0.2") ? Stream.empty() : facts.topology().all(Primitive.class)
                 .filter(each -> facts.agent(each).is(AgentTrait.MOUNT) && CibBoolean.isTrue(each.parameter(FORCE).orElse("true")))
                 .filter(each -> each.parameter("options").filter(options -> options.matches("(.*,)?bind(,.*)?")).isPresent())
-                .map(each -> Problem.of("A stop of the bind mount %s can kill all that uses the file system beneath it."
+                .map(each -> Problem.of("Stopping bind mount %s can kill every process that uses the underlying file system."
                         .formatted(each.name()), each.id())
-                        .at("options").because("Agents from before mid-2019 do so even where that is the root.")
+                        .at("options").because("Agents from before mid-2019 do this even on the root file system, which kills Pacemaker.")
                         .fix(ResourceRemedy.setParameter(each, FORCE, "safe")));
     }
 }

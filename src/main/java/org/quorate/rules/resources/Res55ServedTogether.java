@@ -10,8 +10,10 @@ import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Prerequisite;
 import org.quorate.analysis.Resources;
+import org.quorate.analysis.StorageUse;
 import org.quorate.analysis.ToldAttributes;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
@@ -39,7 +41,7 @@ final class Res55ServedTogether implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Lazy<List<Stack>> stacks = new Lazy<>(() -> Stack.all(facts));
-        Set<Primitive> named = Prerequisite.all(facts.topology()).map(Prerequisite::bringer).collect(Collectors.toSet());
+        Set<Primitive> named = Prerequisite.all(facts).map(Prerequisite::bringer).collect(Collectors.toSet());
         Set<String> spoken = facts.topology().all(Primitive.class).filter(each -> FloatingAddress.of(facts, each).isEmpty())
                 .flatMap(Res44WhereItsAddressIs::ownAddresses).collect(Collectors.toSet());
         return Stream.of(
@@ -61,15 +63,26 @@ final class Res55ServedTogether implements Rule {
         return stacks.get().stream().filter(stack -> stack.isBare(facts))
                 .flatMap(stack -> stack.parts().stream().filter(each -> offered.test(each) && isFree(facts, each)).limit(1))
                 .flatMap(offer -> services.stream()
-                        .filter(each -> !Collections.disjoint(facts.locations().allowed(each), facts.locations().allowed(offer))).limit(1)
+                        .filter(each -> !Collections.disjoint(facts.locations().allowed(each), meantFor(facts, offer))).limit(1)
                         .map(service -> problem(facts, offer, service)));
+    }
+
+    /// A file system belongs to a service on the nodes that it prefers, and only on those that can reach its disk.
+    private static List<Node> meantFor(Facts facts, Primitive offer) {
+        List<Node> allowed = facts.locations().allowed(offer);
+        if (!facts.agent(offer).is(AgentTrait.LOCAL_MOUNT)) {
+            return allowed;
+        }
+        List<Node> preferred = facts.locations().preferred(offer);
+        List<Node> blind = StorageUse.of(facts).withoutAccess(facts.resources().outermost(offer), allowed);
+        return (preferred.isEmpty() ? allowed : preferred).stream().filter(node -> !blind.contains(node)).toList();
     }
 
     /// A program of one's own that runs once is taken for a server.
     private static boolean isService(Facts facts, Primitive primitive) {
         return !(facts.resources().outermost(primitive) instanceof Bundle) && (facts.agent(primitive).is(AgentTrait.SERVER)
                 || Set.of("systemd", "service", "lsb").contains(primitive.agent().standard())
-                        && !facts.agent(primitive).is(AgentTrait.WATCHER)
+                        && !facts.agent(primitive).mayBe(AgentTrait.WATCHER)
                         && isSingle(facts, primitive));
     }
 
@@ -87,13 +100,13 @@ final class Res55ServedTogether implements Rule {
 
     private static Problem problem(Facts facts, Primitive offer, Primitive service) {
         Resource whole = facts.resources().outermost(service);
-        String text = !(whole instanceof Clone clone) ? "Nothing keeps %s and %s on one node."
-                : clone.isPromotable() ? "Nothing keeps %s on the node where %s is promoted."
-                : "Nothing moves %s off a node where %s has failed.";
+        String text = !(whole instanceof Clone clone) ? "%s is not colocated with %s."
+                : clone.isPromotable() ? "%s is not colocated with the promoted instance of %s."
+                : "%s is not colocated with clone %s, so it stays on a node whose instance has failed.";
         return Problem.of(text.formatted(offer.name(), whole.name()), offer.id(), whole.id())
                 .withCase(!(whole instanceof Clone cloned) ? "primitive" : cloned.isPromotable() ? "promotable" : "clone")
-                .because("%s runs with no service, and %s with no %s.".formatted(offer.name(), whole.name(),
-                        facts.agent(offer).is(AgentTrait.LOCAL_MOUNT) ? "file system" : "address"));
+                .because((facts.agent(offer).is(AgentTrait.LOCAL_MOUNT) ? "%s may start on a node without its data."
+                        : "Clients may not reach %s, because the address can run on another node.").formatted(whole.name()));
     }
 
     /// A wish that is weaker than the one to stay.
@@ -107,7 +120,7 @@ final class Res55ServedTogether implements Rule {
                 .filter(_ -> colocation.resources().stream().flatMap(name -> resources.find(name).stream()).map(resources::primitives)
                         .anyMatch(parts -> parts.allMatch(
                                 each -> facts.agent(each).is(AgentTrait.ADDRESS) || facts.agent(each).is(AgentTrait.LOCAL_MOUNT))))
-                .map(follower -> Problem.of("%s stays behind when %s moves: %s weighs %d, and the stickiness is %d.".formatted(
+                .map(follower -> Problem.of("%s stays behind when %s moves: the score of %s is %d, below the stickiness of %d.".formatted(
                         follower.name(), colocation.with(), colocation.name(), colocation.weight(), Stickiness.of(facts, follower)),
                         colocation.id(), follower.id()).withCase("low-score").at("score"));
     }

@@ -16,7 +16,7 @@ final class Res56CompanionsAreThere implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return RequiredResources.lacking(facts).map(lack -> Problem
-                .of("%s needs %s, which the cluster does not have.".formatted(lack.user().name(), lack.lacking()), lack.user().id())
+                .of("%s requires %s, which the cluster does not have.".formatted(lack.user().name(), lack.lacking()), lack.user().id())
                 .because(lack.consequence()));
     }
 }

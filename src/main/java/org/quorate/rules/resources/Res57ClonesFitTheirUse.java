@@ -40,7 +40,7 @@ final class Res57ClonesFitTheirUse implements Rule {
     private static Optional<Problem> single(Facts facts, Primitive primitive) {
         return !facts.agent(primitive).is(AgentTrait.NEEDED_EVERYWHERE) || facts.locations().allowed(primitive).size() < 2
                 ? Optional.empty()
-                : Optional.of(Problem.of("%s runs on one node, and %s is needed on each: it is in no clone."
+                : Optional.of(Problem.of("%s is not cloned, but %s must run on every node."
                         .formatted(primitive.name(), primitive.agent().type()), primitive.id()).withCase("not-cloned"));
     }
 
@@ -55,25 +55,25 @@ final class Res57ClonesFitTheirUse implements Rule {
         if (isUnique && agent.is(AgentTrait.ANONYMOUS)) {
             caseId = "unique";
             option = "globally-unique";
-            text = "is globally-unique, and %s cannot tell its instances apart: each is found running on every node"
+            text = "has globally-unique=true, but %s cannot distinguish its instances, so each appears to run on every node"
                     .formatted(primitive.agent().type());
         } else if (isOnce) {
             caseId = "one-instance";
-            text = clone.isPromotable() && agent.is(AgentTrait.ANONYMOUS) ? "has clone-max=1: there is no replica that could take over"
+            text = clone.isPromotable() && agent.is(AgentTrait.ANONYMOUS) ? "has clone-max=1, so no replica can take over"
                     : "";
         } else if (agent.is(AgentTrait.MULTI_PRIMARY) && clone.isPromotable() && clone.promotedMax() == 1) {
             caseId = "multi-primary";
             option = "promoted-max";
-            text = "promotes one instance, and Galera runs only where it is promoted";
+            text = "promotes only one instance, but Galera runs only on promoted instances";
         } else if (agent.is(AgentTrait.VOLUME_GROUP) && agent.claims(Asset.POOL)) {
             caseId = "volume-group";
-            text = "activates a volume group on each node, and %s takes it for one node alone".formatted(primitive.name());
+            text = "activates a volume group on every node, but %s is configured for exclusive activation".formatted(primitive.name());
         } else if (agent.claims(Asset.POOL)) {
             caseId = "pool";
-            text = "imports the pool of %s on each node, which destroys it on shared disks".formatted(primitive.name());
+            text = "imports the pool of %s on every node, which corrupts a pool on shared disks".formatted(primitive.name());
         } else if (agent.claims(Asset.ADDRESS) && !isUnique) {
             caseId = "address";
-            text = "brings up the address of %s on each node".formatted(primitive.name());
+            text = "starts the IP address of %s on every node, which causes an address conflict".formatted(primitive.name());
         }
         return text.isEmpty() || nodes < 2 ? Optional.empty()
                 : Optional.of(Problem.of("%s %s.".formatted(clone.name(), text), clone.id(), primitive.id()).withCase(caseId).at(option));
@@ -89,18 +89,18 @@ final class Res57ClonesFitTheirUse implements Rule {
         }
         return resources.find(colocation.resource()).stream().flatMap(resources::primitives)
                 .flatMap(user -> misfit(facts, user, drbd.promotedMax()).stream().map(text -> Problem
-                        .of("%s %s, and %s has promoted-max=%d.".formatted(user.name(), text, drbd.name(), drbd.promotedMax()),
+                        .of("%s %s, but %s has promoted-max=%d.".formatted(user.name(), text, drbd.name(), drbd.promotedMax()),
                                 drbd.id(), user.id())
                         .withCase(drbd.promotedMax() == 1 ? "one-promoted" : "several-promoted").at("promoted-max")));
     }
 
     private static Optional<String> misfit(Facts facts, Primitive user, int promoted) {
         if (promoted != 1) {
-            return Optional.of("mounts a file system for one writer")
+            return Optional.of("mounts a file system that supports only one writer")
                     .filter(_ -> promoted > 1 && facts.agent(user).is(AgentTrait.LOCAL_MOUNT));
         }
         if (facts.agent(user).is(AgentTrait.CLUSTER_MOUNT) && facts.resources().cloneOf(user.name()).isPresent()) {
-            return Optional.of("is to be mounted on several nodes");
+            return Optional.of("must be mounted on several nodes");
         }
         return Optional.of("needs its disk on two nodes to migrate live")
                 .filter(_ -> user.meta("allow-migrate").filter(CibBoolean::isTrue).isPresent());

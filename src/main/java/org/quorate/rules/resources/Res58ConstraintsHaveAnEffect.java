@@ -42,9 +42,10 @@ final class Res58ConstraintsHaveAnEffect implements Rule {
 
     private static Stream<Problem> loose(Constraint constraint, List<ResourceSet> sets) {
         return sets.size() != 1 || sets.getFirst().isSequential() || sets.getFirst().option("kind").isPresent() ? Stream.empty()
-                : Stream.of(Problem.of("%s has no effect: its only set has sequential=false.".formatted(constraint.name()), constraint.id())
+                : Stream.of(Problem.of("Constraint %s has no effect: its only resource set has sequential=false."
+                        .formatted(constraint.name()), constraint.id())
                         .withCase("not-sequential").at("sequential")
-                        .because("The members of such a set depend on other sets, and not on each other."));
+                        .because("Members of a non-sequential set depend only on other sets, not on each other."));
     }
 
     private static Optional<Problem> flaw(Facts facts, LocationConstraint location, CibRule rule) {
@@ -53,12 +54,12 @@ final class Res58ConstraintsHaveAnEffect implements Rule {
         boolean isTwice = rule.booleanOp().filter("or"::equalsIgnoreCase).isEmpty() && asked.stream()
                 .filter(each -> each.attribute().equals("#uname") && each.operation().equals("eq")).flatMap(each -> each.value().stream())
                 .map(name -> name.toLowerCase(Locale.ROOT)).distinct().count() > 1;
-        return isTwice ? Optional.of(Problem.of("A rule of %s holds for no node: it asks for two names, and joins them by \"and\"."
+        return isTwice ? Optional.of(Problem.of("A rule in %s matches no node: it combines different node names with \"and\"."
                 .formatted(location.name()), location.id()).withCase("two-names"))
                 : asked.stream().map(CibRule.NodeExpression::attribute)
                         .filter(name -> Set.of("uname", "kind").contains(name) && facts.toldAttributes().unknown().contains(name))
                         .findFirst()
-                        .map(name -> Problem.of("A rule of %s asks for the attribute %s, which no node has; Pacemaker's own is #%s."
+                        .map(name -> Problem.of("A rule in %s uses the attribute %s, which no node has. Did you mean #%s?"
                                 .formatted(location.name(), name, name), location.id()).withCase("missing-hash").atValue(name));
     }
 
@@ -73,8 +74,8 @@ final class Res58ConstraintsHaveAnEffect implements Rule {
         boolean isEven = allowed.size() == facts.nodes().all().size() && allowed.size() > 1
                 && allowed.stream().allMatch(node -> facts.locations().score(whole, node).orElse(0) >= Score.LIMIT);
         return !isEven ? Optional.empty() : Optional.of(Problem
-                .of("%s prefers every node with INFINITY, and so none.".formatted(whole.name()),
+                .of("%s prefers every node with score INFINITY, so the preferences have no effect.".formatted(whole.name()),
                         locations.stream().map(Constraint::id).toList()).withCase("equal-scores")
-                .because("A first choice needs a higher score than the others, and nothing adds to INFINITY."));
+                .because("The first-choice node needs a higher score than the others, and no score exceeds INFINITY."));
     }
 }

@@ -23,7 +23,7 @@ final class Res59ServersWaitForFiles implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        Set<Primitive> told = Prerequisite.all(facts.topology()).filter(need -> facts.agent(need.bringer()).is(AgentTrait.MOUNT))
+        Set<Primitive> told = Prerequisite.all(facts).filter(need -> facts.agent(need.bringer()).is(AgentTrait.MOUNT))
                 .map(Prerequisite::user).collect(Collectors.toSet());
         Map<String, List<Primitive>> mounts = facts.primitives(AgentTrait.LOCAL_MOUNT)
                 .collect(Collectors.groupingBy(mount -> facts.colocations().leader(mount.name())));
@@ -40,9 +40,12 @@ final class Res59ServersWaitForFiles implements Rule {
         }
         Primitive mount = mounts.getFirst();
         boolean isReversed = facts.startOrder().isBefore(server, mount);
-        return Optional.of(Problem.of("%s runs with %s, and %s before that is mounted.".formatted(server.name(), mount.name(),
-                isReversed ? "starts" : "may start"), server.id(), mount.id())
-                .because(isReversed ? "Members of a group start from the first to the last, and an order has its first one start first."
-                        : "No order says that it waits. A colocation does not."));
+        return Optional.of(Problem.of("%s is colocated with file system %s but %s before it is mounted."
+                .formatted(server.name(), mount.name(),
+                        isReversed ? "starts" : "can start"), server.id(), mount.id())
+                .because("The server can find an empty directory, and fail or create new files there.")
+                .withCase(isReversed ? "reversed" : "unordered")
+                .because(isReversed ? "A group or ordering constraint starts the two resources in the wrong order."
+                        : "No ordering constraint links the two resources."));
     }
 }

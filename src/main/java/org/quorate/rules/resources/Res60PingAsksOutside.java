@@ -42,9 +42,11 @@ final class Res60PingAsksOutside implements Rule {
 
     private static Optional<Problem> inward(Facts facts, Primitive ping, List<String> hosts) {
         return !hosts.stream().allMatch(host -> OwnAddresses.of(facts).holder(host).isPresent()) ? Optional.empty()
-                : Optional.of(Problem.of("%s asks only the cluster itself (%s).".formatted(ping.name(), Names.listed(hosts, 3)), ping.id())
+                : Optional.of(Problem.of("%s pings only the cluster's own addresses (%s)."
+                        .formatted(ping.name(), Names.listed(hosts, 3)), ping.id())
                         .withCase("inward").at("host_list")
-                        .because("A node that is cut off still answers itself, and one whose peer has died seems cut off."));
+                        .because(
+                                "An isolated node still answers its own ping, and a healthy node appears isolated when its peer is down."));
     }
 
     /// Without fping the agent asks one host after the other: a packet each second, and then the timeout. Where it has no timeout, it
@@ -54,8 +56,9 @@ final class Res60PingAsksOutside implements Rule {
         return ping.parameter("timeout").flatMap(Numbers::integer).stream().map(timeout -> hosts.size() * (attempts - 1L + timeout) * 1000)
                 .flatMap(needed -> Actions.monitors(ping).flatMap(monitor -> facts.actions().timeout(ping, monitor).stream())
                         .filter(given -> given <= needed)
-                        .map(given -> Problem.of("%s takes up to %s when no host answers, and its monitor has %s.".formatted(ping.name(),
-                                Durations.seconds(needed), Durations.seconds(given)), ping.id()).withCase("slow").at("timeout")
-                                .because("The monitor then fails, and does not report that the node is cut off.")));
+                        .map(given -> Problem.of("%s needs up to %s when no host answers, but its monitor timeout is %s."
+                                .formatted(ping.name(),
+                                        Durations.seconds(needed), Durations.seconds(given)), ping.id()).withCase("slow").at("timeout")
+                                .because("The monitor then times out instead of reporting the lost connectivity.")));
     }
 }

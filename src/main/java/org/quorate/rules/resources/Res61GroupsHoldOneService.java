@@ -29,7 +29,7 @@ final class Res61GroupsHoldOneService implements Rule {
                 .filter(each -> facts.agent(each).is(AgentTrait.INDEPENDENT))
                 .collect(Collectors.groupingBy(Primitive::agent, LinkedHashMap::new, Collectors.toList())).values().stream()
                 .filter(alike -> alike.size() > 1 && facts.startOrder().isBefore(alike.getFirst(), alike.getLast()))
-                .map(alike -> Problem.of("%s is stopped whenever %s stops, fails or is deleted: it stands after it in %s."
+                .map(alike -> Problem.of("%s stops whenever %s stops, fails or is deleted, because it is listed later in group %s."
                         .formatted(alike.getLast().name(), alike.getFirst().name(), group.name()), group.id())));
     }
 }

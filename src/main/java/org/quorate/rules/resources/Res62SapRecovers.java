@@ -57,26 +57,34 @@ final class Res62SapRecovers implements Rule {
                                 .noneMatch(each -> Stream.of(central, replicator)
                                         .allMatch(one -> each.resources().stream()
                                                 .anyMatch(name -> resources.isIn(name, resources.outermost(one))))))
-                .map(replicator -> Problem.of("Nothing keeps %s away from %s: the locks and their copy may be on one node."
-                        .formatted(replicator.name(), central.name()), replicator.id(), central.id()).withCase("not-separated")));
+                .map(replicator -> Problem.of("No colocation constraint keeps %s (ERS) apart from %s (ASCS)."
+                        .formatted(replicator.name(), central.name()), replicator.id(), central.id())
+                        .because("If both run on one node, a failure of that node loses the SAP lock table and its only copy.")
+                        .withCase("not-separated")));
     }
 
     /// The replicator tells where it runs only if it is said to be one.
     private static Stream<Problem> unmarked(Facts facts, List<Primitive> system) {
         return system.stream().filter(each -> instance(each).matches(".*_ERS\\d.*") && !NvSet.names(each.instanceAttributes(), "IS_ERS")
                 && facts.toldAttributes().unknown().contains("runs_ers_" + instance(each).replaceFirst("_.*", "")))
-                .map(each -> Problem.of("The central services do not find %s after a failure, and lose their locks: it lacks IS_ERS=true."
-                        .formatted(each.name()), each.id()).withCase("unmarked"));
+                .map(each -> Problem.of("%s is an enqueue replication server but does not set IS_ERS=true."
+                        .formatted(each.name()), each.id())
+                        .because("After a failure, the central services (ASCS) do not move to its node and lose their locks.")
+                        .withCase("unmarked"));
     }
 
     private static Stream<Problem> hana(Primitive hana) {
         Stream<Problem> register = hana.parameter("AUTOMATED_REGISTER").filter(CibBoolean::isTrue).isPresent() ? Stream.empty()
                 : Stream.of(Problem.of(
-                        "After a takeover %s stays stopped on the former primary until that is registered: AUTOMATED_REGISTER is off."
-                                .formatted(hana.name()), hana.id()).withCase("manual-register").at("AUTOMATED_REGISTER"));
+                        "%s does not set AUTOMATED_REGISTER=true."
+                                .formatted(hana.name()), hana.id())
+                        .because("After a takeover, the former primary stays stopped until an administrator registers it.")
+                        .withCase("manual-register").at("AUTOMATED_REGISTER"));
         Stream<Problem> local = hana.parameter("PREFER_SITE_TAKEOVER").filter(CibBoolean::isFalse).stream().map(_ -> Problem.of(
-                "A primary of %s that fails is started again where it is, without a takeover: PREFER_SITE_TAKEOVER is false."
-                        .formatted(hana.name()), hana.id()).withCase("no-takeover").at("PREFER_SITE_TAKEOVER"));
+                "%s has PREFER_SITE_TAKEOVER=false."
+                        .formatted(hana.name()), hana.id())
+                .because("A failed primary restarts on the same node, which takes longer than a takeover.")
+                .withCase("no-takeover").at("PREFER_SITE_TAKEOVER"));
         return Stream.concat(register, local).map(problem -> problem.as(Severity.INFO));
     }
 }

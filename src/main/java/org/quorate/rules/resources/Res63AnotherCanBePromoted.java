@@ -64,9 +64,10 @@ final class Res63AnotherCanBePromoted implements Rule {
         }
         List<ElementId> subjects = Stream.concat(Stream.of(clone.id()), bans.stream().map(Element::id)).toList();
         return Optional.of(Problem.of(first.isEmpty() ? "%s is never promoted.".formatted(clone.name())
-                : "%s is promoted on %s alone: when that fails, no replica takes over.".formatted(clone.name(), first.getFirst()), subjects)
+                : "%s can be promoted only on %s, so no replica takes over if that node fails."
+                        .formatted(clone.name(), first.getFirst()), subjects)
                 .withCase("banned")
-                .because("Its promoted role is placed by %s.".formatted(Names.listed(bans.stream().map(Element::name).toList(), 3))));
+                .because("The promoted role is restricted by %s.".formatted(Names.listed(bans.stream().map(Element::name).toList(), 3))));
     }
 
     private static List<Placed> running(ClusterState state, Clone clone) {

@@ -42,9 +42,9 @@ final class Res64SharedFollowsNoUser implements Rule {
                             && !facts.startOrder().isBefore(other, leader))
                     .map(Resource::name).toList();
             return others.isEmpty() ? alone(facts, reversed, leader)
-                    : Optional.of(Problem.of("When %s can run nowhere, %s stops too, and with it %s.".formatted(leader.name(),
+                    : Optional.of(Problem.of("If %s cannot run, Pacemaker also stops %s, and therefore %s.".formatted(leader.name(),
                             reversed.resource(), Names.listed(others, 3)), reversed.id())
-                            .because("%s ties %s to %s, which needs it: the colocation may be the wrong way round."
+                            .because("%s may be reversed: it colocates %s with %s, which starts after it."
                                     .formatted(reversed.name(), reversed.resource(), leader.name())));
         });
     }
@@ -56,7 +56,7 @@ final class Res64SharedFollowsNoUser implements Rule {
                         .contains(facts.resources().outermost(needed)))
                 .map(needed -> Problem.of("%s stops when %s is disabled or cannot run, although %s starts first."
                         .formatted(needed.name(), leader.name(), needed.name()), reversed.id()).as(Severity.INFO)
-                        .because("%s points in the opposite direction to the ordering constraint.".formatted(reversed.name())));
+                        .because("%s may be reversed: its direction is opposite to the ordering constraint.".formatted(reversed.name())));
     }
 
     /// an address follows a clone on purpose

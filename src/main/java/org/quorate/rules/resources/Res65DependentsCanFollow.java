@@ -5,8 +5,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Colocations;
+import org.quorate.analysis.DependentNodes;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Preferences;
+import org.quorate.analysis.StorageUse;
 import org.quorate.finding.Severity;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
@@ -14,10 +17,12 @@ import org.quorate.model.Design;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.prevention.Admission;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.text.Names;
 
@@ -40,7 +45,7 @@ final class Res65DependentsCanFollow implements Rule {
         Resource primary = bond.with();
         boolean isPromoted = bond.constraint().withRole().filter(Actions::isPromoted).isPresent();
         List<Node> usable = facts.locations().allowed(dependent);
-        List<Node> beyond = facts.colocations().places(primary, facts.locations()).stream().filter(node -> !usable.contains(node)).toList();
+        List<Node> beyond = DependentNodes.missing(facts, dependent, primary, isPromoted);
         // No node is left when all cluster nodes fail. RES-28 reports a resource that has only one node.
         boolean isMoot = usable.containsAll(facts.nodes().clusterNodes())
                 || (!isPromoted && usable.size() == 1 && usable.getFirst().kind() != Node.Kind.GUEST);
@@ -56,7 +61,21 @@ final class Res65DependentsCanFollow implements Rule {
                 isPromoted ? "is promoted on" : "moves to", Names.listed(beyond.stream().map(Node::name).toList(), 3), dependent.name()),
                 dependent.id(), bond.constraint().id())
                 .because("%s colocates the two resources, but their location constraints differ.".formatted(bond.constraint().name()));
-        return Optional.of(isPromoted ? problem : problem.as(Severity.INFO));
+        Problem rated = isPromoted ? problem : problem.as(Severity.INFO);
+        return Optional.of(fix(facts, dependent, primary, isPromoted, beyond).map(rated::choice).orElse(rated));
+    }
+
+    /// An address loses its location constraints and waits for the promotion. Other resources keep their restrictions.
+    private static Optional<Edit> fix(Facts facts, Resource dependent, Resource primary, boolean isPromoted, List<Node> beyond) {
+        Admission admission = new Admission(facts, dependent);
+        Promotion promotion = new Promotion(facts, primary);
+        if (!isPromoted || !promotion.isAddress(dependent)) {
+            return admission.adding(beyond).filter(_ -> StorageUse.of(facts).withoutAccess(dependent, beyond).isEmpty()
+                    && (beyond.stream().allMatch(Node::isClusterNode)
+                            || facts.resources().primitives(dependent).noneMatch(Preferences::runsOnClusterNodesOnly)));
+        }
+        return admission.releasing(beyond).map(release -> promotion.isBefore(dependent) || promotion.isAgainst(dependent) ? release
+                : release.and(ResourceRemedy.startAfterPromotion(dependent.name(), primary.name())));
     }
 
     /// The cluster after the primary has failed on each of some nodes.

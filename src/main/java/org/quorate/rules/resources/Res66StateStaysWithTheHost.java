@@ -28,9 +28,9 @@ final class Res66StateStaysWithTheHost implements Rule {
     }
 
     private static Problem problem(Primitive primitive, Bundle bundle) {
-        return Problem.of("%s keeps its state in attributes of the container's node, but %s keeps the data on the host."
+        return Problem.of("Resource %s stores its node attributes per container, but bundle %s stores the data per host."
                 .formatted(primitive.name(), bundle.name()), primitive.id(), bundle.id()).at(TARGET)
-                .because("When a replica moves to another host, its attributes describe the wrong data.")
+                .because("If a container moves to another host, its attributes describe the wrong data, so old data can be promoted.")
                 .fix(Remedy.setMeta(primitive, TARGET, "host"));
     }
 }

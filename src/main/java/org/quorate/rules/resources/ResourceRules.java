@@ -76,6 +76,7 @@ public final class ResourceRules {
                 new Res63AnotherCanBePromoted(),
                 new Res64SharedFollowsNoUser(),
                 new Res65DependentsCanFollow(),
-                new Res66StateStaysWithTheHost());
+                new Res66StateStaysWithTheHost(),
+                new Res67StorageIsAccessible());
     }
 }

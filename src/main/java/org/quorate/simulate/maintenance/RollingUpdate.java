@@ -36,7 +36,7 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
 
     /// What is said with every order: nobody knows where the services of a cluster stand on the day of its update.
     public static final String ORDER =
-            "Look where the services run on that day: if they stand elsewhere, begin with the node that runs least.";
+            "Check the cluster status before you start. If resources run on other nodes, start with the node that runs the fewest.";
 
     public RollingUpdate {
         steps = List.copyOf(steps);
@@ -68,10 +68,10 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
 
         /// What holds while the node is away, in words.
         public String meanwhile() {
-            String quorum = !out.isQuorate() ? "quorum is lost" + (goesOn() ? ", which no-quorum-policy ignores" : "")
-                    : endsQuorum.isEmpty() ? "quorum holds, also if another node fails"
-                    : "quorum holds, unless %s too".formatted(endsQuorum.size() == 1 ? endsQuorum.getFirst() + " fails"
-                            : "one of %s fails".formatted(Ranges.of(endsQuorum)));
+            String quorum = !out.isQuorate() ? "quorum is lost" + (goesOn() ? ", but resources continue (no-quorum-policy=ignore)" : "")
+                    : endsQuorum.isEmpty() ? "quorum is kept, even if another node fails"
+                    : "quorum is kept unless %s also fails"
+                            .formatted(endsQuorum.size() == 1 ? endsQuorum.getFirst() : "one of " + Ranges.of(endsQuorum));
             return quorum + (unfenceable.isEmpty() ? "" : "; %s cannot be fenced".formatted(Ranges.of(unfenceable)));
         }
 
@@ -108,9 +108,9 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
     private static List<String> cautions(Facts facts) {
         return Stream.of(
                 facts.topology().cluster().validateWith()
-                        .map(_ -> "This holds for a cluster that has this very configuration: apply any changes first."),
+                        .map(_ -> "This plan assumes that the cluster has exactly this configuration. Apply pending changes first."),
                 Optional.of(Placement.estimate(facts).unmanaged()).filter(names -> !names.isEmpty())
-                        .map(names -> "The cluster neither stops nor moves %s: see to that by hand.".formatted(Ranges.of(names))))
+                        .map(names -> "Stop or move unmanaged resources manually: %s.".formatted(Ranges.of(names))))
                 .flatMap(Optional::stream).toList();
     }
 

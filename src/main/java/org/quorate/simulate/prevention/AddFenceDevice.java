@@ -42,7 +42,7 @@ final class AddFenceDevice implements Countermeasure {
         List<Node> nodes = trouble.facts().fencing().isEnabled() ? trouble.unfenced().stream().filter(node -> Levels.hasRoom(trouble.facts(), node)).toList() : List.of();
         List<Node> controlled = nodes.stream().filter(node -> lacks(FenceAgent.CONTROLLER, node, trouble) && host(node, trouble).filter(host -> isReady(host, trouble)).isPresent()).toList();
         List<Node> fed = nodes.stream().filter(node -> lacks(FenceAgent.OUTLET, node, trouble) && host(node, trouble).filter(host -> areReady(host.supplies(), trouble)).isPresent()).toList();
-        return Stream.of(adding("the management %s of %s (fence_ipmilan)".formatted(Count.form(controlled.size(), "controller", "controllers"), Names.listed(hosts(controlled, trouble).map(Host::name).toList(), 3)),
+        return Stream.of(adding("the %s of %s (fence_ipmilan)".formatted(Count.form(controlled.size(), "BMC", "BMCs"), Names.listed(hosts(controlled, trouble).map(Host::name).toList(), 3)),
                         controlled, AddFenceDevice::controller),
                 adding("the outlets of %s (fence_apc_snmp)".formatted(Names.listed(hosts(fed, trouble).flatMap(host -> units(host, trouble)).distinct().toList(), 3)), fed, AddFenceDevice::outlets))
                 .flatMap(Optional::stream).toList();
@@ -79,7 +79,7 @@ final class AddFenceDevice implements Countermeasure {
     }
 
     private static Optional<Candidate> adding(String how, List<Node> nodes, BiFunction<Node, Design, List<Primitive>> devices) {
-        return nodes.isEmpty() ? Optional.empty() : Optional.of(Candidate.of("Fence %s by %s".formatted(Names.listed(nodes.stream().map(Node::name).toList(), 3), how),
+        return nodes.isEmpty() ? Optional.empty() : Optional.of(Candidate.of("Fence %s through %s".formatted(Names.listed(nodes.stream().map(Node::name).toList(), 3), how),
                 nodes.getFirst().machine(), Effort.CONFIGURATION, design -> added(design, nodes, devices)));
     }
 

@@ -26,7 +26,7 @@ final class AddLink implements Countermeasure {
 
     @Override
     public String kind() {
-        return "another corosync link";
+        return "another Corosync link";
     }
 
     @Override
@@ -43,10 +43,10 @@ final class AddLink implements Countermeasure {
         }
         List<Candidate> candidates = new ArrayList<>();
         trouble.topology().all(Network.class).filter(network -> isShared(network, trouble)).map(network -> new NewLink(number, network))
-                .filter(link -> link.fits(trouble.topology())).map(link -> Candidate.of("Add corosync link %d over %s".formatted(number, link.network().name()),
+                .filter(link -> link.fits(trouble.topology())).map(link -> Candidate.of("Add Corosync link %d on network %s".formatted(number, link.network().name()),
                         Optional.of(link.network().id()), Effort.CONFIGURATION, link::in)).forEach(candidates::add);
         Network own = new Network(NaturalId.free(trouble.topology().elements(), Network.class, "new-network"), "new-network", Network.Purpose.CLUSTER, Optional.empty(), false);
-        candidates.add(Candidate.of("Add corosync link %d over a network and a switch of its own".formatted(number), Optional.empty(), Effort.EQUIPMENT,
+        candidates.add(Candidate.of("Add Corosync link %d on a separate network and switch".formatted(number), Optional.empty(), Effort.EQUIPMENT,
                 design -> new NewLink(number, own).in(NewLink.drawn(design, own))));
         return candidates.stream();
     }
@@ -67,7 +67,7 @@ final class AddLink implements Countermeasure {
 
     private static Stream<Candidate> lines(Trouble trouble) {
         return trouble.topology().all(SiteLink.class).filter(line -> !trouble.outage().works(line.id()) && trouble.outage().works(line.from()) && trouble.outage().works(line.to()))
-                .map(line -> Candidate.of("Connect %s and %s by a second line".formatted(trouble.name(line.from()), trouble.name(line.to())), Optional.of(line.id()), Effort.EQUIPMENT,
+                .map(line -> Candidate.of("Add a second site link between %s and %s".formatted(trouble.name(line.from()), trouble.name(line.to())), Optional.of(line.id()), Effort.EQUIPMENT,
                         Edit.put("", second(line, trouble))::apply));
     }
 

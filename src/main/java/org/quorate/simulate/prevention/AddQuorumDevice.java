@@ -50,7 +50,7 @@ final class AddQuorumDevice implements Countermeasure {
     }
 
     private static List<Candidate> moving(QuorumDevice device, Trouble trouble, Optional<Element> place) {
-        return trouble.outage().works(device.id()) || device.place().isEmpty() ? List.of() : List.of(Candidate.of("Move the quorum device %s %s".formatted(device.name(),
+        return trouble.outage().works(device.id()) || device.place().isEmpty() ? List.of() : List.of(Candidate.of("Run the qnetd host %s %s".formatted(device.name(),
                 where(trouble, place)), Optional.of(device.id()), Effort.MACHINE, design -> Changes.element(design, device.id(), QuorumDevice.class,
                         each -> each.withPlace(place.map(Element::id)))));
     }
@@ -97,6 +97,6 @@ final class AddQuorumDevice implements Countermeasure {
     private static String where(Trouble trouble, Optional<Element> place) {
         String failed = trouble.outage().failed().stream().flatMap(part -> trouble.topology().find(part.element()).stream())
                 .filter(element -> element instanceof Site || element instanceof Rack).map(Element::name).distinct().collect(Collectors.joining(" and "));
-        return place.map(found -> "in " + found.name()).orElse(failed.isEmpty() ? "at a place of its own" : "outside of " + failed);
+        return place.map(found -> "in " + found.name()).orElse(failed.isEmpty() ? "in a separate location" : "outside " + failed);
     }
 }

@@ -48,10 +48,10 @@ final class AddRoom implements Countermeasure {
         if (taking.isEmpty()) {
             return List.of();
         }
-        String label = taking.stream().map(host -> "%s room for %s (%s)".formatted(host.node().name(), Names.listed(host.services().stream().map(Primitive::name).toList(), 3),
+        String label = taking.stream().map(host -> "%s for %s (%s)".formatted(host.node().name(), Names.listed(host.services().stream().map(Primitive::name).toList(), 3),
                 needed(host, trouble).entrySet().stream().map(amount -> amount.getKey() + "=" + amount.getValue()).collect(Collectors.joining(", "))))
-                .collect(Collectors.joining(", and "));
-        return List.of(Candidate.of("Give " + label, Optional.of(taking.getFirst().node().element()), Effort.MACHINE, design -> given(design, taking, trouble)));
+                .collect(Collectors.joining(", and of "));
+        return List.of(Candidate.of("Increase the capacity of " + label, Optional.of(taking.getFirst().node().element()), Effort.MACHINE, design -> given(design, taking, trouble)));
     }
 
     private static List<Primitive> homeless(Trouble trouble) {

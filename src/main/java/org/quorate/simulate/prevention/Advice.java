@@ -21,7 +21,7 @@ public record Advice(Harm harm, List<Suggestion> suggestions, List<String> kinds
 
     /// What to tell when there is no suggestion.
     public String nothing() {
-        return kinds.isEmpty() ? "No change is known that could prevent this."
-                : "No single change of those that were tried prevents this without doing harm elsewhere: %s.".formatted(String.join(", ", kinds));
+        return kinds.isEmpty() ? "Quorate knows no design change that prevents this outcome."
+                : "No single change prevents this outcome without side effects. Simulated changes: %s.".formatted(String.join(", ", kinds));
     }
 }

@@ -27,8 +27,8 @@ final class BreakTies implements Countermeasure {
     }
 
     private static Candidate breaking(Trouble trouble, String end) {
-        String node = Facts.of(broken(trouble.design(), end).topology()).votes().tieNode().orElse("the %s node id".formatted(end));
-        return Candidate.of("Set auto_tie_breaker%s, so that of two halves the one with %s goes on".formatted(end.equals("highest") ? " with the highest node id" : "", node),
+        String node = Facts.of(broken(trouble.design(), end).topology()).votes().tieNode().orElse("the %s node ID".formatted(end));
+        return Candidate.of("Set auto_tie_breaker%s, so that the partition with %s keeps quorum in an even split".formatted(end.equals("highest") ? " with the highest node ID" : "", node),
                 Optional.empty(), Effort.OPTION, design -> broken(design, end));
     }
 

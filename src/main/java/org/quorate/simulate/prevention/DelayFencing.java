@@ -23,7 +23,7 @@ final class DelayFencing implements Countermeasure {
 
     @Override
     public String kind() {
-        return "a fence delay";
+        return "a fencing delay";
     }
 
     @Override
@@ -41,7 +41,7 @@ final class DelayFencing implements Countermeasure {
 
     private static Candidate delaying(Node survivor, Trouble trouble) {
         List<FenceDevice> devices = trouble.facts().fencing().covering(survivor.name()).toList();
-        return Candidate.of("Set pcmk_delay_base=%s on %s, so that of two nodes that fence each other %s survives".formatted(DELAY,
+        return Candidate.of("Set pcmk_delay_base=%s on %s, so that %s wins a fence race".formatted(DELAY,
                         Names.listed(devices.stream().map(FenceDevice::name).toList(), 3), survivor.name()),
                 devices.stream().map(device -> device.primitive().id()).findFirst(), Effort.OPTION, design -> delayed(design, devices, survivor));
     }

@@ -37,7 +37,7 @@ final class FenceByWatchdog implements Countermeasure {
 
     @Override
     public String kind() {
-        return "fencing by watchdog";
+        return "watchdog fencing";
     }
 
     @Override
@@ -59,9 +59,9 @@ final class FenceByWatchdog implements Countermeasure {
     private static String label(List<Node> nodes, Facts facts) {
         String names = Names.listed(nodes.stream().map(Node::name).toList(), 3);
         if (!facts.fencing().isByWatchdog()) {
-            return "Fence %s by watchdog (SBD without disks, stonith-watchdog-timeout)".formatted(names);
+            return "Enable watchdog fencing for %s (diskless SBD, stonith-watchdog-timeout)".formatted(names);
         }
-        return "Give %s a watchdog (fence_watchdog)".formatted(names);
+        return "Enable watchdog fencing for %s (fence_watchdog)".formatted(names);
     }
 
     private static Design watched(Design design, List<Node> nodes) {

@@ -20,7 +20,7 @@ final class FenceTogether implements Countermeasure {
         boolean several = trouble.outcomes().stream().anyMatch(outcome -> outcome.fenced().size() > 1);
         boolean harm = trouble.harm().has(Harm.Kind.UNFENCED) || trouble.harm().has(Harm.Kind.SLOW);
         return several && harm && !trouble.facts().fencing().isConcurrent(trouble.design().info().pacemaker())
-                ? List.of(Candidate.of("Set concurrent-fencing=true, so that no node waits for the fencing of another", Optional.empty(), Effort.OPTION,
+                ? List.of(Candidate.of("Set concurrent-fencing=true, so that nodes are fenced in parallel", Optional.empty(), Effort.OPTION,
                         design -> Changes.property(design, "concurrent-fencing", Optional.of("true")))) : List.of();
     }
 }

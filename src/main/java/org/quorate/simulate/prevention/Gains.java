@@ -36,20 +36,19 @@ final class Gains {
         List<String> subjects = gone.of(kind);
         Outcome outcome = outcomes.get(gone.hurts().stream().filter(hurt -> hurt.kind() == kind).reduce((_, last) -> last).orElseThrow().instant());
         return switch (kind) {
-            case TWICE -> Stream.of("nothing could run twice");
+            case TWICE -> Stream.of("no resource could run twice");
             case QUORUM -> quorum(outcome).stream();
             case UNFENCED -> unfenced(subjects, outcome).stream();
             case DOWN -> Stream.of(running(subjects, outcome));
-            case CHANCE -> Stream.of("it would not be left to chance what happens");
+            case CHANCE -> Stream.of("the outcome would be predictable");
             case INTERRUPTED -> Stream.of(Names.listed(subjects, 3) + " would not be interrupted");
-            case SLOW -> fencingEnds(outcome).map(time -> "all of them would be fenced after %s".formatted(time)).stream();
+            case SLOW -> fencingEnds(outcome).map(time -> "all failed nodes would be fenced after %s".formatted(time)).stream();
         };
     }
 
     private static Optional<String> quorum(Outcome outcome) {
         return outcome.partitions().stream().filter(PartitionOutcome::quorate).findFirst()
-                .map(partition -> "quorum would be kept: %s would be left, and %d %s needed".formatted(Count.of(partition.votes(), "vote"), partition.quorum(),
-                        Count.form(partition.quorum(), "is", "are")));
+                .map(partition -> "quorum would be kept (%s, %d required)".formatted(Count.of(partition.votes(), "vote"), partition.quorum()));
     }
 
     private static List<String> unfenced(List<String> nodes, Outcome outcome) {
@@ -64,7 +63,7 @@ final class Gains {
             said.add(Names.listed(fenced, 3) + " would be fenced");
         }
         if (!well.isEmpty()) {
-            said.add(Names.listed(well, 3) + " would not be lost");
+            said.add(Names.listed(well, 3) + " would stay online");
         }
         return said;
     }
@@ -92,6 +91,6 @@ final class Gains {
         }
         List<Fate> fates = outcome.fates().stream().filter(fate -> Harm.resource(fate.instance()).equals(resources.getFirst()) && fate.to().isPresent()).toList();
         boolean kept = fates.stream().anyMatch(fate -> fate.turn() == Turn.KEPT);
-        return "%s would %s on %s".formatted(resources.getFirst(), kept ? "go on running" : "run", Names.listed(fates.stream().flatMap(fate -> fate.to().stream()).distinct().toList(), 3));
+        return "%s would %s on %s".formatted(resources.getFirst(), kept ? "keep running" : "run", Names.listed(fates.stream().flatMap(fate -> fate.to().stream()).distinct().toList(), 3));
     }
 }

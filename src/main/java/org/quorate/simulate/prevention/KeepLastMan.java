@@ -32,10 +32,10 @@ final class KeepLastMan implements Countermeasure {
     private static Candidate keeping(String end) {
         String breaker = switch (end) {
             case "" -> "";
-            case "highest" -> " with auto_tie_breaker for the highest node id";
+            case "highest" -> " with auto_tie_breaker for the highest node ID";
             default -> " with auto_tie_breaker";
         };
-        return Candidate.of("Set last_man_standing and wait_for_all%s, so that each loss that is survived lowers the expected votes".formatted(breaker), Optional.empty(), Effort.OPTION,
+        return Candidate.of("Set last_man_standing and wait_for_all%s, so that the expected votes decrease after each node failure".formatted(breaker), Optional.empty(), Effort.OPTION,
                 design -> end.isEmpty() ? kept(design) : BreakTies.broken(kept(design), end));
     }
 

@@ -27,7 +27,7 @@ final class MoveHost implements Countermeasure {
 
     @Override
     public String kind() {
-        return "another place for a host";
+        return "another location for a host";
     }
 
     @Override
@@ -59,8 +59,8 @@ final class MoveHost implements Countermeasure {
 
     private static Candidate moving(Node node, Host host, PhysicalElement place, Trouble trouble) {
         boolean drawn = trouble.topology().find(place.id()).isPresent();
-        String where = drawn ? place.name() : place instanceof Rack ? "a rack of its own" : "a site of its own";
-        return Candidate.of("Put %s into %s".formatted(node.name(), where), Optional.of(host.id()), Effort.MACHINE, design -> moved(design, node, host, place));
+        String where = drawn ? place.name() : place instanceof Rack ? "a separate rack" : "a separate site";
+        return Candidate.of("Move %s to %s".formatted(node.name(), where), Optional.of(host.id()), Effort.MACHINE, design -> moved(design, node, host, place));
     }
 
     private static Design moved(Design design, Node node, Host host, PhysicalElement place) {

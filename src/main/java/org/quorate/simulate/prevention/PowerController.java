@@ -18,7 +18,7 @@ final class PowerController implements Countermeasure {
 
     @Override
     public String kind() {
-        return "other power for management controllers";
+        return "separate power for BMCs";
     }
 
     @Override
@@ -29,7 +29,7 @@ final class PowerController implements Countermeasure {
             return List.of();
         }
         Source source = Source.in(Optional.empty(), hosts.getFirst().supplies(), trouble);
-        return List.of(Candidate.of("Power the management %s of %s from %s".formatted(Count.form(hosts.size(), "controller", "controllers"), Names.listed(hosts.stream().map(Element::name).toList(), 3), source.name()),
+        return List.of(Candidate.of("Power the %s of %s from %s".formatted(Count.form(hosts.size(), "BMC", "BMCs"), Names.listed(hosts.stream().map(Element::name).toList(), 3), source.name()),
                 Optional.of(hosts.getFirst().id()), Effort.EQUIPMENT, design -> powered(design, hosts, source)));
     }
 

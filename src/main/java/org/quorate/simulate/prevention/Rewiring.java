@@ -58,7 +58,10 @@ public final class Rewiring {
         for (FencingLevel level : facts.fencing().levels(node.name())) {
             wired = level.target() instanceof FencingLevel.NodeTarget ? level(wired, level, devices) : wired;
         }
-        return wired;
+        // A PDU device without a host map would claim every node.
+        List<ElementId> emptied = Facts.of(wired.topology()).fencing().devices().stream()
+                .filter(device -> devices.containsKey(device.name()) && !device.listed()).map(device -> device.primitive().id()).toList();
+        return emptied.isEmpty() ? wired : Edit.remove("", emptied).apply(wired);
     }
 
     private static Optional<FenceDevice> device(Facts facts, ElementId pdu) {

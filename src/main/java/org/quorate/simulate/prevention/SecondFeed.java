@@ -47,7 +47,7 @@ final class SecondFeed implements Countermeasure {
         String from = Names.listed(sources.values().stream().map(Source::name).distinct().toList(), 3);
         boolean single = dark.stream().allMatch(thing -> thing.supplies().size() == 1);
         String names = Names.listed(dark.stream().map(Element::name).toList(), 3);
-        String label = single ? "Give %s a second power supply, from %s".formatted(names, from) : "Feed one power supply of %s from %s".formatted(names, from);
+        String label = single ? "Add a second power supply to %s, connected to %s".formatted(names, from) : "Connect one power supply of %s to %s".formatted(names, from);
         return Optional.of(Candidate.of(label, Optional.of(dark.getFirst().id()), Effort.EQUIPMENT, design -> fed(design, sources)));
     }
 

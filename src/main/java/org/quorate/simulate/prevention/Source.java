@@ -29,7 +29,7 @@ record Source(ElementId id, String name, boolean added) {
         return Stream.concat(pdus, trouble.topology().all(PowerFeed.class).map(PowerFeed::id)).filter(trouble.outage()::works)
                 .min(Comparator.comparing(source -> used.contains(root(source, trouble))))
                 .map(source -> new Source(source, trouble.topology().find(source).orElseThrow().name(), false))
-                .orElseGet(() -> new Source(NaturalId.free(trouble.topology().elements(), PowerFeed.class, "new-feed"), "a feed of its own", true));
+                .orElseGet(() -> new Source(NaturalId.free(trouble.topology().elements(), PowerFeed.class, "new-feed"), "a separate power feed", true));
     }
 
     private static ElementId root(ElementId source, Trouble trouble) {

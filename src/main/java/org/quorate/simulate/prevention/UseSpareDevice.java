@@ -19,7 +19,7 @@ final class UseSpareDevice implements Countermeasure {
 
     @Override
     public String kind() {
-        return "a further fencing level";
+        return "another fencing level";
     }
 
     /// A node with devices that could be its next level.

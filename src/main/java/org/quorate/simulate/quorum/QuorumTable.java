@@ -35,7 +35,7 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
         }
 
         public String reason() {
-            return votes.map(PartitionVotes::reason).map(Reason::text).orElse("no cluster node is left");
+            return votes.map(PartitionVotes::reason).map(Reason::text).orElse("all cluster nodes are down");
         }
     }
 
@@ -83,7 +83,7 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
     public String allowance() {
         OptionalInt nodes = tolerated();
         if (nodes.isEmpty()) {
-            return "not quorate even with all of them";
+            return "the cluster has no quorum even with all nodes online";
         }
         return switch (nodes.getAsInt()) {
             case 0 -> "no cluster node may fail" + (lastIsReset ? ", since sbd resets the last of two" : "");
@@ -95,7 +95,7 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
     private static List<Row> byLoss(Facts facts, QuorumOutlook outlook) {
         List<Row> rows = new ArrayList<>();
         for (FailureDomain domain : facts.failureDomains().all()) {
-            rows.add(row(domain.toString(), Optional.of(domain.element()), outlook.after(facts.failureDomains().outage(domain))));
+            rows.add(row(domain.kind().term() + " " + domain.name(), Optional.of(domain.element()), outlook.after(facts.failureDomains().outage(domain))));
         }
         for (Node node : facts.nodes().clusterNodes()) {
             if (node.machine().flatMap(facts.failureDomains()::find).isEmpty()) {

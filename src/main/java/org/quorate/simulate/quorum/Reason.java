@@ -13,16 +13,16 @@ public record Reason(Key key, List<String> arguments) {
 
     /// The rule that decides.
     public enum Key {
-        MAJORITY("%s, needed: %s"),
+        MAJORITY("%s, %s required"),
         TWO_NODE("two_node: one vote is enough"),
-        TIE_BREAKER("auto_tie_breaker: half of the votes, and %s is here"),
-        DEVICE("%s with the quorum device's %s, needed: %s"),
-        LAST_MAN_STANDING("last_man_standing: the expected votes have shrunk to %s, and %s are here"),
-        TOO_FEW("%s, needed: %s%s"),
-        LAST_MAN_STOPPED("last_man_standing stops at two nodes without auto_tie_breaker: %s, needed: %s"),
-        TIE_LOST("auto_tie_breaker: half of the votes, and %s is not here"),
-        WAIT_FOR_ALL("wait_for_all: %s, and all %s must be there at once"),
-        DISAGREEMENT("the members disagree: quorate for %s alone"),
+        TIE_BREAKER("auto_tie_breaker: half of the votes, including %s"),
+        DEVICE("%s including %s from the quorum device, %s required"),
+        LAST_MAN_STANDING("last_man_standing: expected votes reduced to %s, %s present"),
+        TOO_FEW("%s, %s required%s"),
+        LAST_MAN_STOPPED("last_man_standing stops at two nodes without auto_tie_breaker: %s, %s required"),
+        TIE_LOST("auto_tie_breaker: half of the votes, without %s"),
+        WAIT_FOR_ALL("wait_for_all: %s, all %s required at the same time"),
+        DISAGREEMENT("quorate only according to %s"),
         REFUSED("%s");
 
         private final String text;
@@ -60,7 +60,7 @@ public record Reason(Key key, List<String> arguments) {
         }
         boolean tie = !awaitsAll && total == votes.expected() / 2 && !none;
         return tie ? of(Key.TIE_LOST, rules.tieBreak().words()) : of(Key.TOO_FEW, Count.of(total, "vote"), votes.quorum(),
-                awaitsAll ? "; wait_for_all: to begin again, all %d must be there at once".formatted(votes.expected()) : "");
+                awaitsAll ? "; wait_for_all requires all %d to regain quorum".formatted(votes.expected()) : "");
     }
 
     private static Reason quorate(VoteRules rules, NodeVotes votes, int deviceVotes) {

@@ -22,20 +22,20 @@ final class StartRefusal {
     }
 
     static Optional<String> of(Facts facts) {
-        return ofCorosync(facts).map("corosync does not start: "::concat).or(() -> ofPacemaker(facts).map("Pacemaker does not start: "::concat));
+        return ofCorosync(facts).map("Corosync does not start: "::concat).or(() -> ofPacemaker(facts).map("Pacemaker does not start: "::concat));
     }
 
     private static Optional<String> ofPacemaker(Facts facts) {
         Corosync corosync = facts.topology().cluster().corosync();
         if (corosync.quorumProvider().isEmpty() && !corosync.hasPacemakerPlugin()) {
-            return Optional.of("corosync has no quorum provider");
+            return Optional.of("corosync.conf sets no quorum provider");
         }
         if (facts.sbd().isMissed()) {
-            return Optional.of(facts.sbd().option() + " is set, and sbd does not run");
+            return Optional.of(facts.sbd().option() + " is set, but SBD is not running");
         }
         if (facts.sbd().isWithoutDisks() && !facts.sbd().isTimeoutUnknown() && !facts.sbd().trustsSlowDevices()
                 && facts.topology().quorumDevice().filter(device -> !facts.sbd().outlasts(device)).isPresent()) {
-            return Optional.of("sbd waits for a quorum that it trusts, and from 1.4.2 on trusts none while SBD_WATCHDOG_TIMEOUT is not longer than the quorum device's sync_timeout");
+            return Optional.of("sbd 1.4.2 and later never accepts quorum unless SBD_WATCHDOG_TIMEOUT is longer than the quorum device's sync_timeout");
         }
         return facts.sbd().isWaitTooShort() ? Optional.of(facts.sbd().option() + " is shorter than SBD_WATCHDOG_TIMEOUT") : Optional.empty();
     }
@@ -44,26 +44,26 @@ final class StartRefusal {
         Corosync corosync = facts.topology().cluster().corosync();
         Optional<Unread> unread = facts.corosyncUnread().stream().findFirst();
         if (unread.isPresent()) {
-            return unread.map(option -> "%s is \"%s\" in %s, and takes %s".formatted(option.option(), option.value(), option.owner(), option.expected()));
+            return unread.map(option -> "%s is \"%s\" in %s; expected %s".formatted(option.option(), option.value(), option.owner(), option.expected()));
         }
         if (!corosync.quorumProvider().isEmpty() && !Votes.PROVIDERS.contains(corosync.quorumProvider())) {
-            return Optional.of("it knows no quorum provider " + corosync.quorumProvider());
+            return Optional.of("quorum provider " + corosync.quorumProvider() + " does not exist");
         }
         boolean read = !corosync.layout().isEmpty();
         if (read && facts.links().isKnet() && facts.topology().all(ClusterNode.class).anyMatch(node -> node.nodeId().isEmpty())) {
-            return Optional.of("knet needs a node id for each node");
+            return Optional.of("knet requires a nodeid for each node");
         }
         Optional<String> none = facts.topology().all(ClusterNode.class).flatMap(node -> node.addresses().stream())
                 .filter(address -> read && !address.isEmpty() && !Addresses.isPossible(address)).findFirst();
         if (none.isPresent()) {
-            return none.map("\"%s\" is no address"::formatted);
+            return none.map("\"%s\" is not a valid address"::formatted);
         }
         if (facts.links().count() > facts.links().most()) {
-            return Optional.of("it has %d links, and %s carries %d".formatted(facts.links().count(), facts.links().transport(), facts.links().most()));
+            return Optional.of("%d links are configured, but %s supports only %d".formatted(facts.links().count(), facts.links().transport(), facts.links().most()));
         }
         if (read && facts.links().isKnet() && facts.topology().all(ClusterNode.class)
                 .map(Links::countOf).filter(links -> links > 0).distinct().count() > 1) {
-            return Optional.of("not all nodes have the same number of links");
+            return Optional.of("the nodes have different numbers of links");
         }
         Optional<String> unfit = facts.encryption().flatMap(encryption -> encryption.refusal(facts.links()))
                 .or(() -> CorosyncRefusals.of(facts).map(CorosyncRefusals.Refusal::text).findFirst());
@@ -73,33 +73,33 @@ final class StartRefusal {
         Votes votes = facts.votes();
         boolean tieBreakerOff = corosync.isQuorumOptionOn("auto_tie_breaker") && !votes.tieBreaker();
         if (tieBreakerOff && votes.lastManStanding()) {
-            return Optional.of("auto_tie_breaker and last_man_standing with an odd number of votes need wait_for_all");
+            return Optional.of("auto_tie_breaker and last_man_standing with an odd number of votes require wait_for_all");
         }
         return facts.topology().quorumDevice().flatMap(device -> withDevice(device, corosync, votes));
     }
 
     private static Optional<String> withDevice(QuorumDevice device, Corosync corosync, Votes votes) {
         if (corosync.isQuorumOptionOn("two_node")) {
-            return Optional.of("two_node and a quorum device exclude each other");
+            return Optional.of("two_node cannot be used with a quorum device");
         }
         if (votes.lastManStanding()) {
-            return Optional.of("last_man_standing and a quorum device exclude each other");
+            return Optional.of("last_man_standing cannot be used with a quorum device");
         }
         if (votes.tieBreaker()) {
-            return Optional.of("auto_tie_breaker and a quorum device exclude each other");
+            return Optional.of("auto_tie_breaker cannot be used with a quorum device");
         }
         if (corosync.isQuorumOptionOn("allow_downscale")) {
-            return Optional.of("allow_downscale and a quorum device exclude each other");
+            return Optional.of("allow_downscale cannot be used with a quorum device");
         }
         Optional<Integer> written = Votes.writtenVotes(device);
         boolean expectedWritten = corosync.positive("expected_votes").isPresent();
         if (written.isEmpty() && expectedWritten) {
-            return Optional.of("expected_votes beside a quorum device needs the device's votes written down");
+            return Optional.of("expected_votes is set, so quorum.device.votes must also be set");
         }
         if (written.isEmpty() && votes.nodes().values().stream().anyMatch(count -> count != 1)) {
-            return Optional.of("nodes with other than one vote need the quorum device's votes written down");
+            return Optional.of("a node has a quorum_votes value other than 1, so quorum.device.votes must be set");
         }
         return expectedWritten && written.filter(count -> count > 0 && votes.expected() - count < 2).isPresent()
-                ? Optional.of("the quorum device has too many of the expected votes") : Optional.empty();
+                ? Optional.of("quorum.device.votes is too high for the expected votes") : Optional.empty();
     }
 }

@@ -54,10 +54,10 @@ public sealed interface TieBreak {
     default String words() {
         return switch (this) {
             case None _ -> "no node";
-            case Lowest _ -> "the lowest node id";
-            case Highest _ -> "the highest node id";
-            case Listed(List<Integer> ids) when ids.size() == 1 -> "node id " + ids.getFirst();
-            case Listed(List<Integer> ids) -> "the first of the node ids " + ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
+            case Lowest _ -> "the lowest node ID";
+            case Highest _ -> "the highest node ID";
+            case Listed(List<Integer> ids) when ids.size() == 1 -> "node ID " + ids.getFirst();
+            case Listed(List<Integer> ids) -> "the first of the node IDs " + ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
         };
     }
 }

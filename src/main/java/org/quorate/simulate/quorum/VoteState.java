@@ -113,7 +113,7 @@ public final class VoteState {
         Set<String> seen = new HashSet<>();
         event.partitions().forEach(partition -> partition.nodes().forEach(node -> {
             if (rules.index(node) < 0 || !seen.add(node)) {
-                throw new IllegalArgumentException(node + " is no cluster node, or is in two partitions");
+                throw new IllegalArgumentException(node + " is not a cluster node, or is in two partitions");
             }
         }));
     }

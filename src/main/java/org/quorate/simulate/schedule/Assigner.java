@@ -66,7 +66,7 @@ final class Assigner {
         }
         for (Colocation colocation : List.copyOf(rsc.withThis)) {
             if (work.hasInfluence(colocation, null)) {
-                Table merged = merge.merge(work.rsc(colocation.dependent()), rsc.table, colocation.attribute(), Scores.factor(colocation.score()),
+                Table merged = merge.merge(work.rsc(colocation.dependent()), rsc.table, colocation, Scores.factor(colocation.score()),
                         ScoreMerge.ACTIVE);
                 rsc.table = merged == null ? rsc.table : merged;
             }
@@ -81,11 +81,13 @@ final class Assigner {
 
     private void choose(Rsc rsc, int prefer) {
         if (rsc.next == Role.STOPPED) {
-            work.ban(rsc);
+            work.ban(rsc, rsc.item.refusal != null ? ScoreOrigin.AGENT : rsc.item.targetRole == Role.STOPPED ? ScoreOrigin.TARGET_ROLE
+                    : rsc.reason == Reason.COLOCATION ? ScoreOrigin.COLOCATION : ScoreOrigin.FAILURE);
             rsc.reason = rsc.item.refusal != null ? rsc.item.refusal : rsc.item.targetRole == Role.STOPPED ? Reason.TARGET_ROLE : Reason.BANNED;
         } else if (rsc.next.isAbove(rsc.role) && !work.state.hasQuorum() && work.options.noQuorumPolicy() == ClusterOptions.NoQuorumPolicy.FREEZE) {
             rsc.next = rsc.role;
         }
+        work.recorder.scored(rsc);
         if (work.options.fencing() && !work.options.hasDevice()) {
             rsc.managed = false;
         }
@@ -94,6 +96,9 @@ final class Assigner {
             int current = work.current(rsc);
             if (current >= 0) {
                 work.assign(rsc, current);
+                // Pacemaker assigns the node itself here, not the table's copy with the resource's score
+                rsc.assignedScore = work.standing.online[current] && !work.standing.shutdown[current] ? work.problem.nodes.get(current).score()
+                        : -Scores.INFINITY;
                 rsc.reason = null;
             } else {
                 work.assignNowhere(rsc);

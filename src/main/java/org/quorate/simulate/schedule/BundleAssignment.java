@@ -50,9 +50,9 @@ final class BundleAssignment {
     private void child(Rsc child, int own) {
         for (int node = 0; node < work.nodes; node++) {
             if (child.table.at(node) != Scores.ABSENT && node != own) {
-                child.table.set(node, -Scores.INFINITY);
+                child.table.replace(node, -Scores.INFINITY, ScoreOrigin.CONTAINER);
             } else if (node == own && child.table.at(node) != Scores.ABSENT && !FailCounts.reached(work, child, node)) {
-                child.table.set(node, Scores.INFINITY);
+                child.table.replace(node, Scores.INFINITY, ScoreOrigin.CONTAINER);
             }
         }
         child.parent.allocating = true;
@@ -64,7 +64,8 @@ final class BundleAssignment {
         for (int node = 0; node < work.nodes; node++) {
             int each = node;
             if (inner.table.at(node) != Scores.ABSENT) {
-                inner.table.set(node, bundle.item.replicas.stream().anyMatch(replica -> replica.node() == each) ? 0 : -Scores.INFINITY);
+                inner.table.replace(node, bundle.item.replicas.stream().anyMatch(replica -> replica.node() == each) ? 0 : -Scores.INFINITY,
+                        ScoreOrigin.CONTAINER);
             }
         }
         assigner.assign(inner, prefer);

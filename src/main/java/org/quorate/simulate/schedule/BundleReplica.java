@@ -7,4 +7,9 @@ import java.util.Optional;
 /// @param container the instance that runs its container
 /// @param service   the instance that runs in the container
 public record BundleReplica(String bundle, int number, String container, Optional<String> service) {
+
+    /// Returns its name for people, such as `replica 2 of web (httpd:2)`.
+    public String label() {
+        return "replica %d of %s%s".formatted(number, bundle, service.map(" (%s)"::formatted).orElse(""));
+    }
 }

@@ -30,7 +30,7 @@ final class CloneAssignment {
         clone.thisWith.forEach(colocation -> assigner.assign(work.rsc(colocation.primary()), prefer));
         for (Colocation colocation : clone.withThis) {
             if (work.hasInfluence(colocation, null)) {
-                Table merged = merge.merge(work.rsc(colocation.dependent()), clone.table, colocation.attribute(), Scores.factor(colocation.score()),
+                Table merged = merge.merge(work.rsc(colocation.dependent()), clone.table, colocation, Scores.factor(colocation.score()),
                         ScoreMerge.ACTIVE | ScoreMerge.NONNEGATIVE);
                 clone.table = merged == null ? clone.table : merged;
             }

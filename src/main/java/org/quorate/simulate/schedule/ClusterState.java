@@ -360,6 +360,17 @@ public final class ClusterState {
                 .anyMatch(activity -> activity.role() == Role.PROMOTED && activity.nodes().contains(found.get().index()));
     }
 
+    /// Whether a resource is managed, is not blocked, and does not run on a node in maintenance.
+    boolean isManaged(Item item) {
+        Activity now = activity(item);
+        for (int node : now.nodes()) {
+            if (node(node).maintenance()) {
+                return false;
+            }
+        }
+        return item.managed && !now.marks().contains(Activity.Mark.BLOCKED) && !now.marks().contains(Activity.Mark.UNMANAGED);
+    }
+
     boolean isGranted(String ticket) {
         return granted.contains(ticket);
     }

@@ -86,6 +86,7 @@ final class Conclusion {
     private Obstacle obstacle(Rsc rsc, Reason reason) {
         return switch (reason) {
             case BANNED -> new Obstacle(bans(rsc.item), Optional.empty());
+            case TARGET_ROLE -> Obstacle.NONE;
             case GROUP -> NodeChoice.hindering(work, rsc).map(other -> Obstacle.of(other.item)).orElse(Obstacle.NONE);
             case NO_NODE -> IntStream.of(rsc.table.open()).filter(node -> rsc.table.at(node) >= 0).mapToObj(node -> work.problem.connections[node])
                     .filter(connection -> connection != null && connection != rsc.item).findFirst()

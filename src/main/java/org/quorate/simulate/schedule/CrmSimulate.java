@@ -60,7 +60,7 @@ public final class CrmSimulate {
             Files.writeString(file, XmlText.of(cib));
             return ask(file);
         } catch (IOException failed) {
-            throw new Failure("The CIB for crm_simulate cannot be written: " + failed.getMessage());
+            throw new Failure("Cannot write the temporary CIB for crm_simulate: " + failed.getMessage());
         } finally {
             delete(file);
         }
@@ -77,17 +77,17 @@ public final class CrmSimulate {
         int start = output.indexOf("<pacemaker-result");
         int end = output.lastIndexOf("</pacemaker-result>");
         if (start < 0 || end < 0) {
-            throw new Failure("crm_simulate gives no plan: " + output.strip());
+            throw new Failure("crm_simulate returned no transition: " + output.strip());
         }
         try {
             XmlElement result = XmlText.parseWithStatus("crm_simulate", output.substring(start, end + "</pacemaker-result>".length()));
             String code = CibTree.children(result, "status").findFirst().flatMap(status -> status.attribute("code")).orElse("");
             if (!code.equals("0")) {
-                throw new Failure("%s refuses the CIB: %s; 'crm_verify -V -x' on the CIB says why, and the built-in engine predicts all the same".formatted(name(), messages(result)));
+                throw new Failure("%s rejects the CIB: %s. Run 'crm_verify -V -x' on the CIB for details, or use the built-in engine.".formatted(name(), messages(result)));
             }
             return new SimulationOutput(result);
         } catch (UnusableFileException broken) {
-            throw new Failure("What crm_simulate says cannot be read: " + broken.getMessage());
+            throw new Failure("Cannot parse the output of crm_simulate: " + broken.getMessage());
         }
     }
 
@@ -105,7 +105,7 @@ public final class CrmSimulate {
             String text = Files.readString(file);
             return text.isBlank() ? Optional.empty() : Optional.of(text);
         } catch (IOException failed) {
-            throw new Failure("The CIB for crm_simulate cannot be written: " + failed.getMessage());
+            throw new Failure("Cannot write the temporary CIB for crm_simulate: " + failed.getMessage());
         } finally {
             delete(file);
         }
@@ -121,11 +121,11 @@ public final class CrmSimulate {
             process.getOutputStream().close();
             if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new Failure("crm_simulate has not ended after %d seconds".formatted(seconds));
+                throw new Failure("crm_simulate did not finish within %d seconds".formatted(seconds));
             }
             return Files.readString(output, StandardCharsets.UTF_8);
         } catch (IOException failed) {
-            throw new Failure("crm_simulate cannot be run: " + failed.getMessage());
+            throw new Failure("Cannot run crm_simulate: " + failed.getMessage());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new Failure("crm_simulate was interrupted");

@@ -77,7 +77,7 @@ final class Following {
                     places.add(instance.location());
                 }
             }
-            onlyOn(dependent, places);
+            onlyOn(dependent, places, colocation);
         } else {
             primary.children.forEach(instance -> follow(dependent, instance, colocation));
         }
@@ -117,7 +117,7 @@ final class Following {
             }
         }
         if (colocation.score() >= Scores.INFINITY) {
-            onlyOn(dependent, places);
+            onlyOn(dependent, places, colocation);
         }
     }
 
@@ -133,12 +133,12 @@ final class Following {
     }
 
     /// Source: `node_list_exclude`
-    private static void onlyOn(Rsc dependent, List<Integer> places) {
+    private static void onlyOn(Rsc dependent, List<Integer> places, Colocation colocation) {
         for (int node : dependent.table.open()) {
-            if (dependent.table.at(node) != Scores.ABSENT && !places.contains(node)) {
-                dependent.table.set(node, -Scores.INFINITY);
-            } else if (dependent.table.at(node) == Scores.ABSENT && places.contains(node)) {
-                dependent.table.set(node, -Scores.INFINITY);
+            if (dependent.table.at(node) != Scores.ABSENT) {
+                dependent.table.add(node, places.contains(node) ? 0 : -Scores.INFINITY, colocation);
+            } else if (places.contains(node)) {
+                dependent.table.replace(node, -Scores.INFINITY, ScoreOrigin.OPT_IN);
             }
         }
     }

@@ -67,11 +67,11 @@ final class InstanceOrder implements Comparator<Rsc> {
     private int colocated(Rsc instance, int node) {
         Table merged = Table.only(node);
         for (Colocation colocation : instance.parent.thisWith) {
-            merged = merge.merge(work.rsc(colocation.primary()), merged, colocation.attribute(), Scores.factor(colocation.score()), 0);
+            merged = merge.merge(work.rsc(colocation.primary()), merged, colocation, Scores.factor(colocation.score()), 0);
         }
         for (Colocation colocation : instance.parent.withThis) {
             if (work.hasInfluence(colocation, instance)) {
-                merged = merge.merge(work.rsc(colocation.dependent()), merged, colocation.attribute(), Scores.factor(colocation.score()),
+                merged = merge.merge(work.rsc(colocation.dependent()), merged, colocation, Scores.factor(colocation.score()),
                         ScoreMerge.NONNEGATIVE);
             }
         }

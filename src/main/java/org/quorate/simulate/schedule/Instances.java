@@ -45,7 +45,7 @@ final class Instances {
         }
         for (Rsc instance : instances) {
             if (instance.provisional && placed >= most) {
-                work.ban(instance);
+                work.ban(instance, ScoreOrigin.INSTANCE_LIMIT);
                 limit(instance);
             } else if (instance.provisional && assign(parent, instance, Assigner.NO_PREFERENCE, all, mostPerNode) >= 0) {
                 placed++;
@@ -98,20 +98,20 @@ final class Instances {
     }
 
     private void limit(Rsc parent, Rsc instance, int node, int mostPerNode) {
-        if (!work.standing.isAvailable(node) || instance.item.orphan || parent.table.at(node) == Scores.ABSENT) {
-            update(instance, node, -Scores.INFINITY);
+        if (!work.standing.isAvailable(node)) {
+            exclude(instance, node, ScoreOrigin.UNAVAILABLE);
         } else if (parent.table.at(node) < 0) {
-            update(instance, node, parent.table.at(node));
-        } else if (parent.counts[node] >= mostPerNode) {
-            update(instance, node, -Scores.INFINITY);
+            exclude(instance, node, ScoreOrigin.PARENT);
+        } else if (instance.item.orphan || parent.counts[node] >= mostPerNode) {
+            exclude(instance, node, ScoreOrigin.INSTANCE_LIMIT);
         }
     }
 
-    private static void update(Rsc rsc, int node, int score) {
-        if (rsc.table.at(node) != Scores.ABSENT) {
-            rsc.table.set(node, Scores.add(rsc.table.at(node), score));
+    private static void exclude(Rsc rsc, int node, ScoreOrigin origin) {
+        if (rsc.table.at(node) > -Scores.INFINITY) {
+            rsc.table.add(node, -Scores.INFINITY, origin);
         }
-        rsc.children.forEach(child -> update(child, node, score));
+        rsc.children.forEach(child -> exclude(child, node, origin));
     }
 
     /// a second attempt adds them again

@@ -30,7 +30,8 @@ public record LiveClusterState(Startup start, Set<String> off, Set<String> stand
         Map<String, String> attributes = new HashMap<>(configured.attributes());
         OF_THE_MOMENT.forEach(name -> cib.attribute(name).ifPresent(value -> attributes.put(name, value)));
         XmlElement status = new CibTree(cib).status().orElseThrow(() -> new IllegalArgumentException("the CIB has no status"));
-        ClusterState read = StatusReading.of(new XmlElement("cib", attributes, List.of(configured.children().getFirst(), status)));
+        ClusterState read = StatusReading.of(new XmlElement("cib", attributes, List.of(configured.children().getFirst(), status)),
+                facts.agents());
         SchedulingProblem problem = read.problem();
         List<String> lost = names(problem, node -> !node.isRemote() && read.node(node.index()).unclean());
         ClusterState known = read.without(lost);

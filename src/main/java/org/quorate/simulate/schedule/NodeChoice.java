@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.quorate.simulate.schedule.InstanceScores.TieBreak;
 
 /// Which of the nodes is best for a resource.
 ///
@@ -110,6 +111,9 @@ final class NodeChoice {
         }
         rsc.uncertain = work.uncertain;
         boolean usable = chosen >= 0 && rsc.table.at(chosen) >= 0 && (work.standing.isAvailable(chosen) || work.standing.isGuest(chosen));
+        if (rsc.table.isRecording()) {
+            work.recorder.chosen(rsc, usable ? tieBreak(rsc.table, chosen, current, prefer < 0 && chosen == mostFree) : Optional.empty());
+        }
         if (usable) {
             work.assign(rsc, chosen);
         } else {
@@ -128,6 +132,25 @@ final class NodeChoice {
             return current;
         }
         return best;
+    }
+
+    /// Names the criterion by which the chosen node beat the best other node with the same score.
+    private Optional<TieBreak> tieBreak(Table table, int chosen, int current, boolean isMostFree) {
+        int rival = best(table, IntStream.of(table.open())
+                .filter(node -> node != chosen && work.available(table, node) && table.at(node) == table.at(chosen)).toArray(), current);
+        if (rival < 0) {
+            return Optional.empty();
+        }
+        int capacity = Capacity.compare(work.standing.free[chosen], work.standing.free[rival]);
+        ClusterOptions.Strategy strategy = work.options.strategy();
+        if (capacity < 0 && (isMostFree || strategy == ClusterOptions.Strategy.BALANCED)) {
+            return Optional.of(TieBreak.FREE_CAPACITY);
+        }
+        if (strategy != ClusterOptions.Strategy.MINIMAL && work.standing.assigned[chosen] < work.standing.assigned[rival]) {
+            return Optional.of(TieBreak.FEWEST_RESOURCES);
+        }
+        boolean stays = chosen == current && (strategy != ClusterOptions.Strategy.MINIMAL || nameOrder[chosen] > nameOrder[rival]);
+        return Optional.of(stays ? TieBreak.CURRENT_NODE : TieBreak.NODE_NAME);
     }
 
     private boolean isTie(Table table, int chosen, int current) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Brings what is known of the present into a run: what runs where, tickets, stickiness and fail counts.
 ///
@@ -23,6 +24,9 @@ final class Preparation {
         for (Item item : work.problem.items) {
             if (item.isPrimitive()) {
                 activity(work.rsc(item), state.activity(item));
+                if (item.container != null && !work.rsc(item).managed) {
+                    detach(work.rsc(item), work.rsc(item.container));
+                }
             }
         }
         work.top.forEach(this::collect);
@@ -33,6 +37,15 @@ final class Preparation {
         if (hasFailures()) {
             work.top.forEach(this::countFailures);
         }
+    }
+
+    /// Pacemaker colocates only a managed resource with its container.
+    ///
+    /// Source: lib/pacemaker/pcmk_sched_primitive.c (`pcmk__primitive_internal_constraints`)
+    private static void detach(Rsc rsc, Rsc container) {
+        Predicate<Colocation> implied = each -> each.id().isEmpty() && each.dependent() == rsc.item && each.primary() == container.item;
+        rsc.removeColocations(implied);
+        container.removeColocations(implied);
     }
 
     private void activity(Rsc rsc, Activity activity) {
@@ -49,25 +62,25 @@ final class Preparation {
         rsc.managed &= !rsc.blocked && !marks.contains(Activity.Mark.UNMANAGED);
         rsc.knownOn = activity.knownOn();
         rsc.migration = activity.migration().orElse(null);
-        activity.bans().forEach((node, score) -> work.score(rsc, node, score));
+        activity.bans().forEach((node, score) -> work.score(rsc, node, score, ScoreOrigin.FAILURE));
         if (marks.contains(Activity.Mark.NOWHERE)) {
-            work.ban(rsc);
+            work.ban(rsc, ScoreOrigin.FAILURE);
         }
         for (int node : rsc.runningOn) {
             if (state.node(node).maintenance()) {
                 rsc.managed = false;
             }
             if (!rsc.managed) {
-                work.score(rsc, node, Scores.INFINITY);
+                work.score(rsc, node, Scores.INFINITY, ScoreOrigin.UNMANAGED);
             }
         }
         boolean several = rsc.runningOn.length > 1 && rsc.managed;
         if (several && rsc.item.multiplyActive == Item.MultiplyActive.STOP_ONLY) {
-            work.ban(rsc);
+            work.ban(rsc, ScoreOrigin.FAILURE);
         } else if (several && rsc.item.multiplyActive == Item.MultiplyActive.BLOCK) {
             blockAll(rsc);
             for (int node : rsc.runningOn) {
-                work.score(rsc, node, Scores.INFINITY);
+                work.score(rsc, node, Scores.INFINITY, ScoreOrigin.UNMANAGED);
             }
         }
     }
@@ -160,7 +173,7 @@ final class Preparation {
     }
 
     private void ban(Rsc rsc) {
-        work.ban(rsc);
+        work.ban(rsc, ScoreOrigin.TICKET);
         rsc.reason = Reason.TICKET;
     }
 
@@ -170,7 +183,7 @@ final class Preparation {
         } else if (rsc.managed && rsc.item.stickiness >= 1 && rsc.runningOn.length == 1) {
             int node = rsc.runningOn[0];
             if (work.options.symmetric() || rsc.table.at(node) != Scores.ABSENT) {
-                work.score(rsc, node, rsc.item.stickiness);
+                work.score(rsc, node, rsc.item.stickiness, ScoreOrigin.STICKINESS);
             }
         }
     }
@@ -193,7 +206,7 @@ final class Preparation {
         Set<Integer> cleared = state.activity(rsc.item).cleared();
         for (int node = 0; node < work.nodes; node++) {
             if (!cleared.contains(node) && FailCounts.reached(work, rsc, node)) {
-                work.score(rsc.item.unique ? rsc : rsc.top(), node, -Scores.INFINITY);
+                work.score(rsc.item.unique ? rsc : rsc.top(), node, -Scores.INFINITY, ScoreOrigin.FAILURE);
             }
         }
     }

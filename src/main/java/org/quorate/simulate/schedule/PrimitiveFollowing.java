@@ -58,11 +58,11 @@ final class PrimitiveFollowing {
                 continue;
             }
             if (primary.assigned < 0) {
-                copy.set(node, Scores.add(-score, copy.at(node)));
+                copy.add(node, -score, colocation);
             } else if (keys[node] == keys[primary.assigned]) {
-                copy.set(node, score < Scores.INFINITY ? Scores.add(score, copy.at(node)) : copy.at(node));
+                copy.add(node, score < Scores.INFINITY ? score : 0, colocation);
             } else if (score >= Scores.INFINITY) {
-                copy.set(node, Scores.add(-score, copy.at(node)));
+                copy.add(node, -score, colocation);
             }
         }
         if (score <= -Scores.INFINITY || score >= Scores.INFINITY || work.anyAvailable(copy)) {

@@ -40,6 +40,7 @@ final class ProblemReading {
     final NodeAttributes attributes;
     final List<Ordering> orderings;
     final List<TicketUse> tickets;
+    final List<Location> locations;
     final Table[] initial;
     final int[][] capacity;
     final Item[] connections;
@@ -50,14 +51,14 @@ final class ProblemReading {
     /// the attributes set by agents that constraints, or the rules of health, ask for
     final Set<String> asked;
     private final CibTree cib;
-    private final AgentDescriptions agents;
+    final AgentDescriptions agents;
 
     static SchedulingProblem fresh(XmlElement cib, AgentDescriptions agents) {
         return new SchedulingProblem(new ProblemReading(new CibTree(cib), Past.NONE, agents));
     }
 
-    static SchedulingProblem of(XmlElement cib, Past past) {
-        return new SchedulingProblem(new ProblemReading(new CibTree(cib), past, AgentDescriptions.bundled()));
+    static SchedulingProblem of(XmlElement cib, Past past, AgentDescriptions agents) {
+        return new SchedulingProblem(new ProblemReading(new CibTree(cib), past, agents));
     }
 
     /// The problem of the same CIB, with what names mean by now.
@@ -102,7 +103,8 @@ final class ProblemReading {
         orderings = orders.orderings();
         tickets = ticketReading.uses();
         top.forEach(ColocationReading::implied);
-        initial = new InitialScores(items, nodes, connections).compute(top, locations.locations());
+        this.locations = locations.locations();
+        initial = new InitialScores(items, nodes, connections).compute(top, this.locations);
         capacity = capacity(amounts);
         dependsOnInstances = !past.exact() && references.innerNamed();
         asked = past.exact() ? Set.of() : asked();

@@ -32,7 +32,7 @@ final class Promotion {
                 if (instance.table.at(node) != Scores.ABSENT && work.standing.isAvailable(node)) {
                     int score = scores.of(instance, node).orElse(0);
                     if (score > 0) {
-                        instance.table.set(node, Scores.add(instance.table.at(node), score));
+                        instance.table.add(node, score, ScoreOrigin.PROMOTION);
                     }
                     instance.priority = Math.max(instance.priority, score);
                 }
@@ -45,6 +45,7 @@ final class Promotion {
         java.util.Arrays.fill(clone.counts, 0);
         clone.children.forEach(instance -> priority(instance, clone));
         sort(clone);
+        work.recorder.sorted(clone);
         int promoted = 0;
         for (Rsc instance : clone.children) {
             int node = instance.sortIndex >= 0 && (promoted < clone.item.promotedMax || !clone.managed) ? promotable(instance, clone) : -1;
@@ -75,9 +76,17 @@ final class Promotion {
             case UNPROMOTED, STOPPED -> instance.priority = -Scores.INFINITY;
             case PROMOTED -> { }
         }
+        record(instance, instance.priority, next == Role.UNPROMOTED || next == Role.STOPPED ? ScoreOrigin.TARGET_ROLE : ScoreOrigin.PROMOTION, "");
         locations(instance, instance.item.locations, node);
         locations(instance, clone.item.locations, node);
-        List.copyOf(instance.thisWith).forEach(colocation -> following.follow(instance, work.rsc(colocation.primary()), colocation));
+        for (Colocation colocation : List.copyOf(instance.thisWith)) {
+            int before = instance.priority;
+            following.follow(instance, work.rsc(colocation.primary()), colocation);
+            if (instance.table.isRecording() && instance.priority != before) {
+                int score = Math.abs(instance.priority) >= Scores.INFINITY ? instance.priority : instance.priority - before;
+                work.recorder.priority(instance, ScoreTerm.of(ScoreOrigin.COLOCATION, score, colocation));
+            }
+        }
         instance.sortIndex = next == Role.PROMOTED ? Scores.INFINITY : instance.priority;
     }
 
@@ -86,10 +95,17 @@ final class Promotion {
         rsc.children.forEach(Promotion::unpromotedNow);
     }
 
-    private static void locations(Rsc instance, List<Location> locations, int node) {
+    private void record(Rsc instance, int score, ScoreOrigin origin, String constraint) {
+        if (instance.table.isRecording()) {
+            work.recorder.priority(instance, ScoreTerm.of(origin, score, constraint));
+        }
+    }
+
+    private void locations(Rsc instance, List<Location> locations, int node) {
         for (Location location : locations) {
             if (location.role() == Role.PROMOTED && location.scores()[node] != Scores.ABSENT) {
                 instance.priority = Scores.add(instance.priority, location.scores()[node]);
+                record(instance, location.scores()[node], ScoreOrigin.LOCATION, location.constraint());
             }
         }
     }
@@ -119,7 +135,7 @@ final class Promotion {
         }
         if (clone.item.tickets.stream().anyMatch(use -> use.role() == Role.PROMOTED
                 && (!work.state.isGranted(use.ticket()) || work.state.isStandby(use.ticket())))) {
-            work.ban(clone);
+            work.ban(clone, ScoreOrigin.TICKET);
         }
         for (Rsc instance : clone.children) {
             int node = instance.location();
@@ -134,7 +150,7 @@ final class Promotion {
     }
 
     private void merge(Rsc clone, Item other, Colocation colocation, int flags) {
-        Table merged = merge.merge(work.rsc(other), clone.table, colocation.attribute(), Scores.factor(colocation.score()), flags);
+        Table merged = merge.merge(work.rsc(other), clone.table, colocation, Scores.factor(colocation.score()), flags);
         clone.table = merged == null ? clone.table : merged;
     }
 

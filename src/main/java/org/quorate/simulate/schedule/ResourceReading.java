@@ -16,6 +16,7 @@ import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.PromotionScores;
+import org.quorate.cib.SecretPlaceholder;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.AgentName;
 import org.quorate.model.CibBoolean;
@@ -178,7 +179,7 @@ final class ResourceReading {
         // units of systemd and the like can have the same names
         String type = item.xml.attribute("class").filter("ocf"::equals).flatMap(_ -> item.xml.attribute("type")).orElse("");
         AgentName name = AgentName.ocf(item.xml.attribute("provider").orElse(""), type);
-        AgentBehaviour behaviour = agents.describe(name).of(item.base, parameter);
+        AgentBehaviour behaviour = agents.describe(name).of(item.base, parameter, SecretPlaceholder::standsForSecret);
         item.sets = behaviour.attributes();
         item.scores = PromotionScores.of(behaviour);
         item.withoutRoles = !type.isEmpty() && !Actions.mayPromote(name);

@@ -23,7 +23,7 @@ final class RoleFollowing {
                 scores[node] = assignedScore(instance);
                 for (int each : dependent.table.open()) {
                     if (colocation.score() < Scores.INFINITY && keys[each] == keys[node] && dependent.table.at(each) != Scores.ABSENT) {
-                        dependent.table.set(each, Scores.add(dependent.table.at(each), colocation.score()));
+                        dependent.table.add(each, colocation.score(), colocation);
                     }
                 }
             }
@@ -31,9 +31,9 @@ final class RoleFollowing {
         if (colocation.score() >= Scores.INFINITY && (colocation.dependentRole() != Role.PROMOTED || colocation.primaryRole() != Role.PROMOTED)) {
             for (int node : dependent.table.open()) {
                 if (dependent.table.at(node) != Scores.ABSENT) {
-                    dependent.table.set(node, scores[node] == Scores.ABSENT ? -Scores.INFINITY : Scores.add(dependent.table.at(node), scores[node]));
+                    dependent.table.add(node, scores[node] == Scores.ABSENT ? -Scores.INFINITY : scores[node], colocation);
                 } else if (scores[node] != Scores.ABSENT) {
-                    dependent.table.set(node, -Scores.INFINITY);
+                    dependent.table.replace(node, -Scores.INFINITY, ScoreOrigin.OPT_IN);
                 }
             }
         }

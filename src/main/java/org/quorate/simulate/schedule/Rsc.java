@@ -3,6 +3,7 @@ package org.quorate.simulate.schedule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// An [Item] in one run: its scores, what it does now, and what has been decided.
@@ -70,6 +71,12 @@ final class Rsc {
     void addWithThis(Colocation colocation) {
         own();
         Colocation.addWithThis(withThis, colocation);
+    }
+
+    void removeColocations(Predicate<Colocation> removed) {
+        own();
+        thisWith.removeIf(removed);
+        withThis.removeIf(removed);
     }
 
     void forgetColocations() {

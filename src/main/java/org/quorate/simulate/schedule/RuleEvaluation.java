@@ -1,9 +1,11 @@
 package org.quorate.simulate.schedule;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.AttributeComparison;
 import org.quorate.analysis.Durations;
@@ -57,13 +59,19 @@ final class RuleEvaluation {
     }
 
     boolean holds(XmlElement written, About about) {
+        return holds(written, about, List.of());
+    }
+
+    /// A rule that refers to a rule around it never holds, like one that refers to nothing.
+    private boolean holds(XmlElement written, About about, List<XmlElement> around) {
         XmlElement rule = cib.resolved(written);
-        if (rule == null) {
+        if (rule == null || around.contains(rule)) {
             return false;
         }
         boolean any = "or".equalsIgnoreCase(CibTree.text(rule, "boolean-op"));
         for (XmlElement expression : rule.children()) {
-            boolean holds = expression(expression, about);
+            boolean holds = expression.name().equals("rule")
+                    ? holds(expression, about, Stream.concat(around.stream(), Stream.of(rule)).toList()) : expression(expression, about);
             if (holds == any) {
                 return any;
             }
@@ -73,7 +81,6 @@ final class RuleEvaluation {
 
     private boolean expression(XmlElement expression, About about) {
         return switch (expression.name()) {
-            case "rule" -> holds(expression, about);
             case "expression" -> about.node() != null && attribute(expression, about.node(), about);
             case "date_expression" -> dates.holds(expression);
             case "rsc_expression" -> about.agent() != null && isOf(expression, about.agent());

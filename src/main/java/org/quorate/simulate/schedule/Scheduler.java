@@ -9,7 +9,11 @@ public final class Scheduler {
     }
 
     public static Assignment assign(SchedulingProblem problem, ClusterState state) {
-        Work work = new Work(state.hasRun() ? problem.in(state) : problem, state);
+        SchedulingProblem present = state.hasRun() ? problem.in(state) : problem;
+        return run(new Work(present, state, present.initialIn(state)));
+    }
+
+    static Assignment run(Work work) {
         new Preparation(work).prepare();
         new Assigner(work).assignAll();
         return new Feasibility(work).judge();

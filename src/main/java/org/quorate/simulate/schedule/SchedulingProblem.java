@@ -44,7 +44,7 @@ public final class SchedulingProblem {
     final List<Set<Item>> circles;
     final List<TicketUse> tickets;
     /// the scores that each item starts with, location constraints included
-    final Table[] initial;
+    private final Table[] initial;
     /// capacity of each node, by amount
     final int[][] capacity;
     /// the rank of each node's name
@@ -128,6 +128,25 @@ public final class SchedulingProblem {
     /// The problem of a CIB whose `<status>`, if it has one, is left aside.
     public static SchedulingProblem of(XmlElement cib) {
         return ProblemReading.fresh(cib, AgentDescriptions.bundled());
+    }
+
+    /// Returns the scores that each item starts with in a state. The node type restricts only resources that are managed in that state.
+    Table[] initialIn(ClusterState state) {
+        for (Item item : items) {
+            if ((item.connection || item.fenceDevice || item.container != null) && item.managed && !state.isManaged(item)) {
+                return recording(state, _ -> false);
+            }
+        }
+        return initial;
+    }
+
+    /// The same with recording tables for some items.
+    Table[] recording(ClusterState state, Predicate<Item> recorded) {
+        return new InitialScores(items, nodes, connections).record(top, reading.locations, state::isManaged, recorded);
+    }
+
+    AgentDescriptions agents() {
+        return reading.agents;
     }
 
     /// The problem as it is in a state: guest nodes without an entry have names for rules only while they are up, ids within anonymous clones

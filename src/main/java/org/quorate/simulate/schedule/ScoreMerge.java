@@ -27,12 +27,12 @@ final class ScoreMerge {
 
     /// @param table null: start from the resource's own
     /// @return the table with the wishes, or as it was
-    @Nullable Table merge(Rsc rsc, @Nullable Table table, @Nullable String attribute, float factor, int flags) {
+    @Nullable Table merge(Rsc rsc, @Nullable Table table, @Nullable Colocation via, float factor, int flags) {
         if (rsc.merging) {
             return table;
         }
         rsc.merging = true;
-        Table merged = start(rsc, table, attribute, factor, flags);
+        Table merged = start(rsc, table, via, factor, flags);
         if (merged == null && rsc.isGroup() && rsc.children.isEmpty()) {
             rsc.merging = false;
             return table;
@@ -54,19 +54,19 @@ final class ScoreMerge {
         return merged;
     }
 
-    private @Nullable Table start(Rsc rsc, @Nullable Table table, @Nullable String attribute, float factor, int flags) {
+    private @Nullable Table start(Rsc rsc, @Nullable Table table, @Nullable Colocation via, float factor, int flags) {
         if (rsc.isGroup()) {
             if (rsc.children.isEmpty()) {
                 return null;
             }
             Rsc member = table == null ? rsc.last() : rsc.children.getFirst();
-            return merge(member, table == null ? null : table.copy(), attribute, factor, flags);
+            return merge(member, table == null ? null : table.copy(), via, factor, flags);
         }
         if (table == null) {
             return rsc.table.copy();
         }
         Table copy = table.copy();
-        addMatching(copy, rsc, attribute, factor, (flags & NONNEGATIVE) != 0);
+        addMatching(copy, rsc, via, factor, (flags & NONNEGATIVE) != 0);
         return copy;
     }
 
@@ -78,14 +78,14 @@ final class ScoreMerge {
         for (Colocation colocation : list) {
             if (thisWith || work.hasInfluence(colocation, null)) {
                 Rsc other = work.rsc(thisWith ? colocation.primary() : colocation.dependent());
-                merged = merge(other, merged, colocation.attribute(), sign * colocation.score() / Scores.INFINITY, flags | ACTIVE);
+                merged = merge(other, merged, colocation, sign * colocation.score() / Scores.INFINITY, flags | ACTIVE);
             }
         }
         return merged;
     }
 
-    private void addMatching(Table table, Rsc rsc, @Nullable String attribute, float factor, boolean onlyPositive) {
-        int[] keys = work.standing.keys(attribute);
+    private void addMatching(Table table, Rsc rsc, @Nullable Colocation via, float factor, boolean onlyPositive) {
+        int[] keys = work.standing.keys(via == null ? null : via.attribute());
         raise(rsc, keys);
         for (int node : table.open()) {
             int score = best[keys[node] + 1];
@@ -93,15 +93,24 @@ final class ScoreMerge {
             if (before == Scores.ABSENT || before == Scores.UNUSABLE || factor < 0 && score < 0) {
                 continue;
             }
-            int sum = Scores.add(Scores.passedOn(factor, score), before);
+            int passedOn = Scores.passedOn(factor, score);
+            int sum = Scores.add(passedOn, before);
             if (onlyPositive && sum < 0 && before > 0) {
                 table.set(node, Scores.UNUSABLE);
+                record(table, node, 1 - before, rsc, via);
             } else if (!onlyPositive || sum >= 0 || before != 0) {
                 table.set(node, sum);
+                record(table, node, passedOn, rsc, via);
             }
         }
         for (int node : rsc.table.open()) {
             best[keys[node] + 1] = -Scores.INFINITY;
+        }
+    }
+
+    private static void record(Table table, int node, int score, Rsc merged, @Nullable Colocation via) {
+        if (table.isRecording() && via != null && score != 0) {
+            table.record(node, score, merged.item.isWithin(via.dependent().base) ? ScoreOrigin.DEPENDENT : ScoreOrigin.COLOCATION, via);
         }
     }
 

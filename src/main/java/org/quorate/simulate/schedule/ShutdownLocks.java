@@ -42,7 +42,7 @@ final class ShutdownLocks {
     private void lock(Rsc rsc, int own) {
         for (int node = 0; node < work.nodes; node++) {
             if (node != own) {
-                work.score(rsc, node, -Scores.INFINITY);
+                work.score(rsc, node, -Scores.INFINITY, ScoreOrigin.SHUTDOWN_LOCK);
             }
         }
         rsc.reason = Reason.LOCKED;

@@ -19,7 +19,8 @@ public record Startup(ClusterState state, Assignment assignment) {
         XmlElement configured = StatusWriting.cib(ClusterState.fresh(later));
         Stream<XmlElement> configuration = configured.children().stream().filter(child -> !child.name().equals("status"));
         Stream<XmlElement> status = StatusWriting.cib(state).children().stream().filter(child -> child.name().equals("status"));
-        return StatusReading.of(new XmlElement("cib", configured.attributes(), Stream.concat(configuration, status).toList()));
+        return StatusReading.of(new XmlElement("cib", configured.attributes(), Stream.concat(configuration, status).toList()),
+                later.agents());
     }
 
     /// This cluster when it has got another configuration and come to rest again.

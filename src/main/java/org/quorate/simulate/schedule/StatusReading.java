@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.quorate.agents.AgentDescriptions;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Numbers;
@@ -24,9 +25,9 @@ public final class StatusReading {
     /// histories without a resource, as primitives, by id
     private final Map<String, XmlElement> orphans = new LinkedHashMap<>();
 
-    private StatusReading(XmlElement root, ProblemReading.Past past) {
+    private StatusReading(XmlElement root, ProblemReading.Past past, AgentDescriptions agents) {
         cib = new CibTree(root);
-        problem = ProblemReading.of(root, past);
+        problem = ProblemReading.of(root, past, agents);
         known = new KnownStatus(problem, CibBoolean.isTrue(root.attribute("have-quorum").orElse("0")), past.transientOnes());
         nodeStates = new NodeStateReading(known);
         handling = new FailureHandling(cib, new NameValues(cib, new RuleEvaluation(cib, problem.now)), problem.options);
@@ -35,12 +36,16 @@ public final class StatusReading {
 
     /// The state that a CIB with a `<status>` describes, with the problem of its configuration.
     public static ClusterState of(XmlElement cib) {
+        return of(cib, AgentDescriptions.bundled());
+    }
+
+    static ClusterState of(XmlElement cib, AgentDescriptions agents) {
         ProblemReading.Past past = past(cib);
-        StatusReading reading = new StatusReading(cib, past);
+        StatusReading reading = new StatusReading(cib, past, agents);
         ClusterState state = reading.read();
         for (ProblemReading.Past more = reading.learnt(past); !more.equals(past); more = reading.learnt(past)) {
             past = more;
-            reading = new StatusReading(cib, past);
+            reading = new StatusReading(cib, past, agents);
             state = reading.read();
         }
         return state;

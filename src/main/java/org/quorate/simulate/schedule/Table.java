@@ -1,7 +1,9 @@
 package org.quorate.simulate.schedule;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// The scores of one resource by node.
 ///
@@ -14,6 +16,8 @@ final class Table {
     private final int[] open;
     private int[] scores;
     private boolean shared;
+    /// null unless the scores are to be explained
+    private @Nullable Ledger ledger;
 
     private Table(int[] open, int[] scores, boolean shared) {
         this.open = open;
@@ -42,6 +46,13 @@ final class Table {
         return new Table(IntStream.range(0, scores.length).toArray(), scores, true);
     }
 
+    /// One that records its terms. All nodes are open, so that it also records terms for a node that is already excluded.
+    static Table recording(int[] scores, Ledger ledger) {
+        Table table = changeable(scores);
+        table.ledger = ledger;
+        return table;
+    }
+
     /// One with a single node.
     static Table only(int node) {
         return new Table(new int[] {node}, new int[] {0}, true);
@@ -66,15 +77,62 @@ final class Table {
         }
     }
 
+    /// Adds a term to the score of an open node.
+    void add(int node, int score, ScoreOrigin origin) {
+        set(node, Scores.add(at(node), score));
+        record(node, score, origin);
+    }
+
+    /// The same for a colocation of which the table's resource is the dependent.
+    void add(int node, int score, Colocation via) {
+        set(node, Scores.add(at(node), score));
+        record(node, score, ScoreOrigin.COLOCATION, via);
+    }
+
+    /// Records a term without changing the score.
+    void record(int node, int score, ScoreOrigin origin) {
+        if (ledger != null) {
+            ledger = ledger.with(node, ScoreTerm.of(origin, score, ""));
+        }
+    }
+
+    void record(int node, int score, ScoreOrigin origin, Colocation via) {
+        if (ledger != null) {
+            ledger = ledger.with(node, ScoreTerm.of(origin, score, via));
+        }
+    }
+
+    /// Overwrites a score and its terms.
+    void replace(int node, int score, ScoreOrigin origin) {
+        set(node, score);
+        if (ledger != null) {
+            ledger = ledger.without(node).with(node, ScoreTerm.of(origin, score, ""));
+        }
+    }
+
+    boolean isRecording() {
+        return ledger != null;
+    }
+
+    /// Returns the recorded terms of each node.
+    List<List<ScoreTerm>> terms(int nodes) {
+        return (ledger == null ? Ledger.EMPTY : ledger).byNode(nodes);
+    }
+
     /// Rules all nodes out.
-    void ban() {
+    void ban(ScoreOrigin origin) {
+        for (int i = 0; ledger != null && i < open.length; i++) {
+            record(open[i], -Scores.INFINITY, origin);
+        }
         own();
         Arrays.fill(scores, -Scores.INFINITY);
     }
 
     Table copy() {
         shared = true;
-        return new Table(open, scores, true);
+        Table copy = new Table(open, scores, true);
+        copy.ledger = ledger;
+        return copy;
     }
 
     private void own() {

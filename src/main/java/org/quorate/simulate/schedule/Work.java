@@ -18,10 +18,12 @@ final class Work {
     final Standing standing;
     final Rsc[] rscs;
     final List<Rsc> top = new ArrayList<>();
+    final ScoreRecorder recorder = new ScoreRecorder(this);
     /// from here on the scheduler's choices depend on what cannot be known
     boolean uncertain;
 
-    Work(SchedulingProblem problem, ClusterState state) {
+    /// @param initial the table that each item starts with
+    Work(SchedulingProblem problem, ClusterState state, Table[] initial) {
         this.problem = problem;
         this.state = state;
         options = problem.options;
@@ -29,14 +31,14 @@ final class Work {
         standing = new Standing(problem, state);
         rscs = new Rsc[problem.items.size()];
         for (Item item : problem.top) {
-            top.add(make(item, null));
+            top.add(make(item, null, initial));
         }
     }
 
-    private Rsc make(Item item, @Nullable Rsc parent) {
-        Rsc rsc = new Rsc(item, parent, problem.initial[item.index].copy());
+    private Rsc make(Item item, @Nullable Rsc parent, Table[] initial) {
+        Rsc rsc = new Rsc(item, parent, initial[item.index].copy());
         rscs[item.index] = rsc;
-        item.children.forEach(child -> rsc.children.add(make(child, rsc)));
+        item.children.forEach(child -> rsc.children.add(make(child, rsc, initial)));
         if (item.variant == Variant.CLONE || item.variant == Variant.BUNDLE) {
             rsc.counts = new int[nodes];
         }
@@ -99,14 +101,17 @@ final class Work {
     /// Adds to a resource's score, and to those of what is in it.
     ///
     /// Source: lib/pengine/utils.c (`resource_node_score`)
-    void score(Rsc rsc, int node, int score) {
-        rsc.children.forEach(child -> score(child, node, score));
-        rsc.table.set(node, rsc.table.at(node) == Scores.ABSENT ? Scores.add(problem.nodes.get(node).score(), score) : Scores.add(rsc.table.at(node), score));
+    void score(Rsc rsc, int node, int score, ScoreOrigin origin) {
+        rsc.children.forEach(child -> score(child, node, score, origin));
+        if (rsc.table.at(node) == Scores.ABSENT) {
+            rsc.table.replace(node, problem.nodes.get(node).score(), ScoreOrigin.NODE_SCORE);
+        }
+        rsc.table.add(node, score, origin);
     }
 
-    void ban(Rsc rsc) {
-        rsc.children.forEach(this::ban);
-        rsc.table.ban();
+    void ban(Rsc rsc, ScoreOrigin origin) {
+        rsc.children.forEach(child -> ban(child, origin));
+        rsc.table.ban(origin);
     }
 
     /// Whether a colocation may draw its primary, or the instance of it that is given.

@@ -44,13 +44,20 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
                 ofStorage(facts).stream().toList(), ofHosts(facts).stream().toList());
     }
 
+    /// Returns a sentence that names the simulated failures that must not count as harmless; empty: there are none.
+    public static Optional<String> unknownImpact(Facts facts) {
+        return Optional.of(StorageUse.of(facts).withUnknownImpact().stream().map(SharedStorage::name).toList())
+                .filter(names -> !names.isEmpty())
+                .map(names -> "The impact of a failure of %s is unknown.".formatted(Names.listed(names, NAMED)));
+    }
+
     private static Optional<String> ofHosts(Facts facts) {
         List<String> nodes = facts.nodes().clusterNodes().stream()
                 .filter(node -> facts.topology().find(node.machine(), VirtualMachine.class).isEmpty()).map(Node::name)
                 .filter(node -> facts.fencing().covering(node).anyMatch(device -> device.agent() == FenceAgent.HYPERVISOR)).toList();
         return nodes.size() < 2 ? Optional.empty()
-                : Optional.of(("%s are fenced as virtual machines, and nothing says that they run on different hypervisors. "
-                        + "The loss of a hypervisor was not tried: it takes all that share it, and may keep them from being fenced.")
+                : Optional.of(("%s are fenced as virtual machines, but the design does not specify their hypervisors. "
+                        + "Hypervisor failure was not simulated. It stops all nodes on that hypervisor and may prevent their fencing.")
                         .formatted(Ranges.of(nodes)));
     }
 
@@ -60,12 +67,13 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
                 .toList();
         if (facts.topology().all(SharedStorage.class).findAny().isPresent()) {
             List<String> unlinked = StorageUse.of(facts).unlinked().stream().map(Primitive::name).toList();
-            return unlinked.isEmpty() ? Optional.empty()
-                    : Optional.of("The impact of a storage failure on %s is not known: no volume is linked to %s.".formatted(
+            return unlinked.isEmpty() ? unknownImpact(facts).map(sentence -> "No resource is linked to the storage. " + sentence)
+                    : Optional.of("The impact of a storage failure on %s is unknown: no volume is linked to %s.".formatted(
                             Names.listed(unlinked, NAMED), Count.form(unlinked.size(), "this resource", "these resources")));
         }
         return devices.isEmpty() ? Optional.empty()
-                : Optional.of("The storage behind %s is not in the design, and was not tried. Its loss stops what is mounted from it."
+                : Optional.of(("The storage behind %s is not in the design, so its failure was not simulated. "
+                        + "That failure stops the file systems mounted from it.")
                         .formatted(Names.listed(devices, NAMED)));
     }
 
@@ -75,8 +83,8 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
                 .stream().flatMap(device -> device.heuristics().entrySet().stream()).filter(each -> each.getKey().startsWith("exec_"))
                 .map(each -> "%s (%s)".formatted(each.getKey(), command(each.getValue()))).toList();
         return tests.isEmpty() ? Optional.empty()
-                : Optional.of(("After a split the quorum device prefers the side whose nodes pass the %s %s. "
-                        + "The predictions take for granted that all nodes pass.")
+                : Optional.of(("After a split, the quorum device prefers the partition whose nodes pass the %s %s. "
+                        + "The predictions assume that all nodes pass.")
                         .formatted(Count.form(tests.size(), "heuristic", "heuristics"), Names.listed(tests)));
     }
 
@@ -91,8 +99,8 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
     private static Stream<String> ofFencing(Facts facts) {
         return facts.topology().fenceDevices()
                 .flatMap(device -> facts.agent(device).value(Verb.PINGS).stream()
-                        .map(targets -> ("%s switches nothing off: it lets its way go on only if its ping of %s succeeds. "
-                                + "The predictions take that for granted.").formatted(device.name(),
+                        .map(targets -> ("%s does not power off a node. Its fencing level continues only if its ping of %s succeeds. "
+                                + "The predictions assume that the ping succeeds.").formatted(device.name(),
                                         Names.listed(List.of(targets.strip().split("\\s*,\\s*"))))));
     }
 }

@@ -31,9 +31,9 @@ final class EventPhrases {
             case Event.Ticket(String name, boolean granted) -> "ticket %s is %s".formatted(name, granted ? "granted" : "revoked");
             case Event.StartFails(String resource, String node) -> "%s cannot be started on %s".formatted(resource, node);
             case Event.StopFails(String resource) -> resource + " cannot be stopped";
-            case Event.Split(List<Set<String>> groups) -> "the cluster network parts " + groups.stream().map(group -> org.quorate.text.Names.listed(List.copyOf(group), Prose.MOST))
+            case Event.Split(List<Set<String>> groups) -> "a network split separates " + groups.stream().map(group -> org.quorate.text.Names.listed(List.copyOf(group), Prose.MOST))
                     .collect(Collectors.joining(" from "));
-            case Event.Join() -> "the cluster network is whole again";
+            case Event.Join() -> "the network split ends";
         };
     }
 
@@ -41,10 +41,10 @@ final class EventPhrases {
         String name = name(part.element());
         return switch (part.aspect()) {
             case WHOLE -> name;
-            case CONTROLLER -> "the management controller of " + name;
+            case CONTROLLER -> "the BMC of " + name;
             case SUPPLY -> "power supply %d of %s".formatted(part.number(), name);
-            case PORT -> "port %d of %s".formatted(part.number(), name);
-            case LINK -> "link %d of %s".formatted(part.number(), name);
+            case PORT -> "network port %d of %s".formatted(part.number(), name);
+            case LINK -> "Corosync link %d of %s".formatted(part.number(), name);
             case POWER -> "the power of " + name;
             case SWITCHES -> "the switches of " + name;
         };

@@ -15,6 +15,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.Names;
 import org.quorate.model.Resource;
 import org.quorate.model.TicketConstraint;
+import org.quorate.finding.Similar;
 
 /// Events and parts in the words of the command and of scenarios: `fail:rack-a`, `host1/psu2`, `standby:node1`,
 /// `split:node1+node2/node3`. A name alone means that it fails.
@@ -52,7 +53,7 @@ public final class EventWords {
     /// @throws UnclearEventException if the words name no event, or not one thing
     public Event event(String words) throws UnclearEventException {
         if (words.isBlank()) {
-            throw new UnclearEventException("an event has no words; is there a comma too many?");
+            throw new UnclearEventException("An event is empty. Remove the extra comma.");
         }
         int colon = words.indexOf(':');
         String verb = colon < 0 ? words : words.substring(0, colon);
@@ -64,7 +65,7 @@ public final class EventWords {
             return new Event.Fail(part(words));
         }
         if (object.isEmpty()) {
-            throw new UnclearEventException(words + " does not say what; a name is expected after the colon");
+            throw new UnclearEventException("Event " + words + " has no target. Add a name after the colon.");
         }
         return switch (verb) {
             case "fail" -> new Event.Fail(part(object));
@@ -77,7 +78,7 @@ public final class EventWords {
             case "start-fails" -> starting(object);
             case "stop-fails" -> stopping(object);
             case "split" -> new Event.Split(groups(object));
-            default -> throw new UnclearEventException("join stands alone, and not as " + words);
+            default -> throw new UnclearEventException("The event join takes no target. Use join instead of " + words + ".");
         };
     }
 
@@ -93,7 +94,7 @@ public final class EventWords {
         }
         Part part = crashing(text.substring(0, at));
         if (facts.topology().find(part.element(), Resource.class).isEmpty()) {
-            throw new UnclearEventException("%s is no resource, and crashes as a whole; write crash:%s".formatted(text.substring(0, at), text.substring(0, at)));
+            throw new UnclearEventException("%s is not a resource, so @NODE does not apply. Use crash:%s.".formatted(text.substring(0, at), text.substring(0, at)));
         }
         return new Event.Crash(part, Optional.of(node(text.substring(at + 1))));
     }
@@ -104,7 +105,7 @@ public final class EventWords {
         boolean crashes = part.aspect() == Part.Aspect.WHOLE && facts.topology().find(part.element())
                 .filter(element -> element instanceof ClusterNode || element instanceof Machine || element instanceof Resource).isPresent();
         if (!crashes) {
-            throw new UnclearEventException("%1$s cannot crash, only a host, a virtual machine, a cluster node or a resource can; write fail:%1$s".formatted(name));
+            throw new UnclearEventException("%1$s cannot crash: only hosts, VMs, cluster nodes and resources can. Use fail:%1$s.".formatted(name));
         }
         return part;
     }
@@ -112,13 +113,13 @@ public final class EventWords {
     private String node(String name) throws UnclearEventException {
         String plain = name.startsWith("node:") ? name.substring("node:".length()) : name;
         return facts.nodes().find(plain).map(Node::name).orElseThrow(() ->
-                new UnclearEventException("there is no node " + name + PartWords.similar(name, facts.nodes().all().stream().map(Node::name).toList())));
+                new UnclearEventException("Node " + name + " does not exist." + Similar.hint(name, facts.nodes().all().stream().map(Node::name).toList())));
     }
 
     private Event stopping(String text) throws UnclearEventException {
         int at = text.lastIndexOf('@');
         if (at > 0 && facts.resources().find(text).isEmpty() && facts.resources().find(text.substring(0, at)).isPresent()) {
-            throw new UnclearEventException("stop-fails takes no node, since a stop fails where the resource runs: write stop-fails:%s".formatted(text.substring(0, at)));
+            throw new UnclearEventException("stop-fails takes no node, because the stop fails where the resource runs. Use stop-fails:%s.".formatted(text.substring(0, at)));
         }
         return new Event.StopFails(resource(text));
     }
@@ -126,25 +127,25 @@ public final class EventWords {
     private Event starting(String text) throws UnclearEventException {
         int at = text.lastIndexOf('@');
         if (at < 0) {
-            throw new UnclearEventException("start-fails needs a node as well; write start-fails:%s@NODE".formatted(text));
+            throw new UnclearEventException("start-fails needs a node. Use start-fails:%s@NODE.".formatted(text));
         }
         return new Event.StartFails(resource(text.substring(0, at)), node(text.substring(at + 1)));
     }
 
     private String resource(String name) throws UnclearEventException {
         return facts.resources().find(name).map(Resource::name).orElseThrow(() ->
-                new UnclearEventException("there is no resource " + name + PartWords.similar(name, facts.resources().all().map(Resource::name).toList())));
+                new UnclearEventException("Resource " + name + " does not exist." + Similar.hint(name, facts.resources().all().map(Resource::name).toList())));
     }
 
     private Part clusterNode(String name) throws UnclearEventException {
         return facts.nodes().find(node(name)).filter(Node::isClusterNode).map(node -> Part.of(node.element()))
-                .orElseThrow(() -> new UnclearEventException(name + " is no cluster node; only cluster nodes are shut down"));
+                .orElseThrow(() -> new UnclearEventException(name + " is not a cluster node. Use shutdown only for cluster nodes."));
     }
 
     private String ticket(String name) throws UnclearEventException {
         if (facts.topology().all(TicketConstraint.class).noneMatch(ticket -> ticket.ticket().equals(name))) {
-            throw new UnclearEventException("no constraint speaks of a ticket " + name
-                    + PartWords.similar(name, facts.topology().all(TicketConstraint.class).map(TicketConstraint::ticket).distinct().toList()));
+            throw new UnclearEventException("No ticket constraint uses ticket " + name + "."
+                    + Similar.hint(name, facts.topology().all(TicketConstraint.class).map(TicketConstraint::ticket).distinct().toList()));
         }
         return name;
     }
@@ -156,9 +157,9 @@ public final class EventWords {
             Set<String> members = new LinkedHashSet<>();
             for (String name : group.split("\\+", -1)) {
                 String node = facts.nodes().find(node(name)).filter(Node::isClusterNode).map(Node::name)
-                        .orElseThrow(() -> new UnclearEventException(name + " is no cluster node"));
+                        .orElseThrow(() -> new UnclearEventException(name + " is not a cluster node. List only cluster nodes in a split."));
                 if (!seen.add(node)) {
-                    throw new UnclearEventException(node + " is in two groups of the split");
+                    throw new UnclearEventException(node + " is listed twice in the split. List each node once.");
                 }
                 members.add(node);
             }

@@ -3,7 +3,6 @@ package org.quorate.simulate.whatif;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.simulate.schedule.Reason;
-import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Why it goes for a resource as it does. Resources that share a reason have equal ones.
@@ -87,8 +86,8 @@ public sealed interface FateReason {
     record MachineUnreachable() implements FateReason {
     }
 
-    /// The guest that it runs in is started again.
-    record MachineRestarted() implements FateReason {
+    /// The guest or remote node that it runs on, or connects to, is started again.
+    record MachineRestarted(String node) implements FateReason {
     }
 
     /// Something that it is ordered after starts anew.
@@ -105,9 +104,9 @@ public sealed interface FateReason {
 
     /// Why a node runs nothing any more.
     enum Absence {
-        GONE("gone"), STANDBY("in standby"),
+        GONE("down"), STANDBY("in standby"),
         /// it lives in another partition, unless it is fenced
-        APART("out of sight");
+        APART("unreachable");
 
         private final String words;
 
@@ -138,7 +137,7 @@ public sealed interface FateReason {
     /// The name that programs know it by: it stays when the text changes.
     default String word() {
         return switch (this) {
-            case Unplaced(Reason reason) -> SchedulerWords.of(reason).word();
+            case Unplaced(Reason reason) -> SchedulerWords.of(reason);
             case NowhereLeft _ -> "nowhere-left";
             case NoClusterNode _ -> "no-cluster-node";
             case QuorumLost _ -> "no-quorum";
@@ -166,51 +165,49 @@ public sealed interface FateReason {
         };
     }
 
-    /// In words, after "because".
-    ///
-    /// @param resources how many share the reason
-    default String text(int resources) {
-        String it = Count.form(resources, "it", "they");
-        String its = Count.form(resources, "its", "their");
-        String them = Count.form(resources, "it", "them");
-        String have = Count.form(resources, "it has", "they have");
-        String machineIs = Count.form(resources, "its machine is", "their machines are");
+    /// Returns a clause for use after a colon. It fits one resource or several.
+    default String text() {
+        return phrase().clause();
+    }
+
+    /// Returns the same for a table cell or a line of its own.
+    default String capitalised() {
+        return phrase().capitalised();
+    }
+
+    private Phrase phrase() {
         return switch (this) {
-            case Unplaced(Reason reason) -> resources == 1 ? reason.text() : SchedulerWords.of(reason).ofSeveral();
-            case NowhereLeft _ -> "no node is left for " + them;
-            case NoClusterNode _ -> "no cluster node is left";
-            case QuorumLost(QuorumLoss policy) -> "there is no quorum: " + policy.text(resources);
-            case NodeReset(String node) -> "sbd has reset " + node;
-            case StopFails(String node) -> "without quorum %s stop fails, which gets %s fenced".formatted(its, node);
-            case NobodyMayFence(String node) -> "there is no quorum, and nobody may fence " + node;
+            case Unplaced(Reason reason) -> Phrase.of(reason.text());
+            case NowhereLeft _ -> Phrase.of("no eligible node remains");
+            case NoClusterNode _ -> Phrase.of("all cluster nodes are down");
+            case QuorumLost(QuorumLoss policy) -> Phrase.of("the partition has no quorum, so %s", policy.text());
+            case NodeReset(String node) -> Phrase.of("SBD has reset %s", node);
+            case StopFails(String node) -> Phrase.of("the stop fails without quorum, so %s is fenced", node);
+            case NobodyMayFence(String node) -> Phrase.of("%s cannot be fenced without quorum", node);
             case MayStillRun(String node, boolean waits) ->
-                    "%s may still run on %s, which %s fenced".formatted(it, node, waits ? "is not" : "cannot be");
+                    Phrase.of("%s %s fenced and may still be running resources", node, waits ? "is not yet" : "cannot be");
             case StartsWait(List<String> nodes) ->
-                    "all starts wait for the fencing of %s, which is not possible".formatted(Names.listed(nodes, Prose.MOST));
-            case Failed _ -> have + " failed";
-            case StartedInVain(String node) -> "%s started on %s again and again, in vain (start-failure-is-fatal is false)"
-                    .formatted(Count.form(resources, "it is", "they are"), node);
-            case NotRejoined(String node, String until) -> "the former primary on %s does not start until %s".formatted(node, until);
-            case Recovered _ -> Count.form(resources, "it is", "they are") + " started again";
-            case LeftBlocked _ -> "%s failed and cannot be stopped: nothing starts %s before a cleanup".formatted(have,
-                    Count.form(resources, "it", "them"));
+                    Phrase.of("all starts wait for %s, which cannot be fenced", Names.listed(nodes, Prose.MOST));
+            case Failed _ -> Phrase.of("the resource has failed permanently");
+            case StartedInVain(String node) ->
+                    Phrase.of("the start on %s fails and is retried indefinitely (start-failure-is-fatal=false)", node);
+            case NotRejoined(String node, String until) -> Phrase.of("the former primary on %s does not start until %s", node, until);
+            case Recovered _ -> Phrase.of("Pacemaker restarts the failed resource");
+            case LeftBlocked _ -> Phrase.of("the stop has failed, which blocks recovery until a cleanup");
             case Unnoticed(Optional<String> remote) ->
-                    remote.map(node -> "nobody notices that %s is gone: its connection has no monitor".formatted(node))
-                            .orElseGet(() -> "nobody notices that %s: %s no monitor".formatted(have + " failed",
-                                    Count.form(resources, "it has", "they have")));
-            case MachineDead _ -> machineIs + " dead";
-            case MachineUnreachable _ -> Count.form(resources, "its machine", "their machines") + " cannot be reached";
-            case MachineRestarted _ -> machineIs + " started again";
-            case NeededStartsAnew(String resource) -> "%s to wait for %s, which starts anew".formatted(have, resource);
-            case TakenAlong(String resource) -> "%s to run with %s, which has failed there".formatted(have, resource);
-            case StoppedByHolder(String holder) ->
-                    "%s has stopped %s, since %s no quorum and held the connection".formatted(holder, them, have);
-            case NodeGone(String node, Absence absence) -> "%s node %s is %s".formatted(its, node, absence.words);
-            case CloneRunsOn(String node, Absence absence, int others, Optional<String> only) -> "%s node %s is %s, and %s on with %s"
-                    .formatted(its, node, absence.words, Count.form(resources, "its clone runs", "their clones run"),
-                            only.orElseGet(() -> others + " others"));
-            case TakesOver(String instance, String node) -> "%s takes over from %s on %s".formatted(them, instance, node);
-            case PromotedElsewhere(String instance, String node) -> "%s is promoted on %s instead".formatted(instance, node);
+                    remote.map(node -> Phrase.of("the loss of %s is not detected because its connection has no monitor", node))
+                            .orElseGet(() -> Phrase.of("the failure is not detected because no monitor is configured"));
+            case MachineDead _ -> Phrase.of("the host or VM is down");
+            case MachineUnreachable _ -> Phrase.of("the host or VM is unreachable");
+            case MachineRestarted(String node) -> Phrase.of("%s restarts", node);
+            case NeededStartsAnew(String resource) -> Phrase.of("%s restarts and is ordered first", resource);
+            case TakenAlong(String resource) -> Phrase.of("colocated with %s, which has failed", resource);
+            case StoppedByHolder(String holder) -> Phrase.of("%s held the remote connection and has lost quorum", holder);
+            case NodeGone(String node, Absence absence) -> Phrase.of("%s is %s", node, absence.words);
+            case CloneRunsOn(String node, Absence absence, int others, Optional<String> only) -> Phrase.of("%s is %s; %s", node,
+                    absence.words, only.map(name -> name + " continues").orElseGet(() -> others + " other instances continue"));
+            case TakesOver(String instance, String node) -> Phrase.of("takes over from %s on %s", instance, node);
+            case PromotedElsewhere(String instance, String node) -> Phrase.of("%s is promoted on %s instead", instance, node);
         };
     }
 }

@@ -153,7 +153,8 @@ final class Fates {
     private Optional<FateReason> moved(String instance, Optional<String> from, Turn turn) {
         return switch (turn) {
             case RESTARTED -> Optional.of(judged.situation().failing().contains(instance) ? new FateReason.Recovered()
-                    : from.map(interrupted::get).<FateReason>map(FateReason.StoppedByHolder::new).orElseGet(FateReason.MachineRestarted::new));
+                    : from.map(interrupted::get).<FateReason>map(FateReason.StoppedByHolder::new)
+                            .orElseGet(() -> new FateReason.MachineRestarted(from.filter(_ -> facts.nodes().find(instance).isEmpty()).orElse(instance))));
             case MOVED -> from.filter(judged.situation().gone()::contains)
                     .<FateReason>map(node -> new FateReason.NodeGone(node, absence(node))).or(() -> takenAlong(instance, from));
             default -> Optional.empty();

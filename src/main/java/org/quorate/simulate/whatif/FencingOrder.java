@@ -40,7 +40,8 @@ final class FencingOrder {
     Optional<Gap> gap(List<Outcome> outcomes) {
         boolean open = fencing.concurrency().isEmpty() && !isConcurrent();
         return open && outcomes.stream().anyMatch(FencingOrder::isInTurn)
-                ? Optional.of(new Gap("concurrent-fencing", "false, as in Debian; Pacemaker 2 for RHEL is built with true")) : Optional.empty();
+                ? Optional.of(new Gap("concurrent-fencing", "false, as in Debian; Pacemaker 2 for RHEL is built with true",
+                        "Assumed concurrent-fencing=false, as in Debian (true in RHEL's Pacemaker 2)")) : Optional.empty();
     }
 
     /// whether several nodes have to be fenced by others
@@ -52,7 +53,7 @@ final class FencingOrder {
     String words() {
         String set = fencing.concurrency().map(value -> "concurrent-fencing=" + value)
                 .orElseGet(() -> "concurrent-fencing is %s by default in Pacemaker %s%s".formatted(isConcurrent(), pacemaker.orElse("2.1"), fencing.isOfRhel() ? " for RHEL" : ""));
-        return (isConcurrent() ? "several nodes at a time: " : "one node after the other: ") + set;
+        return (isConcurrent() ? "nodes are fenced in parallel: " : "nodes are fenced one at a time: ") + set;
     }
 
     /// The duties in the order in which they are carried out, each with the one that it waits for in vain.

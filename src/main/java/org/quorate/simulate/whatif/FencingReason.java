@@ -55,7 +55,7 @@ public sealed interface FencingReason {
     default String text() {
         return switch (this) {
             case Due(Cause cause) -> cause.text();
-            case Behind(String node, String order) -> "it waits for the fencing of %s, which is not possible (%s)".formatted(node, order);
+            case Behind(String node, String order) -> "fencing is queued behind %s, which cannot be fenced (%s)".formatted(node, order);
             case NoDevice(Attempt attempt) -> attempt.text();
             case Tried(List<Attempt> attempts) -> attempts.stream().map(Attempt::text).collect(Collectors.joining("; "));
         };

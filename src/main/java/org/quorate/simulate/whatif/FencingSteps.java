@@ -52,7 +52,7 @@ final class FencingSteps {
             }
             long stop = duty.cause() == Judged.Cause.STORAGE ? new SharedLocks(facts).stopTimeout(course.before(), duty.target().name()) : 0;
             When turn = queue.turn(duty.outlook().devices()).plus(stop, stop);
-            List<TimelineStep> own = fence(duty, turn, delay(duty, course), stop > 0 ? "; stop timeout %s before".formatted(Durations.seconds(stop))
+            List<TimelineStep> own = fence(duty, turn, delay(duty, course), stop > 0 ? "; after the stop timeout of %s".formatted(Durations.seconds(stop))
                     : queue.isHeldUp(turn) ? "; " + queue.reason(duty.outlook().devices()) : turns);
             steps.addAll(own);
             queue.take(duty.outlook().devices(), new When(own.getLast().typical(), own.getLast().bound()));
@@ -62,9 +62,9 @@ final class FencingSteps {
 
     /// each node by itself, whatever becomes of the others
     private TimelineStep reset(Duty duty, When start) {
-        return step(duty, Ending.DONE, start, SelfReset.end(facts, start), "reset by sbd", fenced(duty),
-                "%s until sbd calls the node unhealthy, then SBD_WATCHDOG_TIMEOUT %s".formatted(Durations.seconds(SelfReset.UNHEALTHY),
-                        Durations.seconds(facts.sbd().watchdogTimeout())));
+        return step(duty, Ending.DONE, start, SelfReset.end(facts, start), "reset by SBD", fenced(duty),
+                "%s until SBD marks the node as unhealthy, then SBD_WATCHDOG_TIMEOUT %s".formatted(Durations.seconds(SelfReset.UNHEALTHY),
+                        Durations.seconds(facts.sbd().watchdogTimeout()))).asMilestone(duty.target().name() + " is reset by its own watchdog");
     }
 
     /// before the device begins
@@ -91,7 +91,7 @@ final class FencingSteps {
         }
 
         String origin() {
-            return (base > 0 ? "; " + names : "") + (most > base ? "; half of what pcmk_delay_max adds" : "") + (priority > 0 ? "; priority-fencing-delay" : "");
+            return (base > 0 ? "; " + names : "") + (most > base ? "; half of the random delay (pcmk_delay_max)" : "") + (priority > 0 ? "; priority-fencing-delay" : "");
         }
     }
 
@@ -105,7 +105,7 @@ final class FencingSteps {
             List<FencingTimes.Failure> failures = tried.stream().map(times::failure).toList();
             When end = start.plus(failures.stream().mapToLong(FencingTimes.Failure::typical).sum(), failures.stream().mapToLong(FencingTimes.Failure::bound).sum());
             steps.add(step(duty, Ending.IN_VAIN, start, end, "%s %s".formatted(brief(tried), Count.form(tried.size(), "fails", "fail")),
-                    "Fencing %s fails with %s.".formatted(node, Names.listed(tried.stream().map(FencingSteps::words).toList(), Prose.MOST)),
+                    "Fencing of %s fails with %s.".formatted(node, Names.listed(tried.stream().map(FencingSteps::words).toList(), Prose.MOST)),
                     failures.stream().map(FencingTimes.Failure::origin).distinct().collect(Collectors.joining("; ")) + queue));
             begin = end;
         }
@@ -113,10 +113,12 @@ final class FencingSteps {
             List<String> devices = devices(outlook);
             When end = delay.after(begin).plus(devices.stream().mapToLong(times::typically).max().orElse(0), devices.stream().mapToLong(times::limit).sum());
             steps.add(step(duty, Ending.DONE, begin, end, number(outlook.level()) + (isByWatchdog(outlook) ? "watchdog" : String.join(" + ", devices)), fenced(duty),
-                    devices.stream().map(times::origin).distinct().collect(Collectors.joining("; ")) + delay.origin() + openOrder(node) + queue));
+                    devices.stream().map(times::origin).distinct().collect(Collectors.joining("; ")) + delay.origin() + openOrder(node) + queue)
+                    .asMilestone(node + (isByWatchdog(outlook) ? " is assumed fenced" : " is fenced")));
         } else {
-            steps.add(step(duty, Ending.OPEN, begin, begin, "blocked: waits for a person to confirm", "%s cannot be fenced: %s. It stays lost until a person confirms that it is down."
-                    .formatted(node, outlook.failed().stream().map(Attempt::text).collect(Collectors.joining("; "))), ""));
+            steps.add(step(duty, Ending.OPEN, begin, begin, "blocked: needs manual confirmation", "%s cannot be fenced: %s. Recovery is blocked until an administrator confirms that the node is down."
+                    .formatted(node, outlook.failed().stream().map(Attempt::text).collect(Collectors.joining("; "))), "")
+                    .asMilestone("Fencing of " + node + " fails"));
         }
         return steps;
     }
@@ -124,12 +126,12 @@ final class FencingSteps {
     private String openOrder(String node) {
         return facts.fencingMatrix().byDevice().filter(row -> row.node().name().equals(node)).findFirst().map(FencingMatrix.ByDevice::unordered)
                 .filter(devices -> !devices.isEmpty())
-                .map(devices -> "; without levels any of %s may be the first".formatted(Names.listed(devices, Prose.MOST))).orElse("");
+                .map(devices -> "; without fencing levels, Pacemaker may use any of %s first".formatted(Names.listed(devices, Prose.MOST))).orElse("");
     }
 
     private TimelineStep waiting(Duty duty, Node behind, When start) {
-        return step(duty, Ending.OPEN, start, start, "blocked: waits for the fencing of " + behind.name(),
-                "%s is not fenced: it waits for the fencing of %s, which is not possible.".formatted(duty.target().name(), behind.name()), order.words());
+        return step(duty, Ending.OPEN, start, start, "blocked: queued behind " + behind.name(),
+                "Fencing of %s is queued behind %s, which cannot be fenced.".formatted(duty.target().name(), behind.name()), order.words());
     }
 
     private static TimelineStep step(Duty duty, Ending ending, When begin, When end, String label, String text, String origin) {
@@ -163,10 +165,10 @@ final class FencingSteps {
 
     private String fenced(Duty duty) {
         Outlook outlook = duty.outlook();
-        String by = duty.cause().isReset() ? "is fenced by its own watchdog" : isByWatchdog(outlook) ? "counts as fenced once the watchdog timeout has passed"
+        String by = duty.cause().isReset() ? "is fenced by its own watchdog" : isByWatchdog(outlook) ? "is assumed fenced after the watchdog timeout"
                 : "is fenced by " + outlook.executor().map(executor -> executor.name() + " with ").orElse("") + Names.listed(devices(outlook), Prose.MOST);
         String level = outlook.level().map(present -> " (level " + present.index() + ")").orElse("");
-        String why = outlook.failed().isEmpty() ? "" : ", since " + Names.listed(outlook.failed().stream().map(attempt -> attempt.reason().text()).toList(), Prose.MOST);
+        String why = outlook.failed().isEmpty() ? "" : ", because " + Names.listed(outlook.failed().stream().map(attempt -> attempt.reason().text()).toList(), Prose.MOST);
         return "%s %s%s%s%s.".formatted(duty.target().name(), by, level, why, duty.isLost() ? "" : ": " + duty.cause().text());
     }
 }

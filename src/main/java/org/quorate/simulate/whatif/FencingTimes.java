@@ -64,9 +64,9 @@ final class FencingTimes {
             return (facts.sbd().wanted().flatMap(Durations::millis).filter(millis -> millis > 0).isPresent() ? facts.sbd().option() + " " : "twice SBD_WATCHDOG_TIMEOUT, ") + Durations.seconds(watchdog());
         }
         String what = switch (found.map(FenceDevice::agent).orElse(FenceAgent.OTHER)) {
-            case CONTROLLER, CHASSIS -> "a management controller";
+            case CONTROLLER, CHASSIS -> "a BMC";
             case OUTLET -> "a PDU";
-            case HYPERVISOR -> isCloud(found.orElseThrow()) ? "a cloud" : "a hypervisor";
+            case HYPERVISOR -> isCloud(found.orElseThrow()) ? "a cloud API" : "a hypervisor";
             case SBD -> "SBD, which waits for msgwait";
             case WATCHDOG, FABRIC, KDUMP, SOFTWARE, PRETENCE, OTHER -> "a fence device";
         };
@@ -96,7 +96,7 @@ final class FencingTimes {
             return new Failure(first.millis(), bound, "%s waits %s for a message (%s)".formatted(failed.get().name(), Durations.seconds(first.millis()), first.option()));
         }
         int tries = tries(failed, limit.millis());
-        return new Failure(tries * UNREACHABLE, bound, "typically %s of 10s without an answer; 1.2 × %s at worst".formatted(Count.of(tries, "try", "tries"), limit.option()));
+        return new Failure(tries * UNREACHABLE, bound, "typically %s of 10s without a response; 1.2 × %s at worst".formatted(Count.of(tries, "attempt"), limit.option()));
     }
 
     /// A device is tried again while 30 % of its time are left.

@@ -58,19 +58,19 @@ public record Judged(Outage outage, BitSet up, List<BitSet> partitions, boolean 
 
     /// Why a node has to be fenced.
     public enum Cause {
-        GONE("it is gone without a good-bye"),
+        GONE("the node left the cluster unexpectedly"),
         /// it still runs somewhere
-        APART("it is out of sight and may still run resources"),
-        OPERATION("an operation has failed there that gets its node fenced"),
-        TICKET("what it runs has lost a ticket with loss-policy fence"),
-        NO_QUORUM("it has no quorum, and no-quorum-policy has it fenced"),
-        STORAGE("what locks storage across the nodes cannot be stopped there without quorum"),
+        APART("the node is unreachable and may still be running resources"),
+        OPERATION("an operation with on-fail=fence has failed on the node"),
+        TICKET("a resource on the node has lost a ticket with loss-policy=fence"),
+        NO_QUORUM("the node has no quorum, and no-quorum-policy requires fencing"),
+        STORAGE("the node cannot stop its cluster storage without quorum"),
         /// the others: sbd resets the node on which it runs
-        SBD_QUORUM("it has lost quorum, and sbd has no disks"),
-        SBD_ALONE("it is the last of two nodes, and sbd has no disks"),
-        SBD_DISKS("it has lost the disks of sbd, and has no quorum that sbd trusts"),
+        SBD_QUORUM("the node has lost quorum and uses diskless SBD"),
+        SBD_ALONE("the node is the last of two and uses diskless SBD"),
+        SBD_DISKS("the node has lost its SBD disks and has no quorum that SBD accepts"),
         /// a cluster forgets who has left in order when its last node stops
-        UNSEEN("nobody has seen it since the cluster started (startup-fencing)");
+        UNSEEN("the node has not joined since the cluster started (startup-fencing)");
 
         private final String text;
 

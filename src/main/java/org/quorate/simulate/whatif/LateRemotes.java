@@ -66,14 +66,14 @@ record LateRemotes(Course course, List<Late> remotes) {
 
     private static TimelineStep timeout(Late late, When planned) {
         long timeout = Operations.timeout(late.connection(), "start", 60 * SECOND);
-        return step(late, planned, planned.plus(timeout, timeout), "no connection", "%s does not answer the cluster node that tries to connect to it.".formatted(late.name()),
-                "start timeout %s of its connection".formatted(Durations.seconds(timeout)));
+        return step(late, planned, planned.plus(timeout, timeout), "no connection", "The attempt to reconnect to %s times out.".formatted(late.name()),
+                "start timeout %s of the connection resource".formatted(Durations.seconds(timeout)));
     }
 
     private static TimelineStep monitor(Late late, When planned) {
         Monitor monitor = late.monitor();
         return step(late, When.EVENTS, When.later(planned, monitor.failsAfter(When.EVENTS)), "monitor fails",
-                "The monitor of the connection to %s has failed: it no longer answers.".formatted(late.name()), monitor.origin());
+                NoticingSteps.connectionLost(List.of(late.name())) + ".", monitor.origin());
     }
 
     private static TimelineStep step(Late late, When begin, When end, String label, String text, String origin) {

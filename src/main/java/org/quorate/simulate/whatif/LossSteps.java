@@ -28,8 +28,8 @@ final class LossSteps {
     /// What those that are lost together have in common.
     private record Loss(boolean blocked, boolean ran, Optional<FateReason> reason) {
 
-        String text(int resources) {
-            return (blocked ? "blocked: " : "stopped: ") + reason.map(why -> why.text(resources)).orElse("");
+        String text() {
+            return (blocked ? "blocked: " : "stopped: ") + reason.map(FateReason::text).orElse("");
         }
     }
 
@@ -38,17 +38,23 @@ final class LossSteps {
     Phase at(When known, Course course, List<Fate> fates) {
         Map<Loss, List<Fate>> alike = changing(facts, course, fates).filter(fate -> fate.to().isEmpty())
                 .filter(fate -> primitive(facts, fate).filter(Primitive::isRemoteConnection).isEmpty())
-                .collect(Collectors.groupingBy(fate -> new Loss(fate.turn() == Turn.BLOCKED, isStopped(fate, course) || stopsWithoutQuorum(fate, course),
-                        fate.reason()), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(fate -> loss(fate, course), LinkedHashMap::new, Collectors.toList()));
         return new Phase(alike.entrySet().stream().map(entry -> {
-            List<String> names = entry.getValue().stream().map(Fate::instance).toList();
+            List<String> names = entry.getValue().stream().map(Fate::label).distinct().toList();
             List<ElementId> elements = entry.getValue().stream().flatMap(fate -> primitive(facts, fate).stream()).map(Primitive::id).distinct().toList();
-            String how = entry.getKey().text(names.size());
+            String how = entry.getKey().text();
             When when = entry.getKey().reason().filter(FateReason.NodeReset.class::isInstance).isPresent() ? SelfReset.end(facts, known) : known;
             return new TimelineStep(Kind.LOSS, Lane.of(Lane.Subject.RESOURCES, names), Ending.OPEN, when.typical(), when.typical(), when.bound(),
                     how, "%s %s %s.".formatted(Names.listed(names, Prose.MOST), entry.getKey().ran() ? Count.form(names.size(), "is", "are") : Count.form(names.size(), "stays", "stay"), how),
                     elements, "");
         }).toList(), known);
+    }
+
+    /// The parts of a lost bundle replica share the loss of their container.
+    private static Loss loss(Fate part, Course course) {
+        Fate fate = part.replica()
+                .flatMap(replica -> course.fates().stream().filter(each -> each.instance().equals(replica.container())).findFirst()).orElse(part);
+        return new Loss(fate.turn() == Turn.BLOCKED, isStopped(fate, course) || stopsWithoutQuorum(fate, course), fate.reason());
     }
 
     /// Whether it ran well on a node that is still there, and is ended.

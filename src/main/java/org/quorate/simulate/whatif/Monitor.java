@@ -37,6 +37,6 @@ record Monitor(long interval, long timeout) {
     }
 
     String origin() {
-        return "half a monitor interval of %s + its timeout %s".formatted(Durations.seconds(interval), Durations.seconds(timeout));
+        return "half of the %s monitor interval + monitor timeout %s".formatted(Durations.seconds(interval), Durations.seconds(timeout));
     }
 }

@@ -62,22 +62,23 @@ final class NoticingSteps {
         List<String> remotes = course.judged().lost().stream().filter(node -> !node.isClusterNode()).map(Node::name).filter(name -> LateRemotes.isHeldByTheLost(name, course)).toList();
         List<String> clauses = new ArrayList<>();
         if (!silent.isEmpty()) {
-            clauses.add("Corosync has noticed that %s %s gone".formatted(Names.listed(silent, Prose.MOST), Count.form(silent.size(), "is", "are")));
+            clauses.add("Corosync detects the loss of " + Names.listed(silent, Prose.MOST));
         }
         if (course.partitions().size() > 1) {
-            clauses.add("%s membership has parted: %s".formatted(clauses.isEmpty() ? "The" : "the", course.partitions().stream().map(part -> Names.listed(part.nodes(), Prose.MOST)).collect(Collectors.joining(" | "))));
+            clauses.add("%s cluster splits into partitions: %s".formatted(clauses.isEmpty() ? "The" : "the", course.partitions().stream().map(part -> Names.listed(part.nodes(), Prose.MOST)).collect(Collectors.joining(" | "))));
         }
         if (clauses.isEmpty()) {
-            clauses.add(still.isEmpty() ? "The membership is formed anew" : "%s still %s not answer".formatted(Names.listed(still, Prose.MOST), Count.form(still.size(), "does", "do")));
+            clauses.add(still.isEmpty() ? "Corosync forms a new membership" : "%s %s still unreachable".formatted(Names.listed(still, Prose.MOST), Count.form(still.size(), "is", "are")));
         }
+        String milestone = String.join("; ", clauses);
         if (!remotes.isEmpty()) {
-            clauses.add("the connection to %s is lost with %s".formatted(Names.listed(remotes, Prose.MOST), Count.form(silent.size(), "it", "them")));
+            clauses.add("the connection to %s is also lost".formatted(Names.listed(remotes, Prose.MOST)));
         }
         return step(Kind.DETECTION, start, start.plus(totem.detection(), totem.detection() + JOIN),
-                String.format(Locale.ROOT, "%s: token + consensus %.1f s", silent.isEmpty() ? course.partitions().size() > 1 ? "parted" : "unchanged" : Names.listed(silent, Prose.MOST) + " lost",
+                String.format(Locale.ROOT, "%s: token + consensus %.1f s", silent.isEmpty() ? course.partitions().size() > 1 ? "split" : "unchanged" : Names.listed(silent, Prose.MOST) + " lost",
                         totem.detection() / (double) SECOND),
                 String.join("; ", clauses) + ".", course.judged().lost().stream().filter(Node::isClusterNode).map(Node::element).toList(),
-                "token %d ms + consensus %d ms".formatted(totem.effective(), totem.consensus()));
+                "token %d ms + consensus %d ms".formatted(totem.effective(), totem.consensus())).asMilestone(milestone);
     }
 
     private Optional<TimelineStep> monitor(When start, Course course) {
@@ -90,10 +91,13 @@ final class NoticingSteps {
         List<String> names = remotes.stream().map(Node::name).toList();
         return Optional.of(step(Kind.DETECTION, start, monitor.failsAfter(start),
                 "%s lost: monitor %s + timeout %s".formatted(Names.listed(names, Prose.MOST), Durations.seconds(monitor.interval()), Durations.seconds(monitor.timeout())),
-                "The monitor of the connection to %s has failed: %s no longer %s.".formatted(Names.listed(names, Prose.MOST), Count.form(names.size(), "it", "they"),
-                        Count.form(names.size(), "answers", "answer")),
+                connectionLost(names) + ".",
                 remotes.stream().map(Node::element).toList(),
-                monitor.origin()));
+                monitor.origin()).asMilestone(connectionLost(names)));
+    }
+
+    static String connectionLost(List<String> nodes) {
+        return "The connection monitor detects the loss of " + Names.listed(nodes, Prose.MOST);
     }
 
     /// resources that fail where they run: their monitors tell, as soon as they run again
@@ -113,16 +117,17 @@ final class NoticingSteps {
         List<String> guests = failed.stream().flatMap(primitive -> primitive.guestNode().stream()).toList();
         if (watched.isEmpty() && !guests.isEmpty()) {
             return Optional.of(step(Kind.DETECTION, start, Monitor.OF_GUEST.failsAfter(start), Names.listed(guests, Prose.MOST) + " lost",
-                    "The monitor of the connection to %s has failed.".formatted(Names.listed(guests, Prose.MOST)),
-                    failed.stream().filter(primitive -> primitive.guestNode().isPresent()).map(Primitive::id).toList(), Monitor.OF_GUEST.origin()));
+                    connectionLost(guests) + ".",
+                    failed.stream().filter(primitive -> primitive.guestNode().isPresent()).map(Primitive::id).toList(), Monitor.OF_GUEST.origin()).asMilestone(connectionLost(guests)));
         }
         // what is known to have no monitor is not noticed at all; to the others pcs adds the agent's own
         Monitor monitor = (watched.isEmpty() ? failed : watched).stream().map(each -> Monitor.orAdvised(facts.actions(), each)).max(Comparator.comparingLong(Monitor::interval)).orElseThrow();
+        String detected = "%s the failure of %s".formatted(Count.form(names.size(), "The monitor detects", "Monitors detect"), Names.listed(names, Prose.MOST));
         return Optional.of(step(Kind.DETECTION, start, start.plus(monitor.interval() / 2, monitor.interval() + monitor.timeout()),
                 "%s failed: monitor %s".formatted(Names.listed(names, Prose.MOST), Durations.seconds(monitor.interval())),
-                "The %s of %s %s failed.".formatted(Count.form(names.size(), "monitor", "monitors"), Names.listed(names, Prose.MOST), Count.form(names.size(), "has", "have")),
-                failed.stream().map(Primitive::id).toList(), "half a monitor interval of %s%s; its timeout %s at worst".formatted(Durations.seconds(monitor.interval()),
-                        watched.isEmpty() ? ", which pcs adds where none is given" : "", Durations.seconds(monitor.timeout()))));
+                detected + ".",
+                failed.stream().map(Primitive::id).toList(), "half of the %s monitor interval%s; monitor timeout %s at worst".formatted(Durations.seconds(monitor.interval()),
+                        watched.isEmpty() ? " (pcs adds this monitor by default)" : "", Durations.seconds(monitor.timeout()))).asMilestone(detected));
     }
 
     /// the machines that the cluster starts anew because of what ran in them
@@ -139,10 +144,10 @@ final class NoticingSteps {
         boolean isFirst = course.before().up().isEmpty();
         List<String> still = course.judged().lost().stream().filter(Node::isClusterNode).map(Node::name).toList();
         return joined.isEmpty() ? Optional.empty() : Optional.of(step(Kind.DETECTION, start, start.plus(JOIN, facts.totem().consensus()),
-                Names.listed(joined, Prose.MOST) + " joined", "%s %s%s.".formatted(Names.listed(joined, Prose.MOST), isFirst ? Count.form(joined.size(), "forms a membership alone", "form a membership")
-                        : Count.form(joined.size(), "has", "have") + " joined the membership again",
-                        still.isEmpty() ? "" : "; %s %s not been seen".formatted(Names.listed(still, Prose.MOST), Count.form(still.size(), "has", "have"))),
-                joined.stream().flatMap(name -> facts.nodes().find(name).stream()).map(Node::element).toList(), "typically at once when corosync runs; consensus at worst"));
+                Names.listed(joined, Prose.MOST) + " joined", "%s %s%s.".formatted(Names.listed(joined, Prose.MOST), isFirst ? Count.form(joined.size(), "starts the cluster alone", "start the cluster")
+                        : Count.form(joined.size(), "has", "have") + " rejoined the cluster",
+                        still.isEmpty() ? "" : "; %s %s still missing".formatted(Names.listed(still, Prose.MOST), Count.form(still.size(), "is", "are"))),
+                joined.stream().flatMap(name -> facts.nodes().find(name).stream()).map(Node::element).toList(), "typically as soon as Corosync runs; consensus timeout at worst"));
     }
 
     private TimelineStep quorum(When start, Course course) {
@@ -152,16 +157,17 @@ final class NoticingSteps {
         When end = device ? start.plus(isMissed ? UNTIL_MISSED : SECOND / 2, 30 * SECOND) : start;
         boolean kept = course.judged().isQuorate();
         List<ElementId> none = List.of();
-        return new TimelineStep(Kind.QUORUM, Lane.MEMBERSHIP, kept ? Ending.DONE : Ending.OPEN, start.typical(), end.typical(), end.bound(),
-                "quorum " + (kept ? course.hadQuorum() ? "kept" : "regained" : course.hadQuorum() ? "lost" : "missing"), kept ? keeping(course) : losing(course), none, device ? "the quorum device's vote%s; sync_timeout 30s at worst".formatted(isMissed ? ", once it misses who is gone" : "") : "");
+        TimelineStep step = new TimelineStep(Kind.QUORUM, Lane.MEMBERSHIP, kept ? Ending.DONE : Ending.OPEN, start.typical(), end.typical(), end.bound(),
+                "quorum " + (kept ? course.hadQuorum() ? "kept" : "regained" : course.hadQuorum() ? "lost" : "missing"), kept ? keeping(course) : losing(course), none, device ? "wait for the quorum device's vote%s; sync_timeout 30s at worst".formatted(isMissed ? ", after qnetd detects the loss" : "") : "");
+        return kept == course.hadQuorum() ? step : step.asMilestone(kept ? "The cluster regains quorum" : "The cluster loses quorum");
     }
 
     private static String keeping(Course course) {
         PartitionOutcome winner = course.partitions().get(course.judged().winner().orElseThrow());
         List<String> nodes = winner.nodes();
-        String first = winner.quorate() ? "%s %s quorum and %s (%s)".formatted(Names.listed(nodes, Prose.MOST), course.hadQuorum() ? Count.form(nodes.size(), "keeps", "keep") : Count.form(nodes.size(), "has", "have"),
-                course.hadQuorum() ? Count.form(nodes.size(), "goes on", "go on") : Count.form(nodes.size(), "begins to work", "begin to work"), winner.reason().text())
-                : "%s %s on without quorum, as no-quorum-policy says (%s)".formatted(Names.listed(nodes, Prose.MOST), Count.form(nodes.size(), "goes", "go"), winner.reason().text());
+        String first = winner.quorate() ? "%s %s quorum (%s)".formatted(Names.listed(nodes, Prose.MOST), course.hadQuorum() ? Count.form(nodes.size(), "keeps", "keep") : Count.form(nodes.size(), "gains", "gain"),
+                winner.reason().text())
+                : "%s %s without quorum because no-quorum-policy=ignore (%s)".formatted(Names.listed(nodes, Prose.MOST), Count.form(nodes.size(), "continues", "continue"), winner.reason().text());
         String rivals = course.partitions().stream().filter(part -> part.acts() && !part.equals(winner)).map(part -> ", and so %s %s".formatted(
                 Count.form(part.nodes().size(), "does", "do"), Names.listed(part.nodes(), Prose.MOST))).collect(Collectors.joining());
         List<String> others = course.partitions().stream().filter(part -> !part.acts()).flatMap(part -> part.nodes().stream()).toList();
@@ -170,12 +176,12 @@ final class NoticingSteps {
 
     private static String losing(Course course) {
         if (course.partitions().stream().anyMatch(PartitionOutcome::quorate)) {
-            return course.partitions().stream().filter(PartitionOutcome::quorate).map(part -> "%s %s quorum (%s), and sbd does not trust it."
+            return course.partitions().stream().filter(PartitionOutcome::quorate).map(part -> "%s %s quorum (%s), but SBD does not accept that quorum."
                     .formatted(Names.listed(part.nodes(), Prose.MOST), Count.form(part.nodes().size(), "has", "have"), part.reason().text()))
                     .collect(Collectors.joining(" "));
         }
-        return course.partitions().isEmpty() ? "No cluster node is left."
-                : "%s: %s.".formatted(course.hadQuorum() ? "Quorum is lost" : "There is no quorum",course.partitions().stream().map(part -> "%s (%s)".formatted(Names.listed(part.nodes(), Prose.MOST), part.reason().text())).collect(Collectors.joining(" | ")));
+        return course.partitions().isEmpty() ? "All cluster nodes are down."
+                : "%s: %s.".formatted(course.hadQuorum() ? "Quorum is lost" : "The cluster has no quorum", course.partitions().stream().map(part -> "%s (%s)".formatted(Names.listed(part.nodes(), Prose.MOST), part.reason().text())).collect(Collectors.joining(" | ")));
     }
 
     private static TimelineStep step(Kind kind, When begin, When end, String label, String text, List<ElementId> elements, String origin) {

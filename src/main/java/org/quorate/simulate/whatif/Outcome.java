@@ -9,8 +9,9 @@ import java.util.stream.Stream;
 import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.analysis.Part;
 import org.quorate.model.ElementId;
-import org.quorate.model.Intentions;
 import org.quorate.simulate.quorum.Reason;
+import org.quorate.simulate.schedule.BundleReplica;
+import org.quorate.simulate.schedule.Decision;
 
 /// What follows from events that happen at one instant, once the cluster has done what it can.
 ///
@@ -21,11 +22,14 @@ import org.quorate.simulate.quorum.Reason;
 /// @param fates      of each resource instance, in the order of the configuration
 /// @param warnings   what is uncertain or dangerous about it
 /// @param timeline   in the order of the typical times
+/// @param downtimes  of the instances that are down for a time and run again
 /// @param engine     who placed the resources
 /// @param loopsEstimated whether the built-in engine has overruled that one about what waits in a circle of orders
 /// @param after      how the cluster stands then
+/// @param decision   the scheduler's input and result
 public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcome> partitions, List<Fencing> fenced, List<Fate> fates, List<Warning> warnings,
-                      List<TimelineStep> timeline, String engine, boolean loopsEstimated, ClusterCondition after) {
+                      List<TimelineStep> timeline, Map<String, Downtime> downtimes, String engine, boolean loopsEstimated, ClusterCondition after,
+                      Decision decision) {
 
     public Outcome {
         events = List.copyOf(events);
@@ -35,17 +39,12 @@ public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcom
         fates = List.copyOf(fates);
         warnings = List.copyOf(warnings);
         timeline = List.copyOf(timeline);
+        downtimes = Map.copyOf(downtimes);
     }
 
     /// The engine's name for people, with what of the answer is not that engine's.
     public String placedBy() {
-        return loopsEstimated ? engine + " (ordering loops by Quorate's estimate)" : engine;
-    }
-
-    /// A sentence, if nodes are fenced and the cluster comes to rest later than the design asks for.
-    public Optional<String> lateness(Intentions intentions) {
-        return intentions.failOver().filter(asked -> !fenced.isEmpty() && fenced.stream().allMatch(Fencing::possible) && settled() > asked * 1000L)
-                .map(asked -> "It takes %d s, and the design asks for a fail-over within %d s.".formatted(Math.ceilDiv(settled(), 1000L), asked));
+        return loopsEstimated ? engine + " (ordering loops estimated by Quorate)" : engine;
     }
 
     /// Something that no longer works.
@@ -84,7 +83,7 @@ public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcom
         }
 
         /// Whether it lives, and resets itself.
-        boolean isReset() {
+        public boolean isReset() {
             return reason instanceof FencingReason.Due(Judged.Cause cause) && cause.isReset();
         }
 
@@ -110,19 +109,40 @@ public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcom
     /// @param to     where it runs afterwards; empty: nowhere
     /// @param reason empty when nothing has to be said
     /// @param role   whether it is promoted
-    public record Fate(String instance, Optional<String> from, Optional<String> to, Turn turn, Optional<FateReason> reason, Promotion role) {
+    /// @param replica the bundle replica that it is a part of, if that is lost as a whole
+    public record Fate(String instance, Optional<String> from, Optional<String> to, Turn turn, Optional<FateReason> reason, Promotion role,
+                       Optional<BundleReplica> replica) {
 
         Fate(String instance, Optional<String> from, Optional<String> to, Turn turn, Optional<FateReason> reason) {
-            this(instance, from, to, turn, reason, Promotion.NEVER);
+            this(instance, from, to, turn, reason, Promotion.NEVER, Optional.empty());
         }
 
         Fate with(Turn other, Optional<FateReason> why, Promotion promotion) {
-            return new Fate(instance, from, to, other, why, promotion);
+            return new Fate(instance, from, to, other, why, promotion, replica);
+        }
+
+        Fate partOf(BundleReplica lost) {
+            return new Fate(instance, from, to, turn, reason, role, Optional.of(lost));
+        }
+
+        /// Whether text for people lists it. The container of a lost replica represents the address, the connection and the service.
+        public boolean isListed() {
+            return replica.map(lost -> lost.container().equals(instance)).orElse(true);
+        }
+
+        /// Returns its name for people: that of its lost replica, or else of the instance.
+        public String label() {
+            return replica.map(BundleReplica::label).orElse(instance);
+        }
+
+        /// Returns the same without the number of a clone instance.
+        public String resourceLabel() {
+            return replica.map(BundleReplica::label).orElseGet(this::resource);
         }
 
         /// The reason in words; empty when nothing has to be said.
         public String why() {
-            return reason.map(because -> because.text(1)).orElse("");
+            return reason.map(FateReason::text).orElse("");
         }
 
         /// Whether it is dead and counts as running.
@@ -175,6 +195,10 @@ public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcom
         LOST,
         /// it did not run before either
         IDLE
+    }
+
+    boolean isDown(Part part) {
+        return dead.stream().anyMatch(death -> death.part().equals(part));
     }
 
     /// Whether some partition goes on with quorum.

@@ -1,6 +1,5 @@
 package org.quorate.simulate.whatif;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -48,14 +47,14 @@ final class PartWords {
                 default -> Part.link(element, Integer.parseInt(suffix.group(4)));
             }).filter(wanted -> facts.faultTree().number(wanted).isPresent());
         }
-        return part.orElseThrow(() -> new UnclearEventException("nothing that can fail is called " + name + hint(name)));
+        return part.orElseThrow(() -> new UnclearEventException("The design has no object named " + name + " that can fail." + hint(name)));
     }
 
     private String hint(String name) {
         int colon = name.indexOf(':');
-        String similar = similar(name, facts.faultTree().parts().stream().map(this::of).toList());
+        String similar = Similar.hint(name, facts.faultTree().parts().stream().map(this::of).toList());
         boolean verb = similar.isEmpty() && colon > 0 && !names.find(name.substring(colon + 1)).isEmpty();
-        return verb ? "; the events are " + String.join(", ", verbs) : similar;
+        return verb ? " Valid events: " + String.join(", ", verbs) + "." : similar;
     }
 
     private Optional<Part> whole(String name) throws UnclearEventException {
@@ -83,20 +82,15 @@ final class PartWords {
     private Part owner(String name, String what) throws UnclearEventException {
         List<Element> able = candidates(name).stream().filter(element -> what.equals("bmc") ? element instanceof Host
                 : what.startsWith("link") == element instanceof ClusterNode).toList();
-        return one(name, able).orElseThrow(() -> new UnclearEventException("nothing called " + name + " has a part " + what));
+        return one(name, able).orElseThrow(() -> new UnclearEventException("The design has no object named " + name + " with the component " + what + "."));
     }
 
     private Optional<Part> one(String name, List<Element> found) throws UnclearEventException {
         if (found.size() > 1) {
-            throw new UnclearEventException("%s is not clear; write one of %s".formatted(name, found.stream()
+            throw new UnclearEventException("The name %s is ambiguous. Use one of: %s.".formatted(name, found.stream()
                     .map(element -> Names.kind(element) + ":" + element.name()).collect(Collectors.joining(", "))));
         }
         return found.stream().findFirst().map(element -> Part.of(element.id()));
-    }
-
-    /// @return `; did you mean node1?`, or nothing
-    static String similar(String name, Collection<String> known) {
-        return Similar.hint(name, known).replaceFirst(" Did", "; did");
     }
 
     /// The name of a part, as it is read by [#part].

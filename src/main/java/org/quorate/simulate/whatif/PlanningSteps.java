@@ -43,7 +43,7 @@ final class PlanningSteps {
             When ready = ready(start, course);
             planned = ready.plus(facts.nodes().all().size() > 50 ? 3 * SECOND / 2 : SECOND / 2, 4 * SECOND + (members ? ELECTION : 0));
             steps.add(new TimelineStep(Kind.PLAN, Lane.MEMBERSHIP, Ending.DONE, start.typical(), planned.typical(), planned.bound(), "plan", plan(course, late), List.of(),
-                    reason(course) + "the scheduler's work, typically" + (members ? "; at worst a DC is elected first" : "")));
+                    reason(course) + "typical scheduler run" + (members ? "; DC election at worst" : "")));
         }
         return new Phase(steps, planned);
     }
@@ -54,7 +54,7 @@ final class PlanningSteps {
     }
 
     private String reason(Course course) {
-        return isStart(course) ? "%s for a DC to be heard of (dc-deadtime), then ".formatted(Durations.seconds(deadTime()))
+        return isStart(course) ? "%s to find a DC (dc-deadtime), then ".formatted(Durations.seconds(deadTime()))
                 : isRegained(course) ? "%s for more nodes to join, then ".formatted(Durations.seconds(MORE_NODES)) : "";
     }
 
@@ -73,7 +73,7 @@ final class PlanningSteps {
     /// what is cut off and alive stops by itself, meanwhile, unless it goes on and shoots as well
     private List<TimelineStep> apart(When start, Course course) {
         boolean reset = new SelfReset(facts).isCertain();
-        String what = reset ? "sbd has no disks and resets its node" : QuorumLoss.of(facts).text();
+        String what = reset ? "diskless SBD resets the node" : QuorumLoss.of(facts).text();
         List<String> rivals = course.partitions().stream().filter(PartitionOutcome::acts).flatMap(partition -> partition.nodes().stream()).toList();
         List<String> names = course.apart().stream().filter(course::hadQuorum).filter(name -> !rivals.contains(name) && !course.judged().isReset(name)).toList();
         if (names.isEmpty()) {
@@ -81,7 +81,7 @@ final class PlanningSteps {
         }
         When end = reset ? start.plus(facts.sbd().watchdogTimeout(), facts.sbd().watchdogTimeout()) : start.plus(STOP, 20 * SECOND);
         return List.of(new TimelineStep(Kind.STOP, Lane.of(Lane.Subject.NODES, names), Ending.DONE, start.typical(), end.typical(), end.bound(), what,
-                "Without quorum on %s: %s.".formatted(Names.listed(names, Prose.MOST), what), names.stream().flatMap(name -> facts.nodes().find(name).stream()).map(Node::element).toList(),
+                "The partition of %s has no quorum, so %s.".formatted(Names.listed(names, Prose.MOST), what), names.stream().flatMap(name -> facts.nodes().find(name).stream()).map(Node::element).toList(),
                 reset ? "SBD_WATCHDOG_TIMEOUT" : "no-quorum-policy; typically 2s to stop, 20s at worst"));
     }
 
@@ -89,9 +89,9 @@ final class PlanningSteps {
         if (!course.judged().isQuorate()) {
             List<String> fenced = course.fenced().stream().map(Fencing::node).filter(node -> !course.judged().isReset(node)).toList();
             if (course.partitions().stream().anyMatch(PartitionOutcome::quorate) && fenced.isEmpty() && !course.fenced().isEmpty()) {
-                return "Whatever the DC plans is in vain: sbd is going to reset its node.";
+                return "The DC cannot recover resources because SBD is about to reset its node.";
             }
-            return "Without quorum the DC starts nothing and fences %s.".formatted(fenced.isEmpty() ? "nobody" : Names.listed(fenced, Prose.MOST));
+            return "Without quorum, the DC starts no resources and fences %s.".formatted(fenced.isEmpty() ? "no nodes" : Names.listed(fenced, Prose.MOST));
         }
         List<String> parts = new ArrayList<>();
         plan("fence %s", course.fenced().stream().map(Fencing::node).filter(node -> !late.has(node)), parts);
@@ -102,12 +102,12 @@ final class PlanningSteps {
         plan("demote %s", course.fates().stream().filter(fate -> fate.turn() == Turn.DEMOTED).map(Fate::instance), parts);
         plan("promote %s", course.fates().stream().filter(fate -> !late.isAbout(fate)).filter(Fate::isPromotedAnew)
                 .map(Fate::instance), parts);
-        List<Fate> ending = resources(course).filter(fate -> !late.isAbout(fate)).filter(fate -> fate.to().isEmpty())
+        List<Fate> ending = resources(course).filter(Fate::isListed).filter(fate -> !late.isAbout(fate)).filter(fate -> fate.to().isEmpty())
                 .filter(fate -> !isHeld(fate)).toList();
-        plan("move or stop %s, in vain", course.fates().stream().filter(PlanningSteps::isHeld).map(Fate::instance), parts);
-        plan("stop %s", ending.stream().filter(fate -> LossSteps.isStopped(fate, course)).map(Fate::instance), parts);
-        plan("leave %s stopped", ending.stream().filter(fate -> !LossSteps.isStopped(fate, course)).map(Fate::instance), parts);
-        return "The DC has planned what to do: %s.".formatted(parts.isEmpty() ? "move fence devices" : String.join("; ", parts));
+        plan("move or stop %s (blocked)", course.fates().stream().filter(PlanningSteps::isHeld).map(Fate::instance), parts);
+        plan("stop %s", ending.stream().filter(fate -> LossSteps.isStopped(fate, course)).map(Fate::label), parts);
+        plan("leave %s stopped", ending.stream().filter(fate -> !LossSteps.isStopped(fate, course)).map(Fate::label), parts);
+        return "The DC schedules these actions: %s.".formatted(parts.isEmpty() ? "move fence devices" : String.join("; ", parts));
     }
 
     private static boolean isHeld(Fate fate) {

@@ -35,13 +35,18 @@ final class PredictionCaveats {
         Stream<Gap> ofClients = outcome.dead().stream().filter(death -> death.cause().isEmpty()).map(Outcome.Death::part)
                 .flatMap(part -> network(facts, part).stream()).filter(network -> network.purpose() == Network.Purpose.SERVICE)
                 .map(network -> new Gap("whether clients reach the services without " + network.name(),
-                        "yes; the cluster moves nothing for it unless ping or ethmonitor watches that network"));
+                        "yes; the cluster moves nothing for it unless ping or ethmonitor watches that network",
+                        ("Clients may not reach the services without network %s. "
+                                + "Pacemaker moves resources only if ping or ethmonitor monitors that network").formatted(network.name())));
         Stream<Gap> ofOperators = outcome.after().former().stream().filter(each -> outcome.after().up().contains(each.node()))
-                .map(each -> new Gap("whether somebody has seen to the former primary of %s on %s".formatted(each.resource(), each.node()),
-                        "no; it stays stopped until " + each.until()));
+                .map(each -> new Gap(
+                        "whether an administrator has recovered the former primary of %s on %s".formatted(each.resource(), each.node()),
+                        "no; it stays stopped until " + each.until(),
+                        "The former primary of %s on %s needs manual recovery: assuming that it stays stopped until %s"
+                                .formatted(each.resource(), each.node(), each.until())));
         return Stream.of(ofAgents, ofOperators, ofClients, ofPower(facts.topology(), outcome).stream(), ofCycles(facts, outcome),
                 ofTargets(facts, outcome),
-                ofStorage(facts, part -> outcome.dead().stream().anyMatch(death -> death.part().equals(part))).stream())
+                ofStorage(facts, outcome::isDown).stream())
                 .flatMap(gaps -> gaps);
     }
 
@@ -59,7 +64,8 @@ final class PredictionCaveats {
             default -> false;
         }).map(Element::name).toList();
         return open.isEmpty() ? Optional.empty()
-                : Optional.of(new Gap("what feeds " + Names.listed(open, 4), "something that never fails"));
+                : Optional.of(new Gap("what feeds " + Names.listed(open, 4), "something that never fails",
+                        "The power source of %s is unknown: assuming that it does not fail".formatted(Names.listed(open, 4))));
     }
 
     /// Pacemaker asks a device without a host list for its targets. The machine's name is a caveat of its own.
@@ -68,17 +74,26 @@ final class PredictionCaveats {
                 .flatMap(each -> each.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
                         .filter(device -> device.reach(each.node()) == FenceDevice.Reach.UNKNOWN && !device.asksForNameOf(each.node()))
                         .map(device -> new Gap("whether %s can fence %s".formatted(device.name(), each.node()),
-                                "yes; if the device does not list the node, fencing fails")));
+                                "yes; if the device does not list the node, fencing fails",
+                                "The targets of %s are unknown: assuming that they include %s. Otherwise, fencing fails"
+                                        .formatted(device.name(), each.node()))));
     }
 
-    /// A storage that is down may hold the data of resources that are linked to no storage.
+    /// A storage that is down may hold the data of resources that are linked to no storage, or serve resources that do not name it.
     static Optional<Gap> ofStorage(Facts facts, Predicate<Part> isDown) {
-        List<String> down =
-                facts.topology().all(SharedStorage.class).filter(each -> isDown.test(Part.of(each.id()))).map(Element::name).toList();
-        List<String> unlinked = down.isEmpty() ? List.of() : StorageUse.of(facts).unlinked().stream().map(Element::name).toList();
-        return unlinked.isEmpty() ? Optional.empty()
+        if (facts.topology().all(SharedStorage.class).noneMatch(each -> isDown.test(Part.of(each.id())))) {
+            return Optional.empty();
+        }
+        StorageUse use = StorageUse.of(facts);
+        List<String> down = use.withUnknownImpact().stream().filter(each -> isDown.test(Part.of(each.id()))).map(Element::name).toList();
+        List<String> unlinked = use.unlinked().stream().map(Element::name).toList();
+        return down.isEmpty() ? Optional.empty()
+                : unlinked.isEmpty() ? Optional.of(new Gap("what uses " + Names.listed(down, 4), "nothing",
+                        "No resource is linked to %s: assuming that no service depends on the storage".formatted(Names.listed(down, 4))))
                 : Optional.of(new Gap("whether the data of %s is on %s".formatted(Names.listed(unlinked, 4), Names.listed(down, 4)),
-                        "no; no volume is linked to " + Count.form(unlinked.size(), "this resource", "these resources")));
+                        "no; no volume is linked to " + Count.form(unlinked.size(), "this resource", "these resources"),
+                        "No volume is linked to %s: assuming that the data is not on %s".formatted(Names.listed(unlinked, 4),
+                                Names.listed(down, 4))));
     }
 
     /// Many controllers refuse to cycle a machine that is off.
@@ -87,16 +102,21 @@ final class PredictionCaveats {
                 .flatMap(name -> facts.fencing().device(name).stream())
                 .filter(device -> device.primitive().parameter("method").filter("cycle"::equalsIgnoreCase).isPresent())
                 .map(device -> new Gap("whether %s (method=cycle) fences %s while that is off".formatted(device.name(), each.node()),
-                        "yes; many controllers refuse, and then nothing is recovered")));
+                        "yes; many controllers refuse, and then nothing is recovered",
+                        ("%s uses method=cycle: assuming that it can fence %s while the host is powered off. "
+                                + "Many BMCs refuse this, which blocks recovery").formatted(device.name(), each.node()))));
     }
 
     private static Optional<Gap> ofAgent(Primitive primitive, Fate fate) {
         if (fate.turn() == Turn.RESTARTED && fate.role().before() && fate.role().after()) {
             return Optional.of(new Gap("which instance of %s its agent prefers after the failure".formatted(primitive.name()),
-                    "the one that was promoted; many agents have another one take over"));
+                    "the one that was promoted; many agents have another one take over",
+                    "The agent of %s chooses the instance to promote: assuming the same instance as before. Many agents choose another one"
+                            .formatted(primitive.name())));
         }
         return primitive.parameter("nic").filter(_ -> fate.turn() == Turn.MOVED).flatMap(nic -> fate.to()
-                .map(node -> new Gap("whether %s has the interface %s of %s".formatted(node, nic, primitive.name()), "yes")));
+                .map(node -> new Gap("whether %s has the interface %s of %s".formatted(node, nic, primitive.name()), "yes",
+                        "%s needs network interface %s: assuming that %s has it".formatted(primitive.name(), nic, node))));
     }
 
     /// The network that a part is, or is a port to.

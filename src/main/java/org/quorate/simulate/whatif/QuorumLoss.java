@@ -8,10 +8,10 @@ import org.quorate.analysis.Facts;
 /// Source: Pacemaker Explained, "Cluster Options"; lib/pengine/unpack.c (`unpack_config`)
 public enum QuorumLoss {
     STOP("all resources stop"),
-    DEMOTE("what is promoted is demoted, everything else stops"),
-    FREEZE("what runs goes on, nothing is started"),
+    DEMOTE("promoted instances are demoted and all other resources stop"),
+    FREEZE("running resources continue but no resource starts"),
     SUICIDE("its nodes are fenced"),
-    IGNORE("it goes on as if it had quorum");
+    IGNORE("resources continue as if it had quorum");
 
     private final String text;
 
@@ -26,11 +26,6 @@ public enum QuorumLoss {
     /// Whether whatever is not promoted stops.
     boolean stopsAll() {
         return this == STOP || this == DEMOTE;
-    }
-
-    /// The same, said of so many resources.
-    String text(int resources) {
-        return this == SUICIDE && resources > 1 ? "their nodes are fenced" : text;
     }
 
     static QuorumLoss of(Facts facts) {

@@ -50,7 +50,7 @@ final class RecoverySteps {
 
     /// @param planned when stops can begin and connections can move, which wait for no fencing
     /// @param fenced  when everything else can begin
-    Phase after(Function<Fate, When> planned, Function<Fate, When> fenced, Course course) {
+    Timeline.Result after(Function<Fate, When> planned, Function<Fate, When> fenced, Course course) {
         List<Fate> fates = course.fates();
         List<RecoveryAction> actions = fates.stream()
                 .flatMap(fate -> primitive(fate).stream().flatMap(primitive -> actions(primitive, fate, planned.apply(fate), fenced.apply(fate), course))).toList();
@@ -69,7 +69,7 @@ final class RecoverySteps {
                 }
             }
         });
-        return new Phase(steps, actions.stream().map(order::end).reduce(When.EVENTS, When::later));
+        return new Timeline.Result(steps, Downtimes.of(actions, order, course));
     }
 
     private static Row row(List<RecoveryAction> own, RecoveryOrder order) {
@@ -123,28 +123,32 @@ final class RecoverySteps {
         When end = all.stream().map(order::end).reduce(order.end(one), When::later);
         Map<String, String> places = places(all);
         String targets = Prose.targets(places);
+        Map<String, String> resources = new LinkedHashMap<>();
+        all.forEach(each -> resources.put(each.fate().instance(), each.place()));
+        String running = Prose.places(resources, "is running on", "are running on");
         String typically = "typically " + Durations.seconds(one.typical());
         String worst = Durations.seconds(limit(all));
         if (one.primitive().isRemoteConnection() && one.deed() != Deed.BOOT) {
             return step(Kind.CONNECTION, lane, begin, end, "connect from " + targets, "%s.".formatted(Prose.places(places, "is connected from", "are connected from")), all,
-                    typically + ", waits for no fencing; %s at worst".formatted(worst));
+                    typically + ", without waiting for fencing; %s at worst".formatted(worst));
         }
         return switch (one.deed()) {
             case DEMOTE -> step(Kind.STOP, lane, begin, end, "demote on " + targets, "%s.".formatted(Prose.places(places, "is demoted on", "are demoted on")), all,
                     "%s; demote timeout %s at worst".formatted(typically, worst));
             case STOP -> step(Kind.STOP, lane, begin, end, "stop on " + targets, "%s.".formatted(Prose.places(places, "stops on", "stop on")), all,
                     "%s%s; stop timeout %s at worst".formatted(typically,
-                            Actions.waitAtStop(one.primitive()) > 0 ? ", since it waits for NFSv4 leases (wait_for_leasetime_on_stop)" : "", worst));
+                            Actions.waitAtStop(one.primitive()) > 0 ? ", including the wait for NFSv4 leases (wait_for_leasetime_on_stop)" : "", worst));
             case MIGRATE -> step(Kind.MACHINES, lane, begin, end, "migrate to " + targets,
                     "%s.".formatted(Prose.places(places, "migrates live to", "migrate live to")), all,
-                    "%s; migrate_to and migrate_from timeouts %s at worst".formatted(typically, worst));
+                    "%s; migrate_to and migrate_from timeouts %s at worst".formatted(typically, worst))
+                    .asMilestone(Prose.places(resources, "has migrated to", "have migrated to"));
             case START -> step(lane.subject() == Subject.SERVICES ? Kind.SERVICES : Kind.MACHINES, lane, begin, end,
                     (lane.subject() == Subject.SERVICES ? "start on " : Count.form(all.size(), "VM starts on ", "VMs start on ")) + targets,
-                    "%s.".formatted(Prose.places(places, "runs on", "run on")), all, "%s; start timeout %s at worst".formatted(typically, worst));
-            case BOOT -> step(Kind.CONNECTION, lane, begin, end, "connect", "%s %s booted and %s connected to the cluster again.".formatted(Names.listed(names(all), Prose.MOST),
-                    Count.form(names(all).size(), "has", "have"), Count.form(names(all).size(), "is", "are")), all, "%s to boot; remote-connect-timeout %s at worst".formatted(typically, worst));
+                    "%s.".formatted(running), all, "%s; start timeout %s at worst".formatted(typically, worst)).asMilestone(running);
+            case BOOT -> step(Kind.CONNECTION, lane, begin, end, "connect", "%s %s booted and reconnected to the cluster.".formatted(Names.listed(names(all), Prose.MOST),
+                    Count.form(names(all).size(), "has", "have")), all, "%s to boot; remote-connect-timeout %s at worst".formatted(typically, worst));
             case PROMOTE -> step(Kind.SERVICES, lane, begin, end, "promote on " + targets, "%s.".formatted(Prose.places(places, "is promoted on", "are promoted on")), all,
-                    "%s; promote timeout %s at worst".formatted(typically, worst));
+                    "%s; promote timeout %s at worst".formatted(typically, worst)).asMilestone(Prose.places(resources, "is promoted on", "are promoted on"));
         };
     }
 

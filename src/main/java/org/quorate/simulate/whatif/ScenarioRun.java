@@ -8,7 +8,6 @@ import org.quorate.analysis.Resources;
 import org.quorate.model.Resource;
 import org.quorate.model.Scenario;
 import org.quorate.simulate.whatif.Outcome.Fate;
-import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// A scenario that was played.
@@ -46,7 +45,7 @@ public record ScenarioRun(Scenario scenario, List<Outcome> outcomes, List<Check>
     public static List<Outcome> play(WhatIf whatIf, List<List<String>> steps) throws UnclearEventException {
         List<List<Event>> instants = whatIf.words().instants(steps);
         if (instants.isEmpty()) {
-            throw new UnclearEventException("nothing happens: there is no event");
+            throw new UnclearEventException("The scenario has no events. Add at least one step.");
         }
         return whatIf.play(instants);
     }
@@ -56,16 +55,16 @@ public record ScenarioRun(Scenario scenario, List<Outcome> outcomes, List<Check>
         expected.quorate().ifPresent(quorate -> checks.add(new Check(quorate ? "quorum is kept" : "quorum is lost",
                 outcome.isQuorate() == quorate ? Optional.empty() : Optional.of(quorate ? "it is lost" : "it is kept"))));
         expected.runs().forEach((resource, node) -> checks.add(runs(resource, node, places)));
-        expected.stopped().forEach(resource -> checks.add(new Check(resource + " runs nowhere", places.of(resource).flatMap(Optional::stream).findFirst().map("it runs on "::concat))));
-        expected.fenced().forEach(node -> checks.add(new Check(node + " is fenced", isFenced(node, true, outcome) ? Optional.empty() : Optional.of("it is not"))));
+        expected.stopped().forEach(resource -> checks.add(new Check(resource + " is stopped", places.of(resource).flatMap(Optional::stream).findFirst().map("it runs on "::concat))));
+        expected.fenced().forEach(node -> checks.add(new Check(node + " is fenced", isFenced(node, true, outcome) ? Optional.empty() : Optional.of("it is not fenced"))));
         expected.unfenceable().forEach(node -> checks.add(new Check(node + " cannot be fenced", isFenced(node, false, outcome) ? Optional.empty()
-                : Optional.of(isFenced(node, true, outcome) ? "it is fenced" : "it need not be"))));
+                : Optional.of(isFenced(node, true, outcome) ? "it is fenced" : "it does not need fencing"))));
         if (expected.nobodyFenced()) {
             List<String> nodes = outcome.fenced().stream().map(Outcome.Fencing::node).toList();
-            checks.add(new Check("nobody is fenced", nodes.isEmpty() ? Optional.empty()
-                    : Optional.of("%s %s to be".formatted(Names.listed(nodes, Prose.MOST), Count.form(nodes.size(), "has", "have")))));
+            checks.add(new Check("no node is fenced", nodes.isEmpty() ? Optional.empty()
+                    : Optional.of(Names.listed(nodes, Prose.MOST) + " must be fenced")));
         }
-        expected.within().ifPresent(seconds -> checks.add(new Check("all is done within %d s".formatted(seconds),
+        expected.within().ifPresent(seconds -> checks.add(new Check("the cluster is stable within %d s".formatted(seconds),
                 outcome.settled() <= seconds * 1000L ? Optional.empty() : Optional.of("it takes %d s".formatted(Math.ceilDiv(outcome.settled(), 1000L))))));
         return checks;
     }
@@ -74,9 +73,9 @@ public record ScenarioRun(Scenario scenario, List<Outcome> outcomes, List<Check>
         List<Optional<String>> actual = places.of(resource).toList();
         boolean met = actual.stream().allMatch(found -> found.filter(name -> node.equals(Scenario.Expectation.ANY) || name.equals(node)).isPresent());
         String expected = node.equals(Scenario.Expectation.ANY) ? resource + " runs" : "%s runs on %s".formatted(resource, node);
-        String instead = actual.stream().flatMap(Optional::stream).findFirst().map("it runs on "::concat).orElse("it runs nowhere");
+        String instead = actual.stream().flatMap(Optional::stream).findFirst().map("it runs on "::concat).orElse("it is stopped");
         boolean partly = actual.stream().anyMatch(Optional::isPresent) && actual.stream().anyMatch(Optional::isEmpty);
-        return new Check(expected, met ? Optional.empty() : Optional.of(partly ? "a part of it does not run" : instead));
+        return new Check(expected, met ? Optional.empty() : Optional.of(partly ? "some of its members are stopped" : instead));
     }
 
     /// Where resources run. A group runs where all of its members do; a clone where one of its instances does.

@@ -73,6 +73,15 @@ public final class Snapshot {
         public Run {
             waits = List.copyOf(waits);
         }
+
+        /// The node on which it runs or is starting.
+        public Optional<String> node() {
+            return progress == Progress.STARTING ? fate.to() : place;
+        }
+
+        public boolean isPromoted() {
+            return node().isPresent() && (progress == Progress.SETTLED ? fate.role().after() : fate.role().before() && progress != Progress.STARTING);
+        }
     }
 
     /// What it was read with.

@@ -2,6 +2,7 @@ package org.quorate.simulate.whatif;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -29,8 +30,12 @@ final class Timeline {
         this.words = words;
     }
 
-    /// @return in the order of the typical times
-    static List<TimelineStep> of(Facts facts, FencingOrder order, EventWords words, Course course, Outage outage) {
+    /// @param steps     in the order of the typical times
+    /// @param downtimes by instance
+    record Result(List<TimelineStep> steps, Map<String, Downtime> downtimes) {
+    }
+
+    static Result of(Facts facts, FencingOrder order, EventWords words, Course course, Outage outage) {
         Phase noticing = new NoticingSteps(facts).after(When.EVENTS, course);
         LateRemotes late = LateRemotes.of(facts, course);
         Phase planning = new PlanningSteps(facts).after(noticing.end(), course, late);
@@ -39,26 +44,26 @@ final class Timeline {
         Phase loss = new LossSteps(facts).at(planning.end(), course, course.fates().stream().filter(fate -> !late.isAbout(fate)).toList());
         Phase lateFencing = new FencingSteps(facts, order).after(When.later(lateNoticing.end(), fencing.end()), course, course.judged().duties().stream().filter(late::isAbout).toList());
         List<Outcome.Fate> lateFates = course.fates().stream().filter(late::isAbout).toList();
-        Phase recovery = new RecoverySteps(facts).after(fate -> late.isAbout(fate) ? lateNoticing.end() : planning.end(),
+        Result recovery = new RecoverySteps(facts).after(fate -> late.isAbout(fate) ? lateNoticing.end() : planning.end(),
                 fate -> late.isAbout(fate) ? lateFencing.end() : fencing.end(), course);
         Phase lateLoss = new LossSteps(facts).at(lateNoticing.end(), course, lateFates);
         List<TimelineStep> following = Stream.of(noticing.steps(), planning.steps(), lateNoticing.steps(), loss.steps(), fencing.steps(), lateFencing.steps(), recovery.steps(),
                 lateLoss.steps()).flatMap(List::stream)
                 .sorted(Comparator.comparingLong(TimelineStep::typical)).toList();
-        String end = course.events().isEmpty() ? "Nothing has happened yet." : end(course, following.isEmpty(),
+        String end = course.events().isEmpty() ? "No event has occurred yet." : end(course, following.isEmpty(),
                 PredictionCaveats.ofStorage(facts, part -> !outage.works(part)).isPresent());
-        return Stream.concat(Stream.of(new Timeline(facts, words).event(course.events(), end)), following.stream()).toList();
+        return new Result(Stream.concat(Stream.of(new Timeline(facts, words).event(course.events(), end)), following.stream()).toList(), recovery.downtimes());
     }
 
     private static String end(Course course, boolean isAll, boolean isStorageUnknown) {
         List<String> blocked = FailedOperations.blocked(course.before(), course.events());
         if (!blocked.isEmpty()) {
-            return ". %s blocked now: the cluster leaves %s alone until the failure is cleaned up (pcs resource cleanup %s).".formatted(
-                    blocked.size() == 1 ? "It is" : Names.listed(blocked, Prose.MOST) + " are", Count.form(blocked.size(), "it", "them"),
+            return ". %s %s blocked until the failure is cleaned up (pcs resource cleanup %s).".formatted(
+                    Names.listed(blocked, Prose.MOST), Count.form(blocked.size(), "is", "are"),
                     Assignment.resource(blocked.getFirst()));
         }
-        return !isAll ? "." : course.idle() ? ": it was so already."
-                : isStorageUnknown ? ": the impact is not known, because resources are linked to no storage." : ": the cluster goes on as before.";
+        return !isAll ? "." : course.idle() ? ": the cluster was already in this state."
+                : isStorageUnknown ? ": the impact is unknown because some resources have no linked volume." : ": the cluster continues unchanged.";
     }
 
     private TimelineStep event(List<Event> events, String end) {

@@ -1,6 +1,7 @@
 package org.quorate.simulate.whatif;
 
 import java.util.List;
+import java.util.Optional;
 import org.quorate.model.ElementId;
 
 /// One step of what happens, with an estimate of when it begins and is done.
@@ -13,10 +14,20 @@ import org.quorate.model.ElementId;
 /// @param text     what has happened by then, as a sentence
 /// @param elements whom it is about
 /// @param origin   where the time comes from; empty: it takes none
-public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long typical, long bound, String label, String text, List<ElementId> elements, String origin) {
+/// @param milestone its line in a short timeline, without a full stop; empty: it is a detail
+public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long typical, long bound, String label, String text, List<ElementId> elements, String origin,
+                           Optional<String> milestone) {
 
     public TimelineStep {
         elements = List.copyOf(elements);
+    }
+
+    public TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long typical, long bound, String label, String text, List<ElementId> elements, String origin) {
+        this(kind, lane, ending, begin, typical, bound, label, text, elements, origin, Optional.empty());
+    }
+
+    TimelineStep asMilestone(String line) {
+        return new TimelineStep(kind, lane, ending, begin, typical, bound, label, text, elements, origin, Optional.of(line));
     }
 
     /// What kind of step it is.

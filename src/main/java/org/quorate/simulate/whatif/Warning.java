@@ -162,46 +162,48 @@ public sealed interface Warning {
     default String text() {
         return switch (this) {
             case UnstableMembership _ ->
-                    "Some nodes hear only some of the others: the membership is formed anew over and over, "
-                            + "and this is one possible outcome.";
+                    "Some nodes can reach only some of the others, so the membership keeps changing. "
+                            + "This prediction is one possible outcome.";
             case Disagreement(Reason reason) ->
-                    "Members of one partition count differently (%s): what happens depends on which of them is the DC."
+                    "Nodes in one partition count different votes (%s). The outcome depends on which node is the DC."
                             .formatted(reason.text());
             case FencingDisabled(List<String> nodes) ->
-                    "Fencing is disabled: what is started elsewhere may still run on %s."
+                    "Fencing is disabled. Resources that start on other nodes may still be running on %s."
                             .formatted(String.join(", ", nodes));
             case NobodyCanFence _ ->
-                    "Several partitions go on and none can fence another one: the same resources may run in both, "
-                            + "which destroys their data.";
+                    "Split brain: several partitions stay active and cannot fence each other. "
+                            + "Resources may run twice and corrupt their data.";
             case OnlyOneCanFence(List<String> survivor) ->
-                    "Several partitions go on: %s can fence the others, which can fence nobody.".formatted(String.join(", ", survivor));
+                    "Several partitions stay active. The partition of %s survives because no other partition can fence."
+                            .formatted(String.join(", ", survivor));
             case OneFencesFirst(List<String> survivor) ->
-                    "Several partitions go on and fence each other: %s shoots first, because the others have to wait longer."
+                    "Several partitions stay active. The partition of %s wins the fence race because of the fencing delays."
                             .formatted(String.join(", ", survivor));
             case FencingRace(List<String> survivor) ->
-                    "Several partitions go on and fence each other at the same time: who survives is chance, it may be neither. "
-                            + "What follows is for the case that it is %s.".formatted(String.join(", ", survivor));
+                    "Fence race: several partitions fence each other at the same time. Any of them, or none, may survive. "
+                            + "This prediction assumes that the partition of %s survives.".formatted(String.join(", ", survivor));
             case RandomRace(List<String> survivor) ->
-                    "Several partitions go on and fence each other after random delays: one survives, and which one is chance. "
-                            + "What follows is for the case that it is %s.".formatted(String.join(", ", survivor));
+                    "Fence race: several partitions fence each other after random delays, so any one of them may survive. "
+                            + "This prediction assumes that the partition of %s survives.".formatted(String.join(", ", survivor));
             case NotReset(List<String> nodes, NotReset.Cause cause) -> (switch (cause) {
-                case LAST_OF_TWO -> "sbd before 1.3.1 trusts the quorum that each of two nodes has alone, and so does not reset %s, ";
+                case LAST_OF_TWO -> "sbd before 1.3.1 accepts the quorum that each of two nodes has alone, so it does not reset %s. ";
                 case SLOW_QUORUM_DEVICE ->
-                        "The quorum device may take longer to answer than the watchdog waits, and so sbd does not reset %s in time, ";
-                case PACEMAKER_IGNORED -> "With SBD_PACEMAKER=no, sbd does not watch quorum and does not reset %s, ";
+                        "The quorum device may respond later than the watchdog timeout, so SBD does not reset %s in time. ";
+                case PACEMAKER_IGNORED -> "With SBD_PACEMAKER=no, SBD ignores quorum and does not reset %s. ";
             })
-                    .formatted(String.join(", ", nodes)) + "which counts as reset: the same resources may run twice.";
+                    .formatted(String.join(", ", nodes)) + "The other nodes assume a reset anyway, so resources may run twice.";
             case Pretended(List<String> nodes, boolean up) ->
-                    "What fences %s switches nothing off, and reports success%s".formatted(String.join(", ", nodes),
-                            up ? ": the same resources run twice." : ". Here that does no harm: nothing runs there any more.");
+                    "Fencing of %s reports success without powering anything off%s".formatted(String.join(", ", nodes),
+                            up ? ", so resources run twice." : ". This is harmless here, because no resources still run there.");
             case FailuresExpired(List<String> resources) ->
-                    "This is taken to come after the failure-timeout of %s. Before it, earlier failures count towards migration-threshold."
+                    ("This prediction assumes that the failure-timeout of %s has expired. "
+                            + "Until then, earlier failures count towards migration-threshold.")
                             .formatted(Names.listed(resources, Prose.MOST));
             case StopBlocked(List<String> instances, boolean isFencingEnabled) ->
-                    "%s, so the failed stop leads to no fencing: nothing recovers %s before a cleanup."
+                    "%s, so the failed stop does not cause fencing. Pacemaker does not recover %s until a cleanup."
                             .formatted(isFencingEnabled ? "on-fail is block" : "Fencing is disabled", Names.listed(instances, Prose.MOST));
             case StorageWaits(List<String> resources) ->
-                    "Without quorum nobody gets a lock: whatever uses %s waits until there is quorum again."
+                    "DLM grants no locks without quorum. Access to %s hangs until quorum returns."
                             .formatted(Names.listed(resources, Prose.MOST));
         };
     }

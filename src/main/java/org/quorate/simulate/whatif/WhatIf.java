@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAvailability.Attempt;
@@ -21,14 +22,15 @@ import org.quorate.model.Host;
 import org.quorate.model.Info;
 import org.quorate.model.Names;
 import org.quorate.model.Numbers;
+import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.schedule.Assignment;
-import org.quorate.simulate.schedule.BundleReplica;
 import org.quorate.simulate.schedule.ClusterState;
+import org.quorate.simulate.schedule.Decision;
 import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.Placed;
@@ -136,17 +138,24 @@ public final class WhatIf {
         return VoteRules.of(facts).refusal();
     }
 
+    Facts facts() {
+        return facts;
+    }
+
+    /// Whether clients depend on an instance. A bundle replica that is not lost is represented by its service, or else by its container.
+    public boolean isService(Outcome.Fate fate) {
+        return fate.replica().isPresent() || problem.replicaOf(fate.instance())
+                .map(replica -> replica.service().orElse(replica.container()).equals(fate.instance()))
+                .orElseGet(() -> !(facts.resources().find(fate.resource()).orElse(null) instanceof Primitive primitive
+                        && (primitive.isFenceDevice() || primitive.isRemoteConnection())));
+    }
+
     Resources resources() {
         return facts.resources();
     }
 
     public EventWords words() {
         return words;
-    }
-
-    /// Returns the bundle replica that an instance is a part of.
-    public Optional<BundleReplica> replicaOf(String instance) {
-        return problem.replicaOf(instance);
     }
 
     public Judge judge() {
@@ -156,23 +165,32 @@ public final class WhatIf {
     /// Where everything runs in a situation. What has just been started is promoted only by the next plan, when its agent has set promotion scores;
     /// so is what waits for an attribute that an agent sets.
     public Assignment place(ClusterCondition before, Situation situation) {
+        return decide(before, situation).assignment();
+    }
+
+    private Decision decide(ClusterCondition before, Situation situation) {
         ClusterState state = FormerPrimary.refusing(before.former(), situation.in(before));
         Assignment planned = engine.assign(state, situation);
         if (!situation.stuck().isEmpty()) {
-            return planned;
+            return new Decision(state, planned);
         }
         if (problem.lacksPromotion(planned)) {
-            return planned.promoting(engine.assign(state.running(planned), situation));
+            ClusterState started = state.running(planned);
+            return new Decision(state, started, planned.promoting(engine.assign(started, situation)));
         }
-        return problem.isToldOtherwise(state, planned) || problem.misjudgesGuests(planned)
-                ? planned.followedBy(engine.assign(state.running(planned).banning(situation.banned()), situation)) : planned;
+        if (problem.isToldOtherwise(state, planned) || problem.misjudgesGuests(planned)) {
+            ClusterState next = state.running(planned).banning(situation.banned());
+            return new Decision(next, planned.followedBy(engine.assign(next, situation)));
+        }
+        return new Decision(state, planned);
     }
 
     /// What nobody says and some outcomes were predicted with all the same.
     public List<Gap> gaps(List<Outcome> outcomes) {
         boolean hasHosts = facts.topology().all(Host.class).findAny().isPresent();
         Stream<Gap> machines = facts.nodes().clusterNodes().stream().filter(node -> hasHosts && node.machine().isEmpty())
-                .map(node -> new Gap("the machine of " + node.name(), "none of the hosts of the design"));
+                .map(node -> new Gap("the machine of " + node.name(), "none of the hosts of the design",
+                        "%s is not linked to a host: assuming that no host in the design runs it".formatted(node.name())));
         return Stream.of(facts.gaps().stream(), order.gap(outcomes).stream(), machines,
                 outcomes.stream().flatMap(outcome -> Stream.concat(machineNames(outcome), PredictionCaveats.in(facts, outcome))).distinct())
                 .flatMap(gaps -> gaps).toList();
@@ -184,7 +202,8 @@ public final class WhatIf {
                 .filter(each -> facts.topology().all(VirtualMachine.class).noneMatch(machine -> machine.name().equals(each.node())))
                 .flatMap(each -> each.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
                         .filter(device -> device.asksForNameOf(each.node()))
-                        .map(device -> new Gap("the name of %s's virtual machine for %s".formatted(each.node(), device.name()), each.node())));
+                        .map(device -> new Gap("the name of %s's virtual machine for %s".formatted(each.node(), device.name()), each.node(),
+                                "The VM name of %1$s is unknown: assuming that %2$s finds it as %1$s".formatted(each.node(), device.name()))));
     }
 
     /// What follows from the events of one instant after the other, beginning with the whole cluster running.
@@ -207,8 +226,21 @@ public final class WhatIf {
             return planned;
         }
         Outcome real = follow(before, Stream.concat(events.stream(), failures.stream()).toList());
-        return new Outcome(events, real.dead(), real.partitions(), real.fenced(), real.fates(), real.warnings(), real.timeline(), real.engine(),
-                real.loopsEstimated(), real.after());
+        return new Outcome(events, real.dead(), real.partitions(), real.fenced(), real.fates(), real.warnings(), real.timeline(), real.downtimes(), real.engine(),
+                real.loopsEstimated(), real.after(), real.decision());
+    }
+
+    /// Predicts only the fencing after failures in the running cluster. This is much faster than [#next], because nothing is placed.
+    public FencingPrediction fencingAfter(List<Event> failures) {
+        Happenings happenings = new Happenings(facts);
+        ClusterCondition changed = happenings.after(running, failures, Set.of());
+        Outage outage = facts.faultTree().outage(changed.failed());
+        Set<String> left = happenings.left(running, outage, failures);
+        Judged judged = judge.judge(changed, outage, new Judge.Changes(left, Set.of(), FailedOperations.stopped(running, failures), Set.of()));
+        Course course = new Course(failures, changed, left, judged, partitions(judged), judge.apart(judged), List.of(), List.of(), false);
+        FencingSteps steps = new FencingSteps(facts, order);
+        return new FencingPrediction(!judged.acting().isEmpty(), judged.duties().stream()
+                .map(duty -> new FencingPrediction.Target(fencing(duty), steps.after(new When(0, 0), course, List.of(duty)).steps())).toList());
     }
 
     private Outcome follow(ClusterCondition before, List<Event> events) {
@@ -226,13 +258,14 @@ public final class WhatIf {
         unstoppable.putAll(FailedOperations.fenced(facts, before, events, crashed));
         crashed.addAll(upkeep.machinesOf(unstoppable.keySet()));
         Judged judged = judge.judge(changed, outage, new Judge.Changes(left, crashed, FailedOperations.stopped(before, events), unstoppable.keySet()));
-        Assignment assignment = place(changed, judged.situation());
+        Decision decision = decide(changed, judged.situation());
+        Assignment assignment = decision.assignment();
         List<Outcome.Fencing> fenced = judged.duties().stream().map(this::fencing).toList();
         Fates turns = new Fates(facts, problem, before.placement(), changed::isBlocked, judged, assignment, judge.policy());
-        List<Outcome.Fate> fates = new Promotions(problem, changed.running(), judged, assignment, turns.places()).in(turns.all()).stream()
-                .map(fate -> FormerPrimary.told(changed.former(), fate)).toList();
+        List<Outcome.Fate> fates = withLostReplicas(new Promotions(problem, changed.running(), judged, assignment, turns.places())
+                .in(turns.all()).stream().map(fate -> FormerPrimary.told(changed.former(), fate)).toList());
         List<PartitionOutcome> partitions = partitions(judged);
-        List<TimelineStep> timeline = Timeline.of(facts, order, words, new Course(events, changed, left, judged, partitions, judge.apart(judged), fenced,
+        Timeline.Result timeline = Timeline.of(facts, order, words, new Course(events, changed, left, judged, partitions, judge.apart(judged), fenced,
                 fates.stream().filter(fate -> !fate.isUnnoticed()).toList(),
                 changed.equals(before) && left.isEmpty() && crashed.isEmpty()), outage);
         List<Warning> warnings = new ArrayList<>(judged.warnings());
@@ -244,8 +277,15 @@ public final class WhatIf {
         if (!blocked.isEmpty()) {
             warnings.add(new Warning.StopBlocked(blocked, facts.fencing().isEnabled()));
         }
-        return new Outcome(events, dead(judged.outage()), partitions, fenced, fates, warnings, timeline, assignment.engine(),
-                assignment.loopsEstimated(), after(changed, judged, left, assignment, fates, unstoppable));
+        return new Outcome(events, dead(judged.outage()), partitions, fenced, fates, warnings, timeline.steps(), timeline.downtimes(), assignment.engine(),
+                assignment.loopsEstimated(), after(changed, judged, left, assignment, fates, unstoppable), decision);
+    }
+
+    /// Marks the lost parts of each bundle replica whose container is lost.
+    private List<Outcome.Fate> withLostReplicas(List<Outcome.Fate> fates) {
+        Set<String> lost = fates.stream().filter(fate -> fate.turn() == Outcome.Turn.LOST).map(Outcome.Fate::instance).collect(Collectors.toSet());
+        return fates.stream().map(fate -> Optional.of(fate.instance()).filter(lost::contains).flatMap(problem::replicaOf)
+                .filter(replica -> lost.contains(replica.container())).map(fate::partOf).orElse(fate)).toList();
     }
 
     private ClusterCondition after(ClusterCondition changed, Judged judged, Set<String> left, Assignment assignment, List<Outcome.Fate> fates,

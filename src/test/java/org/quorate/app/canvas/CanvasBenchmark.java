@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.logging.Logger;
 import javafx.animation.AnimationTimer;
 import javafx.animation.PauseTransition;
@@ -21,9 +22,14 @@ import javafx.stage.Screen;
 import javafx.stage.Stage;
 import javafx.util.Duration;
 import org.quorate.app.WindowBenchmark;
+import org.quorate.app.action.Actions;
+import org.quorate.app.action.Command;
 import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.canvas.state.Feedback;
+import org.quorate.app.services.ServicesView;
+import org.quorate.drawing.services.ServicesDiagram;
 import org.quorate.layout.BoxId;
+import org.quorate.layout.services.ServiceDesigns;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -43,7 +49,7 @@ import org.quorate.template.Templates;
 /// of one: layout, painting and rendering. It writes the middle and the 95th percentile for each scenario, and the processor
 /// time that JavaFX's two threads took for a frame, which says more on a machine that is busy. `reference` instead of a number of
 /// elements takes the reference deployment, of which an edit is on the canvas in the next frame. A second argument chooses
-/// scenarios by their name.
+/// scenarios by their name. `services` measures the Services view of 500 resources and 1,000 constraints.
 public final class CanvasBenchmark extends WindowBenchmark {
 
     private static final int WARM_UP = 60;
@@ -70,8 +76,8 @@ public final class CanvasBenchmark extends WindowBenchmark {
     @Override
     public void start(Stage stage) throws IOException {
         String size = getParameters().getRaw().isEmpty() ? "5000" : getParameters().getRaw().getFirst();
-        Design design = size.equals("reference") ? Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of()) : design(Integer.parseInt(size));
-        open(stage, design);
+        Design design = size.equals("services") ? ServiceDesigns.large() : size.equals("reference") ? Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of()) : design(Integer.parseInt(size));
+        Actions actions = actions(open(stage, design));
         Rectangle2D screen = Screen.getPrimary().getVisualBounds();
         stage.setMaximized(false);
         stage.setX(0);
@@ -80,12 +86,54 @@ public final class CanvasBenchmark extends WindowBenchmark {
         stage.setHeight(screen.getHeight());
         String wanted = getParameters().getRaw().size() < 2 ? "" : getParameters().getRaw().get(1);
         atRest(() -> {
+            if (size.equals("services")) {
+                services(stage, actions);
+                return;
+            }
             CanvasView view = (CanvasView) stage.getScene().lookup("#canvas");
             model = view.model();
             LOG.info(() -> String.format(Locale.ROOT, "%d elements on a canvas of %.0f x %.0f", model.picture().design().topology().elements().size(),
                     view.getWidth(), view.getHeight()));
             run(scenarios().stream().filter(scenario -> scenario.name().contains(wanted)).iterator());
         }, stage);
+    }
+
+    /// Switches to Services for the first time, waits for the layout of all lanes, and then pans over them.
+    private void services(Stage stage, Actions actions) {
+        long start = System.nanoTime();
+        actions.run(Command.VIEW_SERVICES);
+        ServicesView view = (ServicesView) stage.getScene().lookup("#services");
+        when(() -> view.model().diagram().isPresent(), "lanes appear, collapsed", start, () -> when(() -> !view.isBusy(), "all lanes are laid out", start, () -> {
+            long expanding = System.nanoTime();
+            actions.run(Command.EXPAND_LANES);
+            when(() -> !view.isBusy(), "all lanes are expanded", expanding, () -> run(List.of(pan("pan at 100 %", view.lens(), 1),
+                    pan("pan at the zoom of Fit", view.lens(), 10 / ServicesDiagram.SMALLEST_TEXT), pan("pan at 40 %", view.lens(), 0.4)).iterator()));
+        }));
+    }
+
+    /// Logs the time until the frame after a condition has become true.
+    private static void when(BooleanSupplier condition, String what, long start, Runnable then) {
+        new AnimationTimer() {
+            private boolean reached;
+
+            @Override
+            public void handle(long now) {
+                if (reached) {
+                    stop();
+                    LOG.info(() -> String.format(Locale.ROOT, "%-26s after %d ms", what, (System.nanoTime() - start) / 1_000_000));
+                    then.run();
+                }
+                reached = condition.getAsBoolean();
+            }
+        }.start();
+    }
+
+    /// Travels down the lanes, and from side to side.
+    private static Scenario pan(String name, Lens lens, double zoom) {
+        return new Scenario(name, () -> {
+            lens.fit();
+            lens.look(lens.viewport().zoomedTo(zoom, 0, 0));
+        }, frame -> lens.look(lens.viewport().panned(-30 * Math.sin(frame / 20.0), -20 * zoom)));
     }
 
     /// When the design is shown, and checking it has left the processor to the frames.

@@ -46,7 +46,6 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
 import org.quorate.model.VirtualMachine;
-import org.quorate.model.edit.Edit;
 import org.quorate.template.Templates;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.ApplicationExtension;
@@ -178,7 +177,7 @@ class CanvasViewTest {
         Frames.pass();
         Label sentence = (Label) node(robot, "#canvas-sentence");
         assertThat(sentence.isVisible()).isTrue();
-        assertThat(sentence.getText()).startsWith("Fencing by fence-node1, way 1 – ");
+        assertThat(sentence.getText()).startsWith("Fencing by fence-node1, level 1 – ");
         robot.moveTo(on(id(Host.class, "node1")));
         Frames.pass();
         assertThat(sentence.isVisible()).isFalse();
@@ -235,7 +234,7 @@ class CanvasViewTest {
         Bounds open = bounds(rack);
         robot.clickOn(view.localToScreen(open.getMinX() + 10, open.getMinY() + 10));
         assertThat(bounds(rack).getHeight()).isLessThan(open.getHeight() / 2);
-        assertThat(session.steps()).containsExactly("Fold");
+        assertThat(session.steps()).containsExactly("Collapse");
     }
 
     @Test
@@ -360,8 +359,8 @@ class CanvasViewTest {
         assertThat(field.isVisible()).isTrue();
         robot.write("node2");
         Frames.pass();
-        assertThat(field.getAccessibleHelp()).isEqualTo("There is another node2");
-        assertThat(robot.lookup("#canvas-rename-refused").match(Node::isVisible).queryLabeled().getText()).isEqualTo("There is another node2");
+        assertThat(field.getAccessibleHelp()).isEqualTo("The name node2 is already in use");
+        assertThat(robot.lookup("#canvas-rename-refused").match(Node::isVisible).queryLabeled().getText()).isEqualTo("The name node2 is already in use");
         Frames.after(() -> view.model().look(view.model().viewport().panned(view.getWidth() - 30 - field.getLayoutX(), 0)));
         assertThat(node(robot, "#canvas-rename-refused").getBoundsInParent().getMaxX()).as("at the edge").isLessThanOrEqualTo(view.getWidth());
         robot.type(KeyCode.ENTER);
@@ -427,22 +426,15 @@ class CanvasViewTest {
     }
 
     @Test
-    void what_the_pointer_rests_on_is_shown_at_its_full_size(FxRobot robot) throws Exception {
+    void what_the_zoom_hides_is_said_away_from_the_object(FxRobot robot) throws Exception {
         Frames.after(() -> view.model().look(view.model().viewport().zoomedTo(0.4)));
         ElementId node = id(Host.class, "node2");
         robot.moveTo(on(node));
-        Node card = node(robot, "#canvas-hover");
-        WaitForAsyncUtils.waitFor(20, TimeUnit.SECONDS, card::isVisible);
-        assertThat(card.getBoundsInParent().getWidth()).isGreaterThan(240);
-        assertThat(card.getBoundsInParent().intersects(bounds(node))).as("beside it").isFalse();
-        assertThat(WaitForAsyncUtils.asyncFx(() -> {
-            session.commit(Edit.rename(node, "other"));
-            view.model().catchUp();
-            view.layout();
-            return card.isVisible();
-        }).get()).as("it tells of the design before the edit").isFalse();
-        WaitForAsyncUtils.waitFor(20, TimeUnit.SECONDS, card::isVisible);
-        run(Command.ZOOM_100);
-        assertThat(card.isVisible()).as("it would say no more than the drawing").isFalse();
+        Label hint = (Label) node(robot, "#canvas-hover");
+        Frames.until(hint::isVisible);
+        assertThat(hint.getText()).startsWith("node2").contains("GiB");
+        assertThat(hint.getBoundsInParent().intersects(view.boundsOf(node).orElseThrow())).isFalse();
+        Frames.after(() -> view.model().connect(true));
+        Frames.until(() -> !hint.isVisible());
     }
 }

@@ -75,14 +75,14 @@ class HabitsTest {
         Frames.after(canvas()::requestFocus);
         window.push(KeyCode.CONTEXT_MENU);
         Frames.pass();
-        assertThat(menu()).startsWith("Add a virtual machine", "Add a service", "Fail it, and see what follows");
+        assertThat(menu()).startsWith("Add virtual machine", "Add service", "Simulate failure");
         window.push(KeyCode.ESCAPE);
         assertThat(menu()).isEmpty();
         assertThat(window.selection().ids()).as("Esc has closed the menu and done nothing else")
                 .containsExactly(get(Host.class, "node1").id());
         window.push(KeyCode.SHIFT, KeyCode.F10);
         Frames.pass();
-        assertThat(menu()).contains("Add a service");
+        assertThat(menu()).contains("Add service");
         window.push(KeyCode.ESCAPE);
     }
 
@@ -199,7 +199,7 @@ class HabitsTest {
         window.run(Command.CONNECT);
         choose("fence-node1 fences");
         Label objects = window.lookup("#status-objects").queryAs(Label.class);
-        assertThat(objects.getText()).isEqualTo("1 link selected: fence-node1 fences node1, level 1");
+        assertThat(objects.getText()).isEqualTo("1 diagram line selected: fence-node1 fences node1, level 1");
         for (KeyCode key : List.of(KeyCode.TAB, KeyCode.TAB, KeyCode.RIGHT, KeyCode.RIGHT)) {
             press(key);
         }

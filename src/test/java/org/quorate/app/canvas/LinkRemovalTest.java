@@ -41,7 +41,7 @@ class LinkRemovalTest {
         window.select(rack.id());
         window.run(Command.FOLD);
         window.run(Command.OVERLAY_FENCING);
-        select(window, "4 ways to fence what is inside");
+        select(window, "4 fencing connections to the nodes inside");
         int before = window.design().topology().elements().size();
         window.run(Command.DELETE);
         assertThat(window.design().topology().elements()).hasSize(before).contains(rack);

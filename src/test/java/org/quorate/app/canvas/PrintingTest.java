@@ -57,7 +57,7 @@ class PrintingTest {
     void thePageIsShownBeforeItIsPrinted(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
         window.run(Command.PRINT);
-        assertThat(window.dialogs().asked()).as("cancelled").singleElement().asString().startsWith("Print the drawing");
+        assertThat(window.dialogs().asked()).as("cancelled").singleElement().asString().startsWith("Print diagram");
     }
 
     @Test

@@ -78,7 +78,7 @@ class CompareModeTest {
         window.press(KeyCode.F8).release(KeyCode.F8);
         window.fire("#take-back");
         window.settle();
-        assertThat(window.labels("#compare-same")).singleElement().asString().startsWith("No difference in meaning.");
+        assertThat(window.labels("#compare-same")).singleElement().asString().startsWith("No configuration differences.");
         window.run(Command.UNDO);
         assertThat(window.design()).isSameAs(without);
     }
@@ -97,7 +97,7 @@ class CompareModeTest {
         window.fire("#take-back");
         window.settle();
         assertThat(window.design().scenarios()).isEmpty();
-        assertThat(window.labels("#compare-same")).containsExactly("No difference in meaning.");
+        assertThat(window.labels("#compare-same")).containsExactly("No configuration differences.");
     }
 
     @Test
@@ -170,7 +170,7 @@ class CompareModeTest {
     @Test
     void theReportSaysWhatHasChanged(TestWindow window) throws Exception {
         changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").votes("node1", 2).design());
-        assertThat(window.labels(".difference-tried .label")).containsSequence("takes quorum", "nothing", "→", "node1");
+        assertThat(window.labels(".difference-tried .label")).containsSequence("causes loss of quorum", "none", "→", "node1");
         Path file = window.home().resolve("review.html");
         window.dialogs().willChoose(file);
         window.dialogs().willAnswer("Save…");

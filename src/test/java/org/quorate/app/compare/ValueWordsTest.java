@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.quorate.app.words.Titles;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectChange.Part;
 import org.quorate.export.change.ValueChange;
+import org.quorate.text.Titles;
 
 class ValueWordsTest {
 

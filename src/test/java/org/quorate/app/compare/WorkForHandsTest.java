@@ -36,6 +36,6 @@ class WorkForHandsTest {
     void aMoveHidesNoOtherChange() {
         Host both = moved.withController(moved.controller().map(controller -> controller.withAddress(Optional.of("10.0.9.99"))));
         assertThat(Differences.between(before, Edit.put("", both).apply(before))).extracting(ScriptPane::hands)
-                .containsExactly("host node3 moves to rack-b and changes in controller");
+                .containsExactly("host node3 moves to rack-b and has changed settings (controller)");
     }
 }

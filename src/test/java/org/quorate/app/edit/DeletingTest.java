@@ -71,16 +71,16 @@ class DeletingTest {
         ElementId node = before.topology().named(Host.class, "node1").orElseThrow().id();
         window.select(rack.id());
         window.run(Command.DELETE);
-        assertThat(window.dialogs().asked()).singleElement().asString().startsWith("Delete rack-a with its 2 hosts?");
+        assertThat(window.dialogs().asked()).singleElement().asString().startsWith("Delete rack-a and its contents (2 hosts)?");
         assertThat(window.design()).isSameAs(before);
-        window.dialogs().willAnswer("Rack only");
+        window.dialogs().willAnswer("Delete rack only");
         window.run(Command.DELETE);
         assertThat(window.design().topology().find(rack.id())).isEmpty();
         assertThat(window.design().topology().find(node, Host.class).orElseThrow().place()).isEqualTo(rack.site());
         assertThat(window.session().steps()).containsExactly("Delete rack-a");
         window.run(Command.UNDO);
         window.select(rack.id());
-        window.dialogs().willAnswer("With contents");
+        window.dialogs().willAnswer("Delete with contents");
         window.run(Command.DELETE);
         assertThat(window.design().topology().find(node)).isEmpty();
         assertThat(window.session().steps()).containsExactly("Delete rack-a");
@@ -92,7 +92,7 @@ class DeletingTest {
                 host -> host.withPlace(Optional.of(ElementId.of("rack-c")))));
         window.select(ElementId.of("rack-a"));
         window.run(Command.DELETE);
-        assertThat(window.dialogs().asked().getLast()).contains("It unplugs remote1.");
+        assertThat(window.dialogs().asked().getLast()).contains("It also disconnects the power of remote1.");
     }
 
     @Test

@@ -24,7 +24,7 @@ class DeletionTest {
                 .findFirst().or(() -> Names.of(design.topology().elements()).find("guest1").stream().findFirst()).orElseThrow().id();
         Deletion deletion = Deletion.of(design, List.of(guest));
         assertThat(deletion.all()).hasSizeGreaterThan(1).contains(guest);
-        assertThat(deletion.consequence()).contains("cannot be without").contains("Undo brings all back.");
+        assertThat(deletion.consequence()).contains("dependent object").contains("You can undo this.");
         assertThat(deletion.edit().apply(design).topology().elements().size()).isEqualTo(design.topology().elements().size() - deletion.all().size());
     }
 
@@ -42,8 +42,8 @@ class DeletionTest {
     void oneHostIsNotCounted() {
         Design design = Designs.cluster().site("hall").rack("rack-1", "hall").host("node1")
                 .change(Host.class, "node1", host -> host.withPlace(Optional.of(ElementId.of("rack-1")))).design();
-        assertThat(Deletion.question(Contents.of(design, List.of(ElementId.of("rack-1"))))).contains("Delete rack-1 with its host?");
-        assertThat(Deletion.question(Contents.of(design, List.of(ElementId.of("hall"))))).contains("Delete hall with its rack and host?");
+        assertThat(Deletion.question(Contents.of(design, List.of(ElementId.of("rack-1"))))).contains("Delete rack-1 and its contents (host)?");
+        assertThat(Deletion.question(Contents.of(design, List.of(ElementId.of("hall"))))).contains("Delete hall and its contents (rack and host)?");
     }
 
     @Test

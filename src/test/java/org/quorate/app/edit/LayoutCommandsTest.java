@@ -19,11 +19,11 @@ class LayoutCommandsTest {
         Design before = window.design();
         window.run(Command.LAYOUT_LAYERED);
         window.settle();
-        assertThat(window.session().steps()).containsExactly("Lay out in layers");
+        assertThat(window.session().steps()).containsExactly("Apply layered layout");
         assertThat(window.design().diagram().spots()).isNotEmpty();
         assertThat(window.design().topology()).isSameAs(before.topology());
         window.run(Command.LAYOUT_PACKED);
-        assertThat(window.session().steps()).containsExactly("Lay out in layers", "Lay out packed");
+        assertThat(window.session().steps()).containsExactly("Apply layered layout", "Apply packed layout");
         assertThat(window.design().diagram().spots()).isEmpty();
     }
 }

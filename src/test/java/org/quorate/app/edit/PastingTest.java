@@ -50,7 +50,7 @@ class PastingTest {
         window.run(Command.PASTE);
         assertThat(window.design().topology().named(Host.class, "node1")).isPresent();
         assertThat(window.labels("#not-copied .label")).singleElement().asString().startsWith("Not copied: ")
-                .contains("networks", "virtual machines", "services", "the settings of SBD").doesNotContain("feed", "PDU", "host");
+                .contains("networks", "virtual machines", "services", "SBD settings").doesNotContain("feed", "PDU", "host");
         window.commit(Edit.rename(window.design().topology().named(Host.class, "node1").orElseThrow().id(), "other"));
         assertThat(window.labels("#not-copied .label")).isEmpty();
     }
@@ -63,7 +63,7 @@ class PastingTest {
         window.open(Design.EMPTY);
         window.run(Command.PASTE);
         assertThat(window.labels("#not-copied .label")).singleElement().asString().contains("location constraint vms-on-cluster-nodes",
-                "the settings of corosync", "the cluster's properties", "the defaults of resources", "the scenarios");
+                "Corosync settings", "cluster properties", "resource defaults", "scenarios");
     }
 
     @Test
@@ -74,7 +74,7 @@ class PastingTest {
         window.open(Designs.cluster().nodes(2).addresses("node1", "10.0.0.13").design());
         window.run(Command.PASTE);
         assertThat(window.labels("#not-copied .label")).singleElement().asString()
-                .startsWith("10.0.0.13 is taken here, so the copy has the next free address.");
+                .startsWith("10.0.0.13 is already in use, so the copy has the next free address.");
     }
 
     @Test
@@ -84,7 +84,8 @@ class PastingTest {
         window.run(Command.COPY);
         window.open(Designs.cluster().resource("mail").design());
         window.run(Command.PASTE);
-        assertThat(window.labels("#not-copied .label")).singleElement().asString().contains("fl-node1-3", "no watchdog fences the copy");
+        assertThat(window.labels("#not-copied .label")).singleElement().asString().contains("fl-node1-3",
+                "the copy has no watchdog fencing");
     }
 
     @Test
@@ -124,7 +125,7 @@ class PastingTest {
         assertThat(window.design().topology().all(Primitive.class)).hasSize(2);
         assertThat(window.design().topology().all(OrderConstraint.class)).isEmpty();
         assertThat(window.labels("#not-copied .label")).singleElement().asString()
-                .startsWith("Its name was taken meanwhile, so it comes as a copy").contains("Not copied: order");
+                .startsWith("Another object now has this name, so the object was pasted as a copy").contains("Not copied: order");
     }
 
     @Test
@@ -154,10 +155,10 @@ class PastingTest {
         window.select(before.topology().named(Host.class, "node2").orElseThrow().id());
         Frames.after(() -> {
             window.actions().run(Command.CUT);
-            assertThat(window.labels(".note .label")).contains("1 scenario goes with it, until it is pasted into this design.");
+            assertThat(window.labels(".note .label")).contains("The cut also removes 1 scenario until you paste into this design.");
         });
         window.run(Command.SAVE);
-        window.dialogs().willAnswer("Leave out");
+        window.dialogs().willAnswer("Discard");
         window.open(file);
         Frames.until(() -> window.session().isUntouched());
         window.run(Command.PASTE);
@@ -178,7 +179,7 @@ class PastingTest {
         window.run(Command.RELOAD);
         window.settle();
         window.run(Command.PASTE);
-        assertThat(window.labels(".note .label")).anyMatch(text -> text.contains("do not come back:") && text.contains("serial 4711"));
+        assertThat(window.labels(".note .label")).anyMatch(text -> text.contains("were not restored:") && text.contains("serial 4711"));
     }
 
     private static void cutAndPaste(TestWindow window, String into, String... names) throws Exception {
@@ -218,10 +219,10 @@ class PastingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"pdu-n11, A PDU is mounted in a rack", "vm, A virtual machine runs on a host"})
+    @CsvSource({"pdu-n11, A PDU must be in a rack", "vm, A virtual machine must run on a host"})
     void whatCannotGoThereSaysWhy(String name, String reason, TestWindow window) throws Exception {
         cutAndPaste(window, "south", name);
-        assertThat(window.labels("#not-moved .label")).containsExactly("Pasted back where it was cut. " + reason + ".");
+        assertThat(window.labels("#not-moved .label")).containsExactly("Pasted at the original location. " + reason + ".");
     }
 
     @Test
@@ -242,7 +243,8 @@ class PastingTest {
         cutAndPaste(window, "north", "qnetd-1");
         Frames.after(() -> {
             window.actions().run(Command.PASTE);
-            assertThat(window.labels(".note .label")).anyMatch(text -> text.startsWith("qnetd-1 is not pasted: the design has one"));
+            assertThat(window.labels(".note .label"))
+                    .anyMatch(text -> text.startsWith("qnetd-1 was not pasted. A design can have only one"));
         });
     }
 
@@ -279,7 +281,7 @@ class PastingTest {
     @Test
     void aNetworkSaysThatItHasNoPlace(TestWindow window) throws Exception {
         cutAndPaste(window, "south", "ring1");
-        assertThat(window.labels("#not-moved .label")).singleElement().asString().contains("A network has no place of its own");
+        assertThat(window.labels("#not-moved .label")).singleElement().asString().contains("A network appears in the diagram only");
     }
 
     @Test
@@ -287,6 +289,6 @@ class PastingTest {
         window.open(Designs.cluster().hosts(2).guest("vm1", "g1").resource("web").confine("web", "g1").design());
         window.select(window.design().topology().all(VirtualMachine.class).findFirst().orElseThrow().id());
         window.run(Command.DUPLICATE);
-        assertThat(window.labels("#not-copied .label")).singleElement().asString().startsWith("Not copied: web,");
+        assertThat(window.labels("#not-copied .label")).singleElement().asString().startsWith("Not copied: web.");
     }
 }

@@ -34,7 +34,7 @@ class PowerCardTest {
         Frames.after(canvas::requestFocus);
         window.tap(KeyCode.F6);
         window.tap(KeyCode.SPACE);
-        assertThat(window.session().undoLabel()).contains("Take power from pdu-b1 and pdu-b2");
+        assertThat(window.session().undoLabel()).contains("Connect to pdu-b1 and pdu-b2");
         assertThat(canvas.getScene().getFocusOwner()).isSameAs(canvas);
     }
 
@@ -47,8 +47,8 @@ class PowerCardTest {
         assertThat(window.labels(CARD)).singleElement().asString().startsWith("node3 and remote1 still draw power from");
         window.run(Command.UNDO);
         assertThat(window.labels(CARD)).containsExactly("node3 still draws power from pdu-c1 and pdu-c2.");
-        window.fire("Take power from pdu-b1 and pdu-b2");
+        window.fire("Connect to pdu-b1 and pdu-b2");
         assertThat(window.labels(CARD)).isEmpty();
-        assertThat(window.session().undoLabel()).contains("Take power from pdu-b1 and pdu-b2");
+        assertThat(window.session().undoLabel()).contains("Connect to pdu-b1 and pdu-b2");
     }
 }

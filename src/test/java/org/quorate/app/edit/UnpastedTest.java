@@ -41,8 +41,8 @@ class UnpastedTest {
         Design whole = cutRemote(window);
         window.select(ElementId.of("node3"));
         window.run(second);
-        assertThat(window.labels(NOTE)).containsExactly("Cut, not pasted into this design, and no longer on the clipboard: remote1.");
-        window.fire("Put back");
+        assertThat(window.labels(NOTE)).containsExactly("Cut but never pasted, and no longer on the clipboard: remote1.");
+        window.fire("Restore");
         assertThat(window.labels(NOTE)).isEmpty();
         assertThat(window.design().topology().find(REMOTE)).isEqualTo(whole.topology().find(REMOTE));
     }
@@ -79,7 +79,7 @@ class UnpastedTest {
         Design cut = window.design();
         window.dialogs().willChoose(window.home().resolve("other.yaml"));
         window.run(leave);
-        assertThat(window.dialogs().asked()).singleElement().asString().startsWith("Put back remote1?");
+        assertThat(window.dialogs().asked()).singleElement().asString().startsWith("Restore remote1?");
         assertThat(window.design()).isSameAs(cut);
     }
 
@@ -89,9 +89,9 @@ class UnpastedTest {
         window.select(ElementId.of("node3"));
         window.run(Command.CUT);
         window.run(Command.SAVE);
-        window.dialogs().willAnswer("Put back", "Cancel");
+        window.dialogs().willAnswer("Restore", "Cancel");
         window.run(Command.NEW);
-        assertThat(window.dialogs().asked().getFirst()).startsWith("Put back remote1 and node3?");
+        assertThat(window.dialogs().asked().getFirst()).startsWith("Restore remote1 and node3?");
         assertThat(window.design().topology()).isEqualTo(whole.topology());
     }
 
@@ -100,7 +100,7 @@ class UnpastedTest {
         cutRemote(window);
         window.select(ElementId.of("node3"));
         window.run(Command.COPY);
-        window.fire("Leave out");
+        window.fire("Discard");
         window.run(Command.SAVE);
         window.run(Command.NEW);
         assertThat(window.dialogs().asked()).isEmpty();
@@ -111,8 +111,8 @@ class UnpastedTest {
         cutRemote(window);
         window.run(Command.SAVE);
         window.run(Command.RELOAD);
-        Frames.until(() -> window.labels(NOTE).contains("Still cut, and not in the file: remote1."));
-        window.fire("Put back");
+        Frames.until(() -> window.labels(NOTE).contains("Cut but not pasted, and missing from the file: remote1."));
+        window.fire("Restore");
         assertThat(window.design().topology().find(REMOTE)).isPresent();
     }
 }

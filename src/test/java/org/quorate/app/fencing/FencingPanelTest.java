@@ -30,7 +30,7 @@ class FencingPanelTest {
         window.settle();
         assertThat(window.lookup(".matrix-target").queryAllAs(Button.class)).extracting(Button::getText)
                 .containsExactlyInAnyOrder("node1", "node2", "node3", "remote1", "remote2");
-        assertThat(window.labels(".matrix .label")).contains("Target", "Try 1", "Result", "guest1 to guest4");
+        assertThat(window.labels(".matrix .label")).contains("Target", "Level 1", "Result", "guest1 to guest4");
         Button target = window.lookup(".matrix-target").queryAllAs(Button.class).stream().filter(each -> each.getText().equals("node2"))
                 .findFirst().orElseThrow();
         Frames.after(target::fire);
@@ -45,18 +45,19 @@ class FencingPanelTest {
         window.settle();
         Frames.pass();
         assertThat(window.lookup(".matrix .text").queryAll()).filteredOn(Text.class::isInstance).extracting(text -> ((Text) text).getText())
-                .anyMatch(text -> text.startsWith("not known: what powers")).anyMatch(text -> text.startsWith("cannot: "))
+                .anyMatch(text -> text.startsWith("unknown: the power source of")).anyMatch(text -> text.startsWith("cannot fence: "))
                 .noneMatch(text -> text.endsWith("...") || text.endsWith("…"));
     }
 
     @Test
     void aQuestionMarkIsExplainedWhereTheResultDoesNotSpeakOfIt(TestWindow window) throws Exception {
         Plan.Machines none = new Plan.Machines(0, "");
-        window.open(PlannedCluster.of(new Plan("c", 1, 2, new Plan.Machines(3, "10.0.0.11"), Optional.empty(), none, none, Optional.empty(),
-                Optional.empty(), Optional.of("10.0.9.11"), "admin", true, Optional.empty())));
+        window.open(
+                PlannedCluster.of(new Plan("c", 0, 1, 2, new Plan.Machines(3, "10.0.0.11"), Optional.empty(), none, none, Optional.empty(),
+                        Optional.empty(), Optional.of("10.0.9.11"), "admin", true, Optional.empty())));
         window.openPanel("fencing");
         window.settle();
-        assertThat(window.labels(".matrix-legend")).singleElement().asString().startsWith("Fences if it can be reached.");
+        assertThat(window.labels(".matrix-legend")).singleElement().asString().startsWith("Fencing works if the device is reachable.");
     }
 
     @Test
@@ -68,13 +69,13 @@ class FencingPanelTest {
         window.clickOn(cell);
         Frames.pass();
         assertThat(window.labels(".explanation .label"))
-                .containsExactly("Level 3 for remote1", "watchdog only if", "sbd and a watchdog run on remote1");
+                .containsExactly("Fencing level 3 for node remote1", "watchdog only if", "sbd and a watchdog run on remote1");
         window.type(KeyCode.ESCAPE);
         Frames.until(() -> window.lookup(".explanation").queryAll().isEmpty());
         Frames.after(cell::requestFocus);
         window.type(KeyCode.ENTER);
         Frames.pass();
-        assertThat(window.labels(".explanation .label")).startsWith("Level 3 for remote1");
+        assertThat(window.labels(".explanation .label")).startsWith("Fencing level 3 for node remote1");
         window.commit(Edit.rename(ElementId.of("remote1"), "far"));
         Frames.until(() -> window.lookup(".explanation").queryAll().isEmpty());
     }

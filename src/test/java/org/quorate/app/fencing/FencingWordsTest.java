@@ -23,7 +23,7 @@ class FencingWordsTest {
     @Test
     void whatWorksAndWhatWorksOnACondition() {
         FencingWords words = words(Verdict.WORKS, ONLY_IF);
-        assertThat(words.line()).isEqualTo("2 of 2 nodes can be fenced, 1 of them on a condition");
+        assertThat(words.line()).isEqualTo("2 of 2 nodes can be fenced, 1 conditionally");
         assertThat(words.worst()).isEqualTo(Kind.CONDITIONAL);
         assertThat(words(Verdict.WORKS, Verdict.WORKS).worst()).isEqualTo(Kind.WORKS);
     }
@@ -31,7 +31,7 @@ class FencingWordsTest {
     @Test
     void aNodeThatNothingFencesIsNotCountedAndDecides() {
         FencingWords words = words(Verdict.WORKS, ONLY_IF, CANNOT);
-        assertThat(words.line()).isEqualTo("2 of 3 nodes can be fenced, 1 of them on a condition");
+        assertThat(words.line()).isEqualTo("2 of 3 nodes can be fenced, 1 conditionally");
         assertThat(words.worst()).isEqualTo(Kind.IMPOSSIBLE);
     }
 
@@ -51,7 +51,7 @@ class FencingWordsTest {
 
     @Test
     void aDeviceThatMayBeForOtherNodesIsNotPromised() {
-        assertThat(words(Verdict.of(Cause.TARGETS_UNKNOWN, "its targets")).line()).isEqualTo("0 of 1 node can be fenced, 1 not known");
+        assertThat(words(Verdict.of(Cause.TARGETS_UNKNOWN, "its targets")).line()).isEqualTo("0 of 1 node can be fenced, 1 unknown");
     }
 
     @Test
@@ -60,12 +60,12 @@ class FencingWordsTest {
         FencingMatrix.Row guest =
                 new FencingMatrix.WithHost(new Node("guest", Node.Kind.GUEST, Designs.id("vm"), Optional.empty()), "vm", List.of(host));
         assertThat(new FencingWords(new FencingMatrix(List.of(host, guest, guest))).line())
-                .isEqualTo("1 of 1 node can be fenced · 2 guests go with their hosts");
+                .isEqualTo("1 of 1 node can be fenced · 2 guest nodes via their hosts");
     }
 
     @Test
     void anEmptyDesignHasNothingToFence() {
-        assertThat(words().line()).isEqualTo("Nothing to fence");
+        assertThat(words().line()).isEqualTo("No nodes to fence");
         assertThat(words().worst()).isEqualTo(Kind.UNKNOWN);
     }
 

@@ -26,7 +26,7 @@ class ClosingTest {
         window.commit(ADD);
         Files.delete(file);
         window.run(Command.CLOSE);
-        assertThat(window.dialogs().asked().getLast()).contains(file.getFileName() + " is not on disk any more.");
+        assertThat(window.dialogs().asked().getLast()).contains(file.getFileName() + " no longer exists on disk.");
     }
 
     @Test
@@ -53,9 +53,9 @@ class ClosingTest {
         window.select(ElementId.of("remote1"));
         window.run(Command.CUT);
         window.run(Command.SAVE);
-        window.dialogs().willAnswer("Put back", "Cancel");
+        window.dialogs().willAnswer("Restore", "Cancel");
         Frames.after(() -> window.stage().fireEvent(new WindowEvent(window.stage(), WindowEvent.WINDOW_CLOSE_REQUEST)));
-        assertThat(window.dialogs().asked()).hasSize(2).first().asString().startsWith("Put back remote1?");
+        assertThat(window.dialogs().asked()).hasSize(2).first().asString().startsWith("Restore remote1?");
         assertThat(window.design().topology().find(ElementId.of("remote1"))).isPresent();
     }
 

@@ -81,7 +81,8 @@ class ImportIntoTest {
                 .findFirst()
                 .orElseThrow();
         ToggleButton keep =
-                row.lookupAll(".segment").stream().map(ToggleButton.class::cast).filter(button -> button.getText().equals("Keep mine"))
+                row.lookupAll(".segment").stream().map(ToggleButton.class::cast)
+                        .filter(button -> button.getText().equals("Keep my version"))
                         .findFirst().orElseThrow();
         assertThat(script(window)).contains("priority");
         Frames.after(keep::fire);

@@ -50,7 +50,7 @@ class ImportRunningTest {
         window.run(Command.IMPORT_RUNNING);
         Frames.until(() -> window.design().topology().all(ClusterNode.class).count() == 2);
         window.settle();
-        assertThat(window.dialogs().asked()).last().asString().startsWith("root@shop1 is open, with remarks.").contains("fence-password")
+        assertThat(window.dialogs().asked()).last().asString().startsWith("root@shop1 was opened with warnings.").contains("fence-password")
                 .doesNotContain("hunter2");
         assertThat(window.session().isUnsaved()).as("it is in no file yet").isTrue();
     }
@@ -59,7 +59,7 @@ class ImportRunningTest {
     void whatDiffersIsOfferedToTheDesignThatIsThere(TestWindow window) throws Exception {
         window.open(Designs.cluster().nodes(2).design());
         sshThatAnswers(window);
-        window.dialogs().willAnswer("shop1", "Into this design");
+        window.dialogs().willAnswer("shop1", "Merge into this design");
         window.run(Command.IMPORT_RUNNING);
         Frames.until(() -> window.lookup("#compare-import").tryQuery().isPresent());
         window.settle();
@@ -75,7 +75,7 @@ class ImportRunningTest {
         window.run(Command.IMPORT_RUNNING);
         Frames.until(() -> window.dialogs().asked().size() == 2);
         assertThat(window.dialogs().asked()).last().asString()
-                .startsWith("shop1 cannot be opened.\nssh does not come through: Host key verification failed.");
+                .startsWith("shop1 cannot be opened.\nThe ssh connection failed: Host key verification failed.");
         assertThat(window.design()).isSameAs(before);
     }
 

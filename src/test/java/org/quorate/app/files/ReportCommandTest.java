@@ -16,6 +16,7 @@ import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
 import org.quorate.app.canvas.CanvasView;
+import org.quorate.cli.Answer;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.ElementId;
@@ -70,13 +71,34 @@ class ReportCommandTest {
     }
 
     @Test
+    void theReportUsesTheProfileOfTheDesign(TestWindow window) throws Exception {
+        Files.writeString(window.home().resolve("team.yaml"), """
+                rules:
+                  - {rule: SHOP-4, says: Names begin with db-., for: resources, require: {name: db-*}}
+                """);
+        Path design = Files.writeString(window.home().resolve("shop.yaml"), """
+                quorate: 2
+                settings: {profile: team.yaml}
+                cluster:
+                  nodes: [{node: node1}, {node: node2}]
+                  resources: [{primitive: web, agent: "ocf:pacemaker:Dummy"}]
+                """);
+        window.open(design);
+        Frames.until(() -> window.design().topology().named(Primitive.class, "web").isPresent());
+        window.settle();
+
+        assertThat(report(window, "review.html")).content().contains("SHOP-4");
+        assertThat(Answer.to("export", design.toString(), "--format", "report").out()).contains("SHOP-4");
+    }
+
+    @Test
     void aReviewOfAClusterSaysWhatWasFoundAlsoAfterSaving(TestWindow window) throws Exception {
         imported(window);
-        assertThat(report(window, "as-it-is.html")).content().contains("Imported from shop.txt").doesNotContain("What the changes do");
+        assertThat(report(window, "as-it-is.html")).content().contains("Imported from shop.txt").doesNotContain("Impact of the changes");
         removeOld(window);
         window.dialogs().willChoose(window.home().resolve("shop.yaml"));
         window.run(Command.SAVE);
-        assertThat(report(window, "review.html")).content().contains("As found in shop.txt", "What the changes do", "Removed: ");
+        assertThat(report(window, "review.html")).content().contains("As found in shop.txt", "Impact of the changes", "Removed: ");
         window.dialogs().willFill(form -> choose(form, "#report-since", 2));
         assertThat(report(window, "alone.html")).content().doesNotContain("As found");
     }
@@ -88,13 +110,13 @@ class ReportCommandTest {
         Frames.after(window.session()::markSaved);
         window.open(window.design());
         window.dialogs().willOpen(cluster);
-        assertThat(report(window, "review.html")).content().contains("As found in shop.txt", "What the changes do");
+        assertThat(report(window, "review.html")).content().contains("As found in shop.txt", "Impact of the changes");
     }
 
     @Test
     void filesThatAreImportedOneAfterTheOtherAreOneCluster(TestWindow window) throws Exception {
         imported(window);
-        assertThat(window.lookup("#status-quorum").queryLabeled().getText()).isEqualTo("Quorum is not known without corosync.conf");
+        assertThat(window.lookup("#status-quorum").queryLabeled().getText()).isEqualTo("Quorum unknown: corosync.conf is missing");
         window.dialogs().willChoose(Files.writeString(window.home().resolve("corosync.conf"), """
                 totem {
                   cluster_name: shop
@@ -134,7 +156,7 @@ class ReportCommandTest {
         Files.writeString(window.home().resolve("corosync.conf"), "totem {\n  cluster_name: beside\n}\n");
         window.dialogs().willAnswer("Import both");
         imported(window);
-        assertThat(window.dialogs().asked().getFirst()).startsWith("Import the corosync.conf beside shop.txt too?");
+        assertThat(window.dialogs().asked().getFirst()).startsWith("Also import the corosync.conf next to shop.txt?");
         assertThat(window.design().topology().cluster().name()).isEqualTo("beside");
     }
 
@@ -144,14 +166,15 @@ class ReportCommandTest {
         Frames.until(() -> window.design().topology().named(Primitive.class, "web").isPresent());
         window.settle();
         assertThat(Placement.estimate(window.session().facts()).node("web")).contains("n3");
-        assertThat(report(window, "review.html")).content().contains("n3# echo c", "where the CIB").doesNotContain("fresh start");
+        assertThat(report(window, "review.html")).content().contains("n3# echo c", "placed as in the CIB status")
+                .doesNotContain("fresh start");
         Path picture = window.home().resolve("picture.svg");
         window.dialogs().willFill(form -> choose(form, "#picture-format", 2));
         window.dialogs().willAnswer("Save…");
         window.dialogs().willChoose(picture);
         window.run(Command.EXPORT_PICTURE);
         Frames.until(() -> Files.exists(picture));
-        assertThat(picture).content().contains("status has them");
+        assertThat(picture).content().contains("placed as in the CIB status");
     }
 
     @Test
@@ -160,7 +183,8 @@ class ReportCommandTest {
         Path file = window.home().resolve("shop.yaml");
         DesignFile.write(file, FileReading.read(List.of(cib)).design(), Comments.NONE);
         window.open(file);
-        Frames.until(() -> window.labels(".note .label").stream().anyMatch(text -> text.contains("where a fresh start puts them")));
+        Frames.until(() -> window.labels(".note .label").stream()
+                .anyMatch(text -> text.contains("where a newly started cluster would place them")));
         ElementId web = window.design().topology().named(Primitive.class, "web").orElseThrow().id();
         CanvasView canvas = window.lookup("#canvas").queryAs(CanvasView.class);
         Object fresh = canvas.model().picture().arrangement().show(web).orElseThrow().parent();

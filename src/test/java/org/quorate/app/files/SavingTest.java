@@ -37,7 +37,7 @@ import org.quorate.template.Templates;
 @ExtendWith(WindowExtension.class)
 class SavingTest {
 
-    private static final String CONFLICT = "both have changed topology › racks › rack-a › name.";
+    private static final String CONFLICT = "both versions changed topology › racks › rack-a › name.";
     private static final ElementId SPARE = ElementId.of("spare");
 
     @Test
@@ -56,7 +56,7 @@ class SavingTest {
         Files.delete(file);
         Frames.until(() -> window.session().isUnsaved());
         assertThat(window.stage().getTitle()).startsWith("• ");
-        window.fire("Save it again");
+        window.fire("Save again");
         assertThat(TestWindow.read(file)).isEqualTo(window.design());
         assertThat(window.session().isUnsaved()).isFalse();
     }
@@ -65,7 +65,7 @@ class SavingTest {
     void norIsOneWhoseFileWasEmptied(TestWindow window) throws Exception {
         Files.writeString(window.open(TestWindow.threeNodes()), "");
         Frames.until(() -> window.session().isUnsaved());
-        assertThat(window.labels("#changed-on-disk .label")).first().asString().endsWith("cannot be read as a design any more.");
+        assertThat(window.labels("#changed-on-disk .label")).first().asString().endsWith("is no longer a valid design file.");
     }
 
     @Test
@@ -84,10 +84,10 @@ class SavingTest {
         Path file = window.open(TestWindow.threeNodes());
         Files.writeString(file, Files.readString(file) + "# only a comment\n");
         Frames.until(() -> window.labels("#changed-on-disk .label").stream()
-                .anyMatch(text -> text.endsWith("in its comments, its form or its picture only.")));
+                .anyMatch(text -> text.endsWith("(only comments, formatting or diagram layout).")));
         Files.writeString(file, "");
         Frames.until(() -> window.session().isUnsaved());
-        assertThat(window.labels("#changed-on-disk .label")).first().asString().endsWith("cannot be read as a design any more.");
+        assertThat(window.labels("#changed-on-disk .label")).first().asString().endsWith("is no longer a valid design file.");
     }
 
     @ParameterizedTest
@@ -111,8 +111,8 @@ class SavingTest {
     void noExportReplacesADesign(TestWindow window) throws Exception {
         Path file = window.open(TestWindow.threeNodes());
         window.dialogs().willChoose(file);
-        assertThat(window.dialogs().exportFile("Save the export", "x.sh", List.of(), Optional.empty())).isEmpty();
-        assertThat(window.dialogs().asked()).singleElement().asString().startsWith("three-node.yaml is a design.");
+        assertThat(window.dialogs().exportFile("Save export", "x.sh", List.of(), Optional.empty())).isEmpty();
+        assertThat(window.dialogs().asked()).singleElement().asString().startsWith("three-node.yaml is a design file.");
     }
 
     @Test
@@ -165,7 +165,7 @@ class SavingTest {
         window.commit(Edit.put("Add", Host.named(SPARE, "spare")));
         DesignFile.write(file, Templates.named("two-node-qdevice").orElseThrow().create(Map.of()), Comments.NONE);
         String theirs = Files.readString(file);
-        window.dialogs().willAnswer("Keep mine");
+        window.dialogs().willAnswer("Keep my version");
         window.run(Command.SAVE);
         assertThat(TestWindow.read(file).topology().find(SPARE)).isPresent();
         assertThat(file.resolveSibling("three-node.yaml.bak")).hasContent(theirs);
@@ -203,7 +203,7 @@ class SavingTest {
         assertThat(window.session().isUnsaved()).isTrue();
         assertThat(window.labels(".status-bar .label")).contains("Not saved");
         close(window.stage());
-        assertThat(window.dialogs().asked().getLast()).startsWith("Save this design? It is in no file yet.");
+        assertThat(window.dialogs().asked().getLast()).startsWith("Save this new design?");
         window.dialogs().willChoose(window.home().resolve("imported.yaml"));
         window.run(Command.SAVE);
         assertThat(window.session().isUnsaved()).isFalse();
@@ -218,7 +218,7 @@ class SavingTest {
 
         window.run(Command.SAVE);
 
-        assertThat(window.dialogs().asked().getLast()).contains("would not open again", "nowhere", "Undo");
+        assertThat(window.dialogs().asked().getLast()).contains("could not open it again", "nowhere", "Undo");
         assertThat(file).hasContent(saved);
         assertThat(window.session().isUnsaved()).isTrue();
     }
@@ -262,7 +262,7 @@ class SavingTest {
         assertThat(window.dialogs().asked().getLast()).startsWith("three-node.yaml cannot be merged.").contains(CONFLICT);
         assertThat(window.design()).isSameAs(mine);
         window.run(Command.SAVE);
-        assertThat(window.dialogs().asked().getLast()).contains("Keep mine", CONFLICT).doesNotContain("Merge");
+        assertThat(window.dialogs().asked().getLast()).contains("Keep my version", CONFLICT).doesNotContain("Merge");
     }
 
     @Test
@@ -299,7 +299,8 @@ class SavingTest {
         window.commit(Edit.put("Add", Host.named(SPARE, "spare").withPlace(Optional.of(empty.id()))));
         DesignFile.write(file, theirs, Comments.NONE);
         Frames.until(() -> hasBar(window));
-        assertThat(window.labels("#changed-on-disk .label")).singleElement().asString().contains("together they are no design", "rack-z");
+        assertThat(window.labels("#changed-on-disk .label")).singleElement().asString().contains("the merged design would be invalid",
+                "rack-z");
     }
 
     @ParameterizedTest
@@ -333,7 +334,7 @@ class SavingTest {
         Path file = window.open(TestWindow.threeNodes());
         Files.writeString(file, Files.readString(file).replace("cores: 16", "cores: 32"));
         Frames.until(() -> hasBar(window));
-        Runnable keepMine = window.lookup("Keep mine").queryButton()::fire;
+        Runnable keepMine = window.lookup("Keep my version").queryButton()::fire;
         Files.writeString(file, Files.readString(file).replace("cores: 32", "cores: 64"));
         Frames.after(keepMine);
         window.run(Command.SAVE);
@@ -347,12 +348,12 @@ class SavingTest {
         Files.writeString(file, "quorate: 1\ntopology: [");
         Frames.until(() -> hasBar(window));
         assertThat(window.lookup("#changed-on-disk .button").queryAllAs(Button.class)).extracting(Button::getText)
-                .containsExactlyInAnyOrder("Show why", "Keep mine");
+                .containsExactlyInAnyOrder("Show errors", "Keep my version");
         window.run(Command.RELOAD);
         window.settle();
         assertThat(window.dialogs().asked()).singleElement().asString().startsWith("three-node.yaml cannot be opened.");
         window.run(Command.SAVE);
-        assertThat(window.dialogs().asked().getLast()).contains("Keep mine").doesNotContain("Reload", "Merge");
+        assertThat(window.dialogs().asked().getLast()).contains("Keep my version").doesNotContain("Reload", "Merge");
     }
 
     private static boolean hasBar(TestWindow window) {

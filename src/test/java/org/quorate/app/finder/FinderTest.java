@@ -47,7 +47,7 @@ class FinderTest {
         window.push(KeyCode.ESCAPE);
 
         assertThat(found).anyMatch(text -> text.contains("apache")).anyMatch(text -> text.contains("nginx"));
-        assertThat(said).containsExactly("Nothing is called so. Try fewer words.");
+        assertThat(said).containsExactly("No matches. Try fewer words.");
     }
 
     @Test

@@ -35,10 +35,10 @@ class HistoryPanelTest {
         ListView<String> steps = window.lookup("#history").queryListView();
         go(window, steps, "Add a");
         assertThat(window.design()).isSameAs(one);
-        assertThat(steps.getItems()).containsExactly("Add c", "Add b", "Add a", "As it was opened");
+        assertThat(steps.getItems()).containsExactly("Add c", "Add b", "Add a", "Initial state");
         go(window, steps, "Add c");
         assertThat(window.design()).isSameAs(all);
-        go(window, steps, "As it was opened");
+        go(window, steps, "Initial state");
         assertThat(window.design()).isSameAs(opened);
     }
 
@@ -58,13 +58,13 @@ class HistoryPanelTest {
         Design all = window.design();
         window.openPanel("history");
         ListView<String> steps = window.lookup("#history").queryListView();
-        go(window, steps, "As it was opened");
-        assertThat(window.labels("#jumped .label")).singleElement().asString().startsWith("2 steps were taken back.");
+        go(window, steps, "Initial state");
+        assertThat(window.labels("#jumped .label")).singleElement().asString().startsWith("2 edits were undone.");
         window.fire("#jumped .button");
         assertThat(window.design()).isSameAs(all);
-        go(window, steps, "As it was opened");
+        go(window, steps, "Initial state");
         go(window, steps, "Add b");
-        assertThat(window.labels("#jumped .label")).containsExactly("2 steps were redone.");
+        assertThat(window.labels("#jumped .label")).containsExactly("2 edits were redone.");
         window.commit(add("c"));
         assertThat(window.labels("#jumped .label")).isEmpty();
     }

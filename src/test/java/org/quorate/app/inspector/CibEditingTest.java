@@ -108,7 +108,7 @@ class CibEditingTest {
         type("#field-resources .text-field", "front");
         assertThat(colocation().sets().getFirst().resources()).containsExactly("front", "db");
         assertThat(colocation().sets().getFirst().options()).containsExactly(Map.entry("role", "Promoted"));
-        press("Add set");
+        press("Add attribute set");
         assertThat(colocation().sets()).hasSize(3);
     }
 
@@ -131,9 +131,9 @@ class CibEditingTest {
         assertThat(element("acl-role.look", AclRole.class).permissions().get(1).xpath()).contains("//nvpair[@name='password']");
         select("alert.mail");
         type("#field-recipients #field-value", "duty@example.com");
-        press("Add choice of events");
+        press("Add event filter");
         Frames.after(() -> inspector().lookupAll(".check-box").stream().map(CheckBox.class::cast)
-                .filter(box -> box.getText().equals("Fencing")).findFirst().orElseThrow().fire());
+                .filter(box -> box.getText().equals("Alert on fencing events")).findFirst().orElseThrow().fire());
         Alert alert = element("alert.mail", Alert.class);
         assertThat(alert.recipients().getFirst().value()).isEqualTo("duty@example.com");
         assertThat(alert.select()).contains(new Alert.Select(true, false, true, Optional.empty()));
@@ -142,7 +142,8 @@ class CibEditingTest {
     @Test
     void aPrimitiveTakesTheAgentOfItsTemplateAndKeepsItOnItsOwn() {
         select("web");
-        press(inspector().lookupAll(".section-heading").stream().map(Button.class::cast).filter(heading -> heading.getText().equals("More"))
+        press(inspector().lookupAll(".section-heading").stream().map(Button.class::cast)
+                .filter(heading -> heading.getText().equals("Advanced"))
                 .findFirst().orElseThrow());
         type("#field-template", "base");
         assertThat(element("web", Primitive.class).agent()).isEqualTo(AgentName.OF_TEMPLATE);

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
-import org.quorate.compose.Naming;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -55,7 +54,7 @@ class InspectorPanelTest {
         window.select(before.topology().named(ClusterNode.class, "node1").orElseThrow().id());
         TextField name = window.lookup("#field-name .text-field").queryAs(TextField.class);
         window.enter(name, "node 1");
-        assertThat(window.labels(".field-error")).anyMatch(text -> text.startsWith("A node's name has no blank"));
+        assertThat(window.labels(".field-error")).anyMatch(text -> text.startsWith("A node name cannot contain a space"));
         assertThat(window.design()).isSameAs(before);
         window.enter(name, "lion");
         assertThat(window.design().topology().named(ClusterNode.class, "lion")).isPresent();
@@ -67,9 +66,10 @@ class InspectorPanelTest {
         ElementId host = window.design().topology().named(Host.class, "node1").orElseThrow().id();
         window.select(host);
         window.settle();
-        window.commit(Naming.of(window.design(), host, "lion").choices().getFirst().edit());
+        assertThat(window.lookup(".section-heading").queryAllAs(Labeled.class)).extracting(Labeled::getText).containsOnlyOnce("General");
+        window.enter((TextField) window.lookup("#inspector").query().lookup("#field-name .text-field"), "lion");
         window.settle();
-        assertThat(window.labels(".part-title")).containsExactlyInAnyOrder("Cluster node lion", "Host lion");
+        assertThat(window.labels(".part-title")).containsExactly("Cluster node lion");
         assertThat(window.lookup("#field-machine .list-cell").queryAllAs(Labeled.class).stream().map(Labeled::getText)).contains("lion")
                 .doesNotContain("node1");
     }

@@ -10,6 +10,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.ContextMenu;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
 import javafx.stage.Window;
@@ -21,6 +22,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.app.inspector.editor.Editor;
 import org.quorate.model.AgentName;
 import org.quorate.model.Components;
 import org.quorate.model.ElementId;
@@ -110,6 +112,7 @@ class SeveralObjectsTest {
     @Test
     void anOptionOfOperationsThatDifferIsAddedToEach() {
         select("fence1", "fence2");
+        window.unfold("#field-operationSet");
         press("#field-operationSet", "Add operation");
         window.enter((TextField) body("#field-operationSet").lookup("#field-name .text-field"), "start");
         assertThat(devices()).extracting(device -> device.operations().stream().map(Operation::name).toList())
@@ -163,13 +166,21 @@ class SeveralObjectsTest {
     void aFieldWhoseValuesDifferOffersThem() {
         window.commit(Edit.put("Begin", List.of(unit("pdu-1", 16), unit("pdu-2", 32))));
         window.select(ElementId.of("pdu-1"), ElementId.of("pdu-2"));
-        assertThat(field("#field-amperes").getPromptText()).isEqualTo("mixed: 16, 32");
+        assertThat(field("#field-amperes").getPromptText()).isEqualTo("Mixed: 16, 32");
         Frames.after(((Button) body("#field-amperes").lookup(".suggest"))::fire);
         List<MenuItem> offered = Window.getWindows().stream().filter(ContextMenu.class::isInstance)
                 .flatMap(menu -> ((ContextMenu) menu).getItems().stream()).toList();
         assertThat(offered).extracting(MenuItem::getText).containsExactly("16", "32");
         Frames.after(offered.getLast()::fire);
         assertThat(window.design().topology().all(Pdu.class)).extracting(Pdu::amperes).containsOnly(Optional.of(32));
+    }
+
+    @Test
+    void aListWhoseValuesDifferSaysSo() {
+        window.commit(Edit.of("Draw", _ -> Designs.cluster().feed("a").feed("b").pdu("pdu-1", "a").pdu("pdu-2", "b").design()));
+        select("pdu-1", "pdu-2");
+
+        assertThat(body("#field-feed").lookupAll(".list-cell")).extracting(cell -> ((Labeled) cell).getText()).contains(Editor.MIXED);
     }
 
     private static Pdu unit(String name, int amperes) {

@@ -33,7 +33,7 @@ class LessonMakerTest {
         window.run(Command.MAKE_LESSON);
         window.fire("#lesson-compare");
         window.settle();
-        assertThat(window.dialogs().asked()).singleElement().asString().startsWith("There is nothing to mend yet.");
+        assertThat(window.dialogs().asked()).singleElement().asString().startsWith("No goals found for the lesson.");
         window.select(good.topology().elements().stream().filter(each -> each.name().equals("fence-node3")).findFirst().orElseThrow().id());
         window.run(Command.DELETE);
         window.fire("#lesson-compare");
@@ -51,7 +51,7 @@ class LessonMakerTest {
         window.dialogs().willChoose(folder);
         window.fire("#lesson-save");
         window.settle();
-        assertThat(window.labels("#make-lesson .strong")).contains("The lesson is proven.");
+        assertThat(window.labels("#make-lesson .strong")).contains("The lesson is verified.");
         assertThat(Proof.of(LessonFolder.read(folder)).isProven()).isTrue();
         assertThat(LessonFolder.read(folder).lesson().learn()).as("is read first").isEqualTo("Make web come back, whatever fails.");
         write(window, "lesson-hint-text", "Count the fence devices.");

@@ -56,12 +56,12 @@ class LessonModeTest {
         Element device = window.design().topology().fenceDevices().findFirst().orElseThrow();
         window.select(device.id());
         window.run(Command.CUT);
-        window.dialogs().willAnswer("Cancel", "Put back");
+        window.dialogs().willAnswer("Cancel", "Restore");
         window.fire("#lesson-leave");
         assertThat(window.lookup("#lesson").tryQuery()).isPresent();
         window.fire("#lesson-leave");
         window.settle();
-        assertThat(window.dialogs().asked()).hasSize(2).allMatch(question -> question.startsWith("Put back " + device.name()));
+        assertThat(window.dialogs().asked()).hasSize(2).allMatch(question -> question.startsWith("Restore " + device.name()));
         room.open("05-two-nodes-two-triggers");
         assertThat(window.design().topology().find(device.id())).contains(device);
     }
@@ -76,7 +76,7 @@ class LessonModeTest {
         window.fire("#lesson-reveal");
         window.settle();
         window.fire("#timeline-last");
-        assertThat(window.labels("#lesson-cover .label")).containsExactly("A later question is about what follows");
+        assertThat(window.labels("#lesson-cover .label")).containsExactly("Hidden until you answer a later question");
         assertThat(window.labels("#timeline .label")).noneMatch(text -> text.contains("fenced") || text.contains("blocked"));
         List<String> seen = window.labels("#timeline-time");
         assertThat(seen).doesNotContain("0:00");
@@ -139,7 +139,7 @@ class LessonModeTest {
         assertThat(works(window, Command.NEXT_PROBLEM)).isFalse();
         window.run(Command.CHECK);
         window.settle();
-        assertThat(room.said()).contains("the fault of the first design is mended").noneMatch(text -> text.contains("DOM-01"));
+        assertThat(room.said()).contains("the fault in the starting design is fixed").noneMatch(text -> text.contains("DOM-01"));
         window.run(Command.NEW);
         window.settle();
         assertThat(window.dialogs().asked()).as("a lesson keeps itself").isEmpty();
@@ -180,15 +180,15 @@ class LessonModeTest {
         window.run(Command.DELETE);
         window.settle();
         assertThat(room.said()).as("what is locked says so")
-                .anyMatch(text -> text.startsWith("This lesson is solved without changing service web"));
+                .anyMatch(text -> text.startsWith("You must solve this lesson without changing service web"));
         window.fire("#lesson-leave");
         window.settle();
         assertThat(window.lookup("#inspector-lock").tryQuery()).isEmpty();
         assertThat(window.lookup("#welcome").tryQuery()).isPresent();
         room.open("05-two-nodes-two-triggers");
-        assertThat(room.said()).contains("A fence device can be told to wait before it shoots. The parameter is pcmk_delay_base.");
+        assertThat(room.said()).contains(Lessons.named("5").orElseThrow().lesson().hints().getFirst());
         assertThat(window.design().topology().elements().contains(web.id())).isFalse();
-        window.dialogs().willAnswer("Start again");
+        window.dialogs().willAnswer("Restart");
         window.fire("#lesson-restart");
         window.settle();
         assertThat(window.design().topology().elements().contains(web.id())).isTrue();

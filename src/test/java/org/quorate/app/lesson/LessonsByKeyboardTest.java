@@ -57,6 +57,7 @@ class LessonsByKeyboardTest {
     }
 
     private void add(String kind, String name, String value, KeyCode... keys) throws Exception {
+        window.unfold("#find-" + kind);
         tabTo("#find-" + kind, keys);
         push(KeyCode.SPACE);
         window.write(name);
@@ -75,9 +76,9 @@ class LessonsByKeyboardTest {
     void readACluster(TestWindow shown) throws Exception {
         begin(shown, "01-read-a-cluster");
         push(KeyCode.ENTER, KeyCode.ENTER, KeyCode.ENTER, KeyCode.DIGIT4, KeyCode.ENTER);
-        assertThat(room.said()).contains("Right. 5 points").anyMatch(text -> text.startsWith("It runs nowhere."));
+        assertThat(room.said()).contains("Correct. 5 points").anyMatch(text -> text.startsWith("web runs nowhere."));
         push(KeyCode.ENTER, KeyCode.F5);
-        assertThat(room.said()).contains("node1 crashes: web runs", "Not yet: it runs nowhere");
+        assertThat(room.said()).contains("node1 crashes: web runs", "Not met: it is stopped");
         select("web-on-node1");
         type("#field-score", "100");
         type("#field-discovery", "");

@@ -61,6 +61,7 @@ class LessonsByMouseTest {
     }
 
     private void add(String kind, String name, String value) throws Exception {
+        window.unfold("#find-" + kind);
         scrollTo("#find-" + kind);
         click("#find-" + kind);
         window.write(name).push(KeyCode.ENTER);
@@ -77,15 +78,15 @@ class LessonsByMouseTest {
         click("#lesson-next");
         clickOnCanvas("node2");
         click("#lesson-answer");
-        assertThat(room.said()).anyMatch(text -> text.startsWith("Not so. Then web would have to be allowed on node2"));
+        assertThat(room.said()).anyMatch(text -> text.startsWith("Incorrect. web would have to be allowed on node2"));
         click("#lesson-choice-4");
         click("#lesson-answer");
-        assertThat(room.said()).anyMatch(text -> text.contains("It runs nowhere. Two healthy nodes stand by"));
-        assertThat(room.said()).contains("Right this time. 2 points");
+        assertThat(room.said()).anyMatch(text -> text.contains("web runs nowhere. Two healthy nodes"));
+        assertThat(room.said()).contains("Correct this time. 2 points");
         assertThat(room.points()).as("the first answer scores").isEqualTo("2 of 15");
         click("#lesson-next");
         click("#lesson-check");
-        assertThat(room.said()).contains("node1 crashes: web runs", "Not yet: it runs nowhere");
+        assertThat(room.said()).contains("node1 crashes: web runs", "Not met: it is stopped");
         click("#lesson-show");
         type("#field-discovery .text-field", "");
         type("#field-score .text-field", "100");
@@ -123,7 +124,7 @@ class LessonsByMouseTest {
         clickOnCanvas("shop");
         click("#lesson-answer");
         click("#lesson-reveal");
-        assertThat(room.said()).contains("You expected something else. 2 points")
+        assertThat(room.said()).contains("Your answer was incorrect. 2 points")
                 .anyMatch(text -> text.startsWith("On node3, a physical host."));
         click("#lesson-next");
         clickOnCanvas("shop");

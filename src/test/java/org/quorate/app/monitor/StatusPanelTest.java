@@ -33,7 +33,7 @@ class StatusPanelTest {
         window.run(Command.PANEL_STATUS);
         window.settle();
         assertThat(window.labels("#status-heading"))
-                .containsExactly("Predicted: what crm_mon prints once this design runs and nothing has failed.");
+                .containsExactly("Predicted crm_mon output when this design is running with no failures.");
         assertThat(lines(window)).contains("  * GuestOnline: [ guest1 guest2 guest3 guest4 ]", "12 fence devices, each Started")
                 .noneMatch(line -> line.contains("* fence-node1"));
         Frames.after(() -> window.lookup("#status-lines").queryListView().scrollTo(9));

@@ -58,7 +58,7 @@ class OutlineTest {
         List<String> lines = lines(Outline.of(topology.withCluster(topology.cluster()
                 .withProperties(List.of(NvSet.of(Nv.of("maintenance-mode", "true")))))), "");
         assertThat(lines).contains("# Services (5)", " httpd-bundle", "  httpd", "# Templates (1)", "# Location constraints (1)", "# Colocation constraints (1)",
-                "# Order constraints (1)", "# Ticket constraints (1)", "# Tags (1)", "# Access control (3)", "# Alerts (1)", "# Other parts of the CIB (1)", " cib.odd",
+                "# Ordering constraints (1)", "# Ticket constraints (1)", "# Tags (1)", "# Access control (3)", "# Alerts (1)", "# Other CIB entries (1)", " cib.odd",
                 "# Properties and defaults", " # Cluster properties 1");
     }
 

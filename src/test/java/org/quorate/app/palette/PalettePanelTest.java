@@ -6,11 +6,9 @@ import java.util.List;
 import javafx.event.Event;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
-import javafx.scene.control.ContextMenu;
 import javafx.scene.control.TextField;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
-import javafx.stage.Window;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
@@ -36,7 +34,7 @@ class PalettePanelTest {
         window.fire("#palette-cluster-node");
         assertThat(window.design().topology().named(ClusterNode.class, "node1")).isPresent();
         Frames.after(() -> search.setText("no such thing"));
-        assertThat(window.labels(".palette-items .label")).containsExactly("Nothing is called that.");
+        assertThat(window.labels(".palette-items .label")).containsExactly("No matches.");
         Frames.after(search::clear);
         assertThat(window.lookup(".palette-item").queryAll()).hasSizeGreaterThan(5);
     }
@@ -49,10 +47,12 @@ class PalettePanelTest {
         Frames.after(() -> List.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_RELEASED)
                 .forEach(type -> Event.fireEvent(rack, new MouseEvent(type, at.getX(), at.getY(), 0, 0,
                         MouseButton.PRIMARY, 1, true, false, false, false, true, false, false, false, false, true, null))));
-        Frames.after(() -> ((ContextMenu) Window.getWindows().stream().filter(ContextMenu.class::isInstance).findFirst().orElseThrow())
-                .getItems().getFirst().fire());
-        assertThat(window.design().topology().all(Rack.class)).hasSize(2);
-        assertThat(window.selection().ids()).hasSize(2);
+        TextField count = window.lookup("#count-field").queryAs(TextField.class);
+        window.enter(count, "many");
+        assertThat(window.lookup("#count-refusal").query().isVisible()).isTrue();
+        window.enter(count, "20");
+        assertThat(window.design().topology().all(Rack.class)).hasSize(20);
+        assertThat(window.selection().ids()).hasSize(20);
     }
 
     @Test

@@ -61,7 +61,7 @@ class PictureCommandsTest {
     void theChoiceBecomesTheLook(TestWindow window) {
         AtomicReference<ExportOptions> asked = new AtomicReference<>();
         Frames.after(() -> {
-            PictureChoice choice = new PictureChoice(true, Overlay.POWER);
+            PictureChoice choice = new PictureChoice(true, Overlay.POWER, true);
             assertThat(choice.options(List.of(NODE), List.of()).select()).as("a finding may have made the selection").isEmpty();
             ((ComboBox<Boolean>) choice.lookup("#picture-selected")).setValue(true);
             ((ComboBox<Palette>) choice.lookup("#picture-colours")).setValue(Palette.DARK);

@@ -102,7 +102,7 @@ class PreviewPanelTest {
         window.fire("#export-part");
         Frames.until(() -> !script(window).contains("other"));
         assertThat(script(window)).contains("resource create", "db", "web", "ord-db-web");
-        assertThat(window.labels("#export-complete")).singleElement().asString().startsWith("This is only the selection");
+        assertThat(window.labels("#export-complete")).singleElement().asString().contains("only the selected objects");
         window.fire("#export-part");
     }
 
@@ -143,7 +143,7 @@ class PreviewPanelTest {
         window.select(Designs.id("web"));
         window.fire("#export-part");
         Frames.until(() -> !script(window).contains("other"));
-        assertThat(caution.getText()).contains("merges by id and removes nothing");
+        assertThat(caution.getText()).contains("merges by ID and removes nothing");
         window.fire("#export-part");
         Frames.after(() -> format.setValue(format.getItems().getFirst()));
     }
@@ -171,13 +171,14 @@ class PreviewPanelTest {
         Frames.after(() -> style.setValue(Style.CHANGES));
         window.commit(Edit.remove("Delete", List.of(Designs.id("fence-node3"))));
         Frames.until(() -> script(window).contains("remove fence-node3"));
-        assertThat(window.labels("#export-complete")).singleElement().asString().startsWith("Unsafe on the way: Nothing can fence node3");
+        assertThat(window.labels("#export-complete")).singleElement().asString()
+                .startsWith("Risks during the change: node3 can no longer be fenced");
 
         Path file = window.home().resolve("change.sh");
         window.dialogs().willChoose(file);
-        window.dialogs().willAnswer("Cancel", "Take it all the same");
+        window.dialogs().willAnswer("Cancel", "Export anyway");
         window.fire("#export-save");
-        Frames.until(() -> window.dialogs().asked().stream().anyMatch(question -> question.contains("unsafe on the way")));
+        Frames.until(() -> window.dialogs().asked().stream().anyMatch(question -> question.contains("at risk during the change")));
         assertThat(file).doesNotExist();
         window.fire("#export-save");
         Frames.until(() -> Files.exists(file));
@@ -193,11 +194,11 @@ class PreviewPanelTest {
         Frames.until(() -> script(window).contains("build [CIB] | push"));
         Frames.after(() -> style.setValue(Style.CHANGES));
         Frames.until(() -> script(window).isEmpty());
-        assertThat(window.labels("#export-complete")).containsExactly("Nothing differs from what was last saved.");
+        assertThat(window.labels("#export-complete")).containsExactly("No changes since the last save.");
 
         window.commit(Edit.remove("Delete", List.of(Designs.id("db"))));
         Frames.until(() -> script(window).contains("resource remove db"));
-        assertThat(script(window)).doesNotContain("create");
+        assertThat(script(window)).doesNotContain("resource create");
         window.run(Command.SAVE);
         Frames.until(() -> script(window).isEmpty());
         Frames.after(() -> style.setValue(Style.GUARDED));
@@ -253,7 +254,7 @@ class PreviewPanelTest {
         ComboBox<Style> style = window.lookup("#export-style").queryComboBox();
         Frames.after(() -> style.setValue(Style.CHANGES));
         Frames.until(() -> script(window).isEmpty()
-                && window.labels("#export-complete").getFirst().startsWith("No saved version is known"));
+                && window.labels("#export-complete").getFirst().startsWith("There is no saved version"));
         Frames.after(() -> style.setValue(Style.GUARDED));
     }
 }

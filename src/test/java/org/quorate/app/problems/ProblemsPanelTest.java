@@ -40,13 +40,14 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Changes;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
 
 /// What the rules find, as the window shows it.
 @ExtendWith(WindowExtension.class)
 class ProblemsPanelTest {
 
     private static final String TWO_NODE = "QUO-04";
-    private static final String TYPING_ERROR = "fence-shop4 names shop04, which is no node";
 
     private static Design threeNodesThatSayTwo() {
         return Changes.corosync(TestWindow.threeNodes(),
@@ -72,6 +73,12 @@ class ProblemsPanelTest {
 
     private static List<Row> rows(TestWindow window) {
         return List.copyOf(window.lookup("#problems").<Row>queryListView().getItems());
+    }
+
+    /// Returns why a rule was skipped.
+    private static String reason(TestWindow window, String rule) {
+        return new Checker(Rules.standard()).check(window.design()).unjudged().stream().filter(each -> each.rule().equals(rule)).findFirst()
+                .orElseThrow().reason();
     }
 
     private static void press(TestWindow window, KeyCode key) throws Exception {
@@ -170,7 +177,7 @@ class ProblemsPanelTest {
         window.push(KeyCode.ALT, KeyCode.ENTER);
         Frames.until(() -> !window.finds("FEN-09"));
         assertThat(window.labels(".note .label")).as("it says what it has set")
-                .contains("Removed: fence-shop4 pcmk_host_list=shop04\nNew: fence-shop4 pcmk_host_list=shop4");
+                .contains("Removed: fence-shop4 pcmk_host_list=shop04\nAdded: fence-shop4 pcmk_host_list=shop4");
     }
 
     @Test
@@ -181,8 +188,7 @@ class ProblemsPanelTest {
         select(window, "FEN-09");
         press(window, KeyCode.RIGHT);
         assertThat(rows(window)).hasSize(13);
-        assertThat(window.labels("#problems .label")).contains("goes with the same remedy")
-                .noneMatch(text -> text.contains("no node, so "));
+        assertThat(window.labels("#problems .label")).contains("resolved by the same fix");
         press(window, KeyCode.LEFT);
         assertThat(rows(window)).hasSize(10);
     }
@@ -195,8 +201,8 @@ class ProblemsPanelTest {
         press(window, KeyCode.DOWN);
         press(window, KeyCode.ENTER);
         assertThat(window.labels(".opened-finding .label"))
-                .contains("Why", "Facts", "fence-shop4  pcmk_host_list=shop04", "fence-shop4  pcmk_host_list=shop4")
-                .anyMatch(text -> text.startsWith("Source: ")).contains("3 errors go: FEN-09, FEN-03, FEN-06. None comes.");
+                .contains("Why", "Evidence", "fence-shop4  pcmk_host_list=shop04", "fence-shop4  pcmk_host_list=shop4")
+                .anyMatch(text -> text.startsWith("Source: ")).contains("Resolves 3 errors: FEN-09, FEN-03, FEN-06. No new findings.");
         assertThat(window.lookup(".opened-finding .label").queryAllAs(Labeled.class)).as("nothing is cut off").allSatisfy(label ->
                 assertThat(label.getHeight()).isGreaterThanOrEqualTo(Math.floor(label.prefHeight(label.getWidth()))));
         window.fire("#apply-remedy");
@@ -267,7 +273,11 @@ class ProblemsPanelTest {
             assertThat(waiver.until()).contains(LocalDate.now(ZoneId.systemDefault()).plusMonths(3));
         });
         assertThat(rows(window)).last().isInstanceOf(Row.Accepted.class);
-        Frames.after(() -> window.lookup("#problems").queryListView().scrollTo(rows(window).size() - 1));
+        // The list estimates the heights of rows that it has not shown yet.
+        Frames.until(() -> {
+            window.lookup("#problems").queryListView().scrollTo(rows(window).size() - 1);
+            return window.lookup(".take-back").tryQuery().isPresent();
+        });
         window.fire(".take-back");
         window.settle();
         assertThat(window.design().settings().waivers()).isEmpty();
@@ -295,12 +305,12 @@ class ProblemsPanelTest {
     @Test
     void theFootSaysWhichRulesCouldNotJudgeAndLeadsToTheFields(TestWindow window) throws Exception {
         review(window);
-        assertThat(window.labels("#unjudged .label")).contains("10 rules could not judge")
-                .anyMatch(text -> text.contains("No host says what feeds its power supplies."));
+        assertThat(window.labels("#unjudged .label")).contains("10 rules skipped")
+                .anyMatch(text -> text.contains(reason(window, "FEN-24")));
         window.fire("#tell");
-        assertThat(window.labels(".telling .label")).contains("No host says what feeds its power supplies.", "FEN-24, FEN-25");
+        assertThat(window.labels(".telling .label")).contains(reason(window, "FEN-24"), "FEN-24, FEN-25");
         Hyperlink hosts = window.lookup(".telling .hyperlink").queryAllAs(Hyperlink.class).stream()
-                .filter(link -> link.getText().equals("Open the fields of the hosts")).findFirst().orElseThrow();
+                .filter(link -> link.getText().equals("Edit hosts")).findFirst().orElseThrow();
         Frames.after(hosts::fire);
         assertThat(window.selection().elements()).hasSize(5);
     }
@@ -309,8 +319,9 @@ class ProblemsPanelTest {
     void tellingBeginsInTheFieldOfTheMissingFact(TestWindow window) throws Exception {
         review(window);
         window.fire("#tell");
+        String reason = reason(window, "QUO-02");
         Label fact = window.lookup(".telling .label").queryAllAs(Label.class).stream()
-                .filter(label -> label.getText().contains("how many cluster nodes may fail")).findFirst().orElseThrow();
+                .filter(label -> label.getText().contains(reason)).findFirst().orElseThrow();
         Frames.after(((Hyperlink) fact.getParent().lookup(".hyperlink"))::fire);
         assertThat(hasKeyboard(window, "#field-survive")).isTrue();
     }
@@ -331,7 +342,7 @@ class ProblemsPanelTest {
         window.openPanel("problems");
         window.tap(KeyCode.RIGHT);
         window.settle();
-        Frames.after(window.lookup("Edit it in the inspector").queryButton()::fire);
+        Frames.after(window.lookup("Edit in inspector").queryButton()::fire);
         assertThat(hasKeyboard(window, "#option-on-fail")).isTrue();
         double open = window.lookup("#problems").queryListView().getHeight();
         window.openPanel("problems");
@@ -347,7 +358,7 @@ class ProblemsPanelTest {
     @Test
     void aPartOfAClusterCanBeToldToBeTheWhole(TestWindow window, @TempDir Path folder) throws Exception {
         window.open(Files.writeString(folder.resolve("part.yaml"), "quorate: 2\ncluster: {unknown: [constraints], nodes: [{node: n1}]}\n"));
-        Frames.until(() -> window.labels("#unjudged .label").stream().anyMatch(text -> text.contains("constraints are not known")));
+        Frames.until(() -> window.labels("#unjudged .label").stream().anyMatch(text -> text.contains("all of the cluster's constraints")));
         window.fire("#tell");
         window.fire("#tell-rest");
         assertThat(window.design().topology().cluster().unknown()).isEmpty();
@@ -364,6 +375,7 @@ class ProblemsPanelTest {
         assertThat(rows(window)).filteredOn(Row.Group.class::isInstance).extracting(Row::spoken)
                 .anyMatch(text -> text.startsWith("FEN-09 "));
         Frames.after(() -> grouping.setValue(Grouping.CAUSE));
-        assertThat(rows(window)).extracting(Row::spoken).anyMatch(text -> text.startsWith(TYPING_ERROR + ". Its remedy also mends "));
+        assertThat(rows(window)).filteredOn(row -> row.finding().rule().equals("FEN-09")).singleElement()
+                .satisfies(row -> assertThat(row.spoken()).startsWith(row.finding().message() + " The fix also resolves "));
     }
 }

@@ -33,7 +33,7 @@ class TrialTest {
         List<Trial> trials = Trial.of(judged, finding);
         assertThat(trials).extracting(Trial::fix).containsExactly(harmless, harmful);
         assertThat(trials.getFirst().isPlain()).isTrue();
-        assertThat(trials.getFirst().losses()).isEqualTo("1 error goes: QUO-22.");
+        assertThat(trials.getFirst().losses()).isEqualTo("Resolves 1 error: QUO-22.");
         assertThat(trials.getFirst().lines()).containsExactly(new ChangedLines.Line(false, "cluster", "no-quorum-policy=ignore"),
                 new ChangedLines.Line(true, "cluster", "no-quorum-policy=stop"));
         assertThat(trials.getLast().isPlain()).isFalse();

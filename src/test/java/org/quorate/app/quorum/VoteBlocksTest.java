@@ -24,14 +24,14 @@ class VoteBlocksTest {
     void oneBlockAVoteFilledUpToQuorum() {
         VoteBlocks blocks = VoteBlocks.of(Designs.cluster().nodes(4).qdevice("lms").facts().votes());
         assertThat(styles(blocks)).containsExactly("node filled", "node filled", "node filled", "node filled", "device outlined", "device outlined", "device outlined");
-        assertThat(blocks.getAccessibleText()).isEqualTo("4 votes needed of nodes, 3 votes spare of the quorum device, quorum 4");
+        assertThat(blocks.getAccessibleText()).isEqualTo("4 votes required from nodes, 3 votes spare from the quorum device, quorum 4");
     }
 
     @Test
     void livingVotesAreFilledDeadOnesCrossedOut() {
         VoteBlocks blocks = VoteBlocks.of(tally(Designs.cluster().nodes(3), "node1", "node2"));
         assertThat(styles(blocks)).containsExactly("node filled", "node filled", "node crossed");
-        assertThat(blocks.getAccessibleText()).isEqualTo("2 votes of nodes here, 1 vote dead, quorum 2");
+        assertThat(blocks.getAccessibleText()).isEqualTo("2 votes from nodes in this partition, 1 vote from nodes that are down, quorum 2");
         assertThat(blocks.getChildren().stream().filter(Label.class::isInstance).map(Label.class::cast).map(Label::getText)).containsExactly("quorum 2");
     }
 

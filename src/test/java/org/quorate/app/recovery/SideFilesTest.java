@@ -33,7 +33,7 @@ class SideFilesTest {
 
     private static final ElementId SPARE = ElementId.of("spare");
     private static final ElementId REMOTE = ElementId.of("remote1");
-    private static final String PUT_BACK = "Put back remote1 (cut; a paste into another design is only a copy)";
+    private static final String PUT_BACK = "Restore remote1 (cut; pasting into another design only creates a copy)";
 
     @Test
     void editsAreKeptUntilTheyAreSaved(TestWindow window) throws Exception {
@@ -54,7 +54,7 @@ class SideFilesTest {
         dieWithTheWindow(window);
         window.dialogs().willAnswer("Restore");
         window.offerRecovery();
-        assertThat(window.dialogs().asked().getFirst()).contains("1 change to " + file.getFileName()).contains("Add spare");
+        assertThat(window.dialogs().asked().getFirst()).contains("1 change to the design " + file.getFileName()).contains("Add spare");
         assertThat(window.design().topology().find(SPARE)).isPresent();
         assertThat(window.session().isUnsaved()).isTrue();
         window.run(Command.UNDO);
@@ -134,7 +134,7 @@ class SideFilesTest {
         window.offerRecovery();
         assertThat(window.dialogs().asked().getFirst()).contains("by-hand.yaml has been deleted or moved since.");
         window.run(Command.SAVE);
-        assertThat(file).content().contains("spare", "# the tape library hangs on it", "rack1..rack3");
+        assertThat(file).content().contains("spare", "# the tape library is connected to this host", "rack1..rack3");
     }
 
     @Test
@@ -246,6 +246,9 @@ class SideFilesTest {
 
     /// The same, and the window shows the saved design, as after a new start.
     private static void dieWithTheWindow(TestWindow window) throws Exception {
+        // the design of an earlier edit stays until it is replaced, which happens after the note
+        Path design = Path.of(about(window, "Add spare").orElseThrow().toString().replaceFirst("\\.properties$", ".yaml"));
+        Frames.until(() -> text(design).contains("spare"));
         die(window);
         Leftover leftover = new RecoveryFolder(window.home().resolve("recovery")).leftovers().getFirst();
         while (window.session().isUnsaved()) {
@@ -316,7 +319,7 @@ class SideFilesTest {
         Frames.until(() -> isKept(window, "Add spare"));
         dieWithTheWindow(window);
         Files.writeString(file, "# colleague\n" + Files.readString(file));
-        window.dialogs().willAnswer("Restore", "Keep mine");
+        window.dialogs().willAnswer("Restore", "Keep my version");
         window.offerRecovery();
         window.commit(Edit.put("Add more", Host.named(ElementId.of("more"), "more")));
         Frames.until(() -> isKept(window, "Add more") && isKept(window, "Add spare"));
@@ -354,6 +357,6 @@ class SideFilesTest {
             Files.copy(folder.resolve("crashed" + ending), folder.resolve("before" + ending));
         }
         window.offerRecovery();
-        assertThat(window.dialogs().asked().getFirst()).endsWith("asked about other, earlier changes to three-node.yaml.");
+        assertThat(window.dialogs().asked().getFirst()).endsWith("you can restore earlier changes to three-node.yaml.");
     }
 }

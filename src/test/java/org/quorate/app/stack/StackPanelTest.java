@@ -25,7 +25,7 @@ class StackPanelTest {
         window.run(Command.PANEL_STACK);
         window.settle();
         assertThat(window.labels("#stack-role"))
-                .containsExactly("Guest node on node3: no vote, never the DC, fences nobody. It runs services like any other node.");
+                .containsExactly("Guest node on node3: runs resources, but has no vote, cannot be the DC and cannot fence other nodes.");
         assertThat(window.labels(".stack-name")).as("the test's window is narrow").containsExactly("node3", "guest1");
         assertThat(window.labels(".stack-badge")).containsOnly("1");
         assertThat(window.labels(".stack-resource")).contains("web-1", "vm-guest1");

@@ -25,7 +25,7 @@ class StatusItemsTest {
         window.open(TestWindow.threeNodes());
         Frames.until(() -> !window.lookup("#status-problems").queryButton().getText().isEmpty());
         assertThat(window.lookup("#status-problems").query().isVisible()).isTrue();
-        assertThat(window.lookup("#status-unjudged").queryButton().getText()).endsWith("could not judge");
+        assertThat(window.lookup("#status-unjudged").queryButton().getText()).endsWith("skipped");
         window.run(Command.WEAK_POINTS);
         window.settle();
         assertThat(window.lookup("#status-problems").query().isVisible()).as("it leads nowhere").isFalse();

@@ -37,7 +37,8 @@ class MiniatureTest {
     void itShowsGuestsThatHaveNoService() {
         Plan.Machines three = new Plan.Machines(3, "10.0.0.11");
         Plan plan =
-                new Plan("c", 1, 1, three, Optional.empty(), new Plan.Machines(0, ""), new Plan.Machines(2, "10.0.0.101"), Optional.empty(),
+                new Plan("c", 0, 1, 1, three, Optional.empty(), new Plan.Machines(0, ""), new Plan.Machines(2, "10.0.0.101"),
+                        Optional.empty(),
                         Optional.empty(), Optional.of("10.0.9.11"), "admin", false, Optional.empty());
         assertThat(Miniature.of(PlannedCluster.of(plan)).shapes())
                 .filteredOn(shape -> shape instanceof Shape.Fill fill && fill.ink() == Token.GUEST).hasSize(2);

@@ -113,7 +113,7 @@ class WelcomePageTest {
     void aFileThatIsGoneIsFoundOrRemoved(FxRobot robot) {
         recent.add(folder.resolve("gone.yaml"));
         Frames.after(page::refresh);
-        Frames.after(button(robot, "Find…")::fire);
+        Frames.after(button(robot, "Locate…")::fire);
         assertThat(done).containsExactly("find gone.yaml");
         Frames.after(button(robot, "Remove")::fire);
         assertThat(recent).isEmpty();

@@ -28,6 +28,7 @@ import org.quorate.app.document.Selection;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.theme.Theme;
 import org.quorate.app.theme.Themes;
+import org.quorate.app.view.Views;
 import org.quorate.app.whatif.events.EventMenu;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.model.ElementId;
@@ -59,11 +60,12 @@ class HoverPreviewTest {
         Tasks tasks = new Tasks(background::add, Platform::runLater);
         Themes themes = new Themes(Theme.LIGHT);
         canvas = new CanvasView(session, selection, themes, tasks);
+        Views views = new Views(List.of(canvas), selection);
         playthrough = new Playthrough(session, tasks);
         playthrough.listen(() -> probe.show());
         menu = new EventMenu(session, playthrough, new ScriptedDialogs());
-        probe = new CanvasProbe(session, playthrough, canvas, tasks, menu);
-        Scene scene = new Scene(new BorderPane(canvas), 980, 760);
+        probe = new CanvasProbe(session, playthrough, canvas, views, tasks, menu);
+        Scene scene = new Scene(new BorderPane(views), 980, 760);
         themes.dress(scene);
         Stages.show(stage, scene);
     }
@@ -113,8 +115,8 @@ class HoverPreviewTest {
         assertThat(sentence(robot)).isEqualTo("rack-b fails: computing…");
         assertThat(drawn(robot)).isEqualTo("cluster node node2");
         answer();
-        assertThat(sentence(robot)).isEqualTo("rack-b fails: quorum kept, 2 nodes fenced, 2 resources lost");
-        assertThat(drawn(robot)).startsWith("cluster node node2, would be: fenced by watchdog");
+        assertThat(sentence(robot)).isEqualTo("rack-b fails: quorum kept, 2 nodes fenced, 2 resources stay stopped");
+        assertThat(drawn(robot)).startsWith("cluster node node2, predicted: fenced by watchdog");
         robot.moveTo(canvas.localToScreen(3, 3));
         Frames.pass();
         assertThat(drawn(robot)).isEqualTo("cluster node node2");
@@ -128,9 +130,9 @@ class HoverPreviewTest {
         answer();
         hover(robot, node);
         assertThat(sentence(robot)).isEqualTo("host node2 fails: computing…");
-        assertThat(drawn(robot)).as("nothing flickers").startsWith("cluster node node2, would be: fenced by watchdog");
+        assertThat(drawn(robot)).as("nothing flickers").startsWith("cluster node node2, predicted: fenced by watchdog");
         answer();
-        assertThat(drawn(robot)).startsWith("cluster node node2, would be: fenced by fence-node2");
+        assertThat(drawn(robot)).startsWith("cluster node node2, predicted: fenced by fence-node2");
     }
 
     @Test
@@ -148,12 +150,12 @@ class HoverPreviewTest {
         answer();
         Frames.after(() -> probe.click(rack, false));
         answer();
-        assertThat(drawn(robot)).isEqualTo("cluster node node2, lost with rack-b");
+        assertThat(drawn(robot)).isEqualTo("cluster node node2, down with rack-b");
         Frames.after(() -> playthrough.look(playthrough.moments().size() - 1));
         assertThat(drawn(robot)).startsWith("cluster node node2, fenced by watchdog at ");
         Frames.after(() -> probe.hover(Optional.of(rack), 0, 0));
         answer();
-        assertThat(sentence(robot)).isEqualTo("rack-b returns: quorum kept, nothing lost");
+        assertThat(sentence(robot)).isEqualTo("rack-b returns: quorum kept, no resource stays stopped");
         assertThat(drawn(robot)).startsWith("cluster node node2, fenced by watchdog at ").doesNotContain("would be");
     }
 

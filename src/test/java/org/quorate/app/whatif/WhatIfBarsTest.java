@@ -54,7 +54,7 @@ class WhatIfBarsTest {
         playthrough = new Playthrough(new DesignSession(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()), InstantSource.system()),
                 new Tasks(Runnable::run, Platform::runLater));
         TimelineBar timeline = new TimelineBar(playthrough);
-        VBox root = new VBox(new WhatIfBar(playthrough, () -> left++, new Button("Planned event…")), timeline);
+        VBox root = new VBox(new WhatIfBar(playthrough, () -> left++, new Button("Add event…")), timeline);
         Scene scene = new Scene(root, 1000, 300);
         new WhatIfKeys(root, timeline, () -> left++).listen(true);
         new Themes(Theme.LIGHT).dress(scene);
@@ -101,7 +101,7 @@ class WhatIfBarsTest {
     void eachLostNodeHasALaneWithWhatFailsAndWhatWorks(FxRobot robot) {
         assertThat(robot.lookup(".timeline-lane").queryAllAs(Label.class)).filteredOn(Label::isVisible).extracting(Label::getText)
                 .containsExactlyInAnyOrder("Membership", "Fence node2", "Fence remote2", "guest3", "db-3", "backup-2");
-        assertThat(shownWords(robot)).extracting(Label::getText).contains("levels 1, 2 fail", "3: watchdog", "connect", "stopped: no node that may run it is up and in service");
+        assertThat(shownWords(robot)).extracting(Label::getText).contains("levels 1, 2 fail", "3: watchdog", "connect", "stopped: no eligible node is online");
     }
 
     @Test
@@ -126,11 +126,11 @@ class WhatIfBarsTest {
 
     @Test
     void aClickOnABarOrTheAxisLooksAtThatMoment(FxRobot robot) {
-        robot.clickOn(bar(robot, "Fencing node2 fails"));
+        robot.clickOn(bar(robot, "Fencing of node2 fails"));
         assertThat(text(robot, "#timeline-time")).isEqualTo("0:49");
-        assertThat(text(robot, "#timeline-words")).startsWith("Fencing node2 fails with level 1 (the management controller of node2 is dead)");
+        assertThat(text(robot, "#timeline-words")).startsWith("Fencing of node2 fails with level 1 (the BMC of node2 is down)");
         assertThat(text(robot, "#timeline-detail")).startsWith("Step 5 of 13 · estimate, at worst ").contains("stonith-timeout");
-        assertThat(bar(robot, "Fencing node2 fails").getPseudoClassStates()).contains(PseudoClass.getPseudoClass("now"));
+        assertThat(bar(robot, "Fencing of node2 fails").getPseudoClassStates()).contains(PseudoClass.getPseudoClass("now"));
         Bounds lanes = robot.lookup("#timeline-lanes").query().localToScreen(robot.lookup("#timeline-lanes").query().getBoundsInLocal());
         robot.clickOn(lanes.getMaxX() - 5, lanes.getMinY() + 10);
         assertThat(playthrough.now()).isEqualTo(playthrough.moments().size() - 1);
@@ -161,7 +161,7 @@ class WhatIfBarsTest {
         double first = robot.lookup(".timeline-playhead").query().getLayoutX();
         Frames.after(() -> playthrough.look(4));
         Frames.pass();
-        Node failing = bar(robot, "Fencing node2 fails");
+        Node failing = bar(robot, "Fencing of node2 fails");
         assertThat(robot.lookup(".timeline-playhead").query().getLayoutX()).isGreaterThan(first)
                 .isCloseTo(failing.getLayoutX() + failing.getLayoutBounds().getWidth(), org.assertj.core.data.Offset.offset(3.0));
     }
@@ -203,8 +203,8 @@ class WhatIfBarsTest {
 
     @Test
     void theStatusBarSaysHowItStandsAtTheMoment(FxRobot robot) {
-        assertThat(status(2)).containsExactly("What-if: the design is not changed", "Quorate: 2 of 3 votes left, quorum 2", "Both lost nodes wait for fencing");
-        assertThat(status(0)).contains("Quorate: 3 of 3 votes left, quorum 2");
+        assertThat(status(2)).containsExactly("What-if: the design is not changed", "Quorate: 2 of 3 votes, 2 required", "Both lost nodes wait for fencing");
+        assertThat(status(0)).contains("Quorate: 3 of 3 votes, 2 required");
         assertThat(status(playthrough.moments().size() - 1)).endsWith("Both lost nodes are fenced");
     }
 

@@ -57,10 +57,10 @@ class WhatIfModeTest {
         assertThat(window.lookup(".what-if-chip").queryAllAs(Button.class)).extracting(Button::getText).singleElement().asString()
                 .contains(host.name());
         assertThat(window.labels("#timeline-words")).as("the first moment").containsExactly("host " + host.name() + " fails.");
-        assertThat(window.labels("#consequences .label")).anyMatch(text -> text.startsWith("Dead: 1 host"))
-                .contains("Nothing is noticed yet");
+        assertThat(window.labels("#consequences .label")).anyMatch(text -> text.startsWith("Down: 1 host"))
+                .contains("The failure is not detected yet");
         window.run(Command.WHAT_IF_END);
-        assertThat(window.labels("#consequences .label")).contains("The rest keeps quorum");
+        assertThat(window.labels("#consequences .label")).contains("The remaining nodes keep quorum");
         assertThat(window.design()).isSameAs(before);
         window.run(Command.WHAT_IF_MODE);
         assertThat(window.lookup("#what-if-bar").tryQuery()).isEmpty();
@@ -77,7 +77,7 @@ class WhatIfModeTest {
         window.run(Command.WHAT_IF_NOW);
         window.settle();
         window.run(Command.WHAT_IF_END);
-        assertThat(window.labels("#consequences .label")).contains("The rest keeps quorum");
+        assertThat(window.labels("#consequences .label")).contains("The remaining nodes keep quorum");
         window.dialogs().willAnswer("Do not save");
         window.open(TestWindow.threeNodes());
         assertThat(window.actions().get(Command.WHAT_IF_NOW).enabledProperty().get()).as("a design says nothing of it").isFalse();
@@ -87,7 +87,7 @@ class WhatIfModeTest {
     void errorsThatPutItInDoubtStandAboveTheConsequences(TestWindow window) throws Exception {
         window.open(Path.of("src/main/resources/lessons/13-review-a-cluster/start.yaml"));
         window.run(Command.WHAT_IF_MODE);
-        Frames.until(() -> window.labels(".doubts .label").stream().anyMatch(text -> text.contains("are mapped to port 1")));
+        Frames.until(() -> window.labels(".doubts .label").stream().anyMatch(text -> text.contains("no-quorum-policy")));
         window.open(TestWindow.threeNodes());
         window.run(Command.WHAT_IF_MODE);
         Frames.until(() -> window.lookup(".doubts").queryAll().stream().noneMatch(Node::isVisible));
@@ -100,7 +100,7 @@ class WhatIfModeTest {
                 pcs resource create db ocf:heartbeat:pgsql node_list="a b" promotable notify=true
                 """));
         window.run(Command.WHAT_IF_MODE);
-        String heading = Answer.to("simulate", folder.resolve("shop.txt").toString()).out().lines().findFirst().orElseThrow();
+        String heading = Answer.to("simulate", folder.resolve("shop.txt").toString()).out().lines().skip(1).findFirst().orElseThrow();
         Frames.until(() -> window.labels(".doubts .label").stream().anyMatch(text -> text.startsWith(heading)));
     }
 
@@ -113,8 +113,8 @@ class WhatIfModeTest {
                 .contains("remote2 leaves standby?");
         assertThat(window.labels("#timeline-words")).as("the first").singleElement().asString().endsWith("is shut down.");
         assertThat(window.labels("#timeline-detail")).as("from the first node on").singleElement().asString().startsWith("Step 1 of");
-        assertThat(window.labels("#consequences .label")).anyMatch(text -> text.matches("Update 1 of 5: node. is taken out"))
-                .anyMatch(text -> text.startsWith("Meanwhile quorum holds, unless"));
+        assertThat(window.labels("#consequences .label")).anyMatch(text -> text.matches("Upgrade step 1 of 5: node. is out of service"))
+                .anyMatch(text -> text.startsWith("While this node is upgraded, quorum is kept unless"));
     }
 
     @Test

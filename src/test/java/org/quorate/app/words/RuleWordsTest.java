@@ -54,7 +54,7 @@ class RuleWordsTest {
     void tellsAgentsAndReferences() {
         assertThat(RuleWords.of(new CibRule.ResourceExpression(Optional.empty(),
                 new CibRule.AgentPattern(Optional.of("ocf"), Optional.empty(), Optional.of("IPaddr2"))))).isEqualTo("the agent is ocf:*:IPaddr2");
-        assertThat(RuleWords.of(CibRule.referringTo("rule-1"))).isEqualTo("as rule rule-1");
+        assertThat(RuleWords.of(CibRule.referringTo("rule-1"))).isEqualTo("same as rule rule-1");
         assertThat(RuleWords.of(new CibRule(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of())))
                 .isEqualTo("where (no condition)");
     }

@@ -86,7 +86,8 @@ class AnsibleExporterTest {
         assertThat(playbook.at("/vars/ha_cluster_node_options/0/corosync_addresses/0").textValue()).isEqualTo("10.0.0.1");
         assertThat(playbook.at("/post_tasks/0/ansible.builtin.shell/cmd").textValue()).contains("priority=7", "note", "speed");
         assertThat(new AnsibleExporter().export(design, ExportOptions.DEFAULT).text())
-                .contains("a task after the role adds them: Properties and defaults; Attributes", "have to run on qnetd.example");
+                .contains("a task after the role adds them: Properties and defaults; Node attributes",
+                        "must already be running on qnetd.example");
     }
 
     /// Without its node a service that is meant for it would start elsewhere.

@@ -96,7 +96,7 @@ class CibExporterTest {
                 Optional.empty()))));
         ExportResult result = export(design(fence), ExportOptions.DEFAULT);
         assertThat(result.text()).contains("value=\"QUORATE-SECRET(fence-password)\"");
-        assertThat(result.leftOut()).containsExactly(LeftOut.of("Secrets are left out; QUORATE-SECRET(NAME) stands for each of fence-password."));
+        assertThat(result.leftOut()).containsExactly(LeftOut.of("Secret values are omitted. Replace QUORATE-SECRET(NAME) with the value of fence-password."));
         assertThat(export(design(fence), ExportOptions.DEFAULT.withSection("constraints")).leftOut()).isEmpty();
     }
 
@@ -108,7 +108,7 @@ class CibExporterTest {
                 </resources>
                 """);
         assertThatThrownBy(() -> export(design(), ExportOptions.DEFAULT.withSection("nonsense"))).isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("nonsense is no section of a CIB; there are crm_config, nodes,");
+                .hasMessageStartingWith("nonsense is not a CIB section. Use one of: crm_config, nodes,");
     }
 
     @Test
@@ -126,7 +126,7 @@ class CibExporterTest {
                   </resources>
                 </configuration>
                 """);
-        assertThat(result.leftOut()).containsExactly(LeftOut.of(host.id(), "The host h is left out: a CIB does not describe hardware."));
+        assertThat(result.leftOut()).containsExactly(LeftOut.of(host.id(), "The host h: a CIB does not describe hardware."));
         assertThat(result.origins()).extracting(ExportResult.Origin::firstLine).containsExactly(3, 4);
     }
 
@@ -138,10 +138,10 @@ class CibExporterTest {
         ExportResult result = export(design(odd, lost), ExportOptions.DEFAULT);
         assertThat(result.text()).contains("description=\"bell\"").doesNotContain("<b>");
         assertThat(result.leftOut()).extracting(LeftOut::message).containsExactly(
-                "Characters of description \"bell?\" are left out: XML cannot hold U+0007.",
-                "An attribute is left out: XML can have none of the name \"a=\"b\" c\".",
-                "A part that is kept as XML is left out, because it is not well-formed: <a><b></a>",
-                "Member ghost of group g is left out: there is no such primitive, or it stands elsewhere.");
+                "Characters of description \"bell?\" are omitted: XML cannot contain U+0007.",
+                "The attribute \"a=\"b\" c\" is omitted: its name is not valid in XML.",
+                "Preserved XML is omitted, because it is not well-formed: <a><b></a>",
+                "Member ghost of group g is omitted: the primitive does not exist or already has another parent.");
     }
 
     @Test
@@ -154,6 +154,6 @@ class CibExporterTest {
         assertThat(older.text()).startsWith("<cib validate-with=\"pacemaker-3.7\"").doesNotContain("crm_feature_set");
         assertThat(older.leftOut()).hasSize(2);
         assertThatThrownBy(() -> export(imported, ExportOptions.DEFAULT.withTarget("pcs-0.9"))).isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("pcs-0.9 is no target of the format cib; there are pacemaker-2.0, pacemaker-2.1 and pacemaker-3.0");
+                .hasMessageStartingWith("pcs-0.9 is not a valid target for the cib format. Use pacemaker-2.0, pacemaker-2.1, pacemaker-3.0");
     }
 }

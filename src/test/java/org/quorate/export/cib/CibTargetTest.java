@@ -47,34 +47,34 @@ class CibTargetTest {
     static Stream<Arguments> forPacemaker21() {
         return Stream.of(
                 Arguments.of(properties(pair("p", "no_quorum_policy", "stop")), properties(pair("p", "no-quorum-policy", "stop")),
-                        "no_quorum_policy is written no-quorum-policy."),
+                        "no_quorum_policy is written as no-quorum-policy."),
                 Arguments.of(properties(pair("p", "expected-quorum-votes", "3")), "<crm_config/>",
-                        "expected-quorum-votes is left out: since Pacemaker 2.0 it means nothing."),
+                        "expected-quorum-votes is omitted: it has no effect since Pacemaker 2.0."),
                 Arguments.of(properties(pair("p", "default-resource-stickiness", "5")),
                         "<crm_config/><rsc_defaults><meta_attributes id=\"rsc_defaults-meta_attributes\">" + pair("p", "resource-stickiness", "5") + "</meta_attributes></rsc_defaults>",
-                        "default-resource-stickiness is written resource-stickiness in rsc_defaults."),
+                        "default-resource-stickiness is written as resource-stickiness in rsc_defaults."),
                 Arguments.of("<nodes><node id=\"1\" uname=\"n\" type=\"normal\"/></nodes>", "<nodes><node id=\"1\" uname=\"n\" type=\"member\"/></nodes>",
-                        "The type of node n is written member."),
+                        "The type of node n is written as member."),
                 Arguments.of(resources("", "<rsc_colocation id=\"l\" rsc=\"a\" with-rsc=\"b\" score-attribute=\"x\"/>"),
-                        resources("", "<rsc_colocation id=\"l\" rsc=\"a\" with-rsc=\"b\"/>"), "score-attribute is left out: it never had an effect."),
+                        resources("", "<rsc_colocation id=\"l\" rsc=\"a\" with-rsc=\"b\"/>"), "score-attribute is omitted: it never had an effect."),
                 Arguments.of(resources("<primitive id=\"f\" class=\"stonith\" type=\"x\"><instance_attributes id=\"i\">" + pair("p", "pcmk_off_cmd", "off")
                                 + pair("q", "pcmk_arg_map", "port:plug") + "</instance_attributes></primitive>", ""),
                         resources("<primitive id=\"f\" class=\"stonith\" type=\"x\"><instance_attributes id=\"i\">" + pair("p", "pcmk_off_action", "off")
                                 + pair("q", "pcmk_host_argument", "plug") + "</instance_attributes></primitive>", ""),
-                        "pcmk_off_cmd is written pcmk_off_action.\nThe parameter pcmk_arg_map is written pcmk_host_argument."),
+                        "pcmk_off_cmd is written as pcmk_off_action.\nThe parameter pcmk_arg_map is written as pcmk_host_argument."),
                 Arguments.of(resources("<primitive id=\"a\" class=\"ocf\" provider=\"x\" type=\"y\"><meta_attributes id=\"m\">" + pair("p", "isolation", "docker")
                                 + pair("q", "isolation-host", "h") + pair("r", "resource-failure-stickiness", "-INFINITY") + "</meta_attributes></primitive>", ""),
                         resources("<primitive id=\"a\" class=\"ocf\" provider=\"x\" type=\"y\"><meta_attributes id=\"m\">" + pair("p", "target-role", "Stopped")
                                 + pair("r", "migration-threshold", "1") + "</meta_attributes></primitive>", ""),
-                        "isolation means nothing since Pacemaker 2.0; the resource is disabled in its place: use a bundle.\nresource-failure-stickiness is written migration-threshold."),
+                        "isolation is not supported since Pacemaker 2.0, so the resource is disabled. Use a bundle instead.\nresource-failure-stickiness is written as migration-threshold."),
                 Arguments.of(resources("<primitive id=\"a\" class=\"ocf\" provider=\"x\" type=\"y\"><operations><op id=\"o\" name=\"start\" interval=\"0\" requires=\"quorum\"/></operations></primitive>", ""),
                         resources("<primitive id=\"a\" class=\"ocf\" provider=\"x\" type=\"y\"><operations><op id=\"o\" name=\"start\" interval=\"0\"/></operations><meta_attributes id=\"a-meta_attributes\">"
                                 + pair("a-meta_attributes-requires", "requires", "quorum") + "</meta_attributes></primitive>", ""),
-                        "requires of an operation of a is written as that of the resource."),
+                        "The requires option on an operation of a is moved to the resource's meta attributes."),
                 Arguments.of("<acls><acl_user id=\"u\"><read id=\"r\" xpath=\"/cib\" attribute=\"x\"/></acl_user><acl_user id=\"v\"><role_ref id=\"w\"/></acl_user><acl_role id=\"w\"><deny id=\"d\" ref=\"a\"/></acl_role></acls>",
                         "<acls><acl_target id=\"u\"><role id=\"auto-u\"/></acl_target><acl_role id=\"auto-u\"><acl_permission id=\"r\" kind=\"read\" xpath=\"/cib[@x]\"/></acl_role>"
                                 + "<acl_target id=\"v\"><role id=\"w\"/></acl_target><acl_role id=\"w\"><acl_permission id=\"d\" kind=\"deny\" reference=\"a\"/></acl_role></acls>",
-                        "The rights of u are written in the form of Pacemaker 1.1.12.\nThe rights of v are written in the form of Pacemaker 1.1.12."));
+                        "The ACLs of u are converted to the syntax of Pacemaker 1.1.12 and later.\nThe ACLs of v are converted to the syntax of Pacemaker 1.1.12 and later."));
     }
 
     @ParameterizedTest
@@ -89,42 +89,42 @@ class CibTargetTest {
         return Stream.of(
                 Arguments.of(resources("<master id=\"m\">" + A + "</master>", ""),
                         resources("<clone id=\"m\">" + A + "<meta_attributes id=\"m-promotable\" score=\"INFINITY\">" + pair("m-promotable-promotable", "promotable", "true")
-                                + "</meta_attributes></clone>", ""), "m is written as a clone that is promotable."),
+                                + "</meta_attributes></clone>", ""), "m is written as a promotable clone."),
                 Arguments.of(resources("<bundle id=\"b\"><podman image=\"i\" masters=\"2\"/></bundle>", ""), resources("<bundle id=\"b\"><podman image=\"i\" promoted-max=\"2\"/></bundle>", ""),
-                        "masters is written promoted-max."),
+                        "masters is written as promoted-max."),
                 Arguments.of(resources("<bundle id=\"b\"><rkt image=\"i\"/></bundle>" + A, "<rsc_location id=\"l\" rsc=\"b\" node=\"n\" score=\"1\"/>"), resources(A, ""),
-                        "b is left out: rkt containers are gone since Pacemaker 3.0. Move it to podman before.\nl is left out: what it speaks of is left out."),
+                        "b is omitted: Pacemaker 3.0 does not support rkt containers. Use podman.\nl is omitted: it refers to an omitted object."),
                 Arguments.of(resources("<group id=\"g\"><primitive id=\"u\" class=\"upstart\" type=\"x\"/></group>" + A,
                                 "<rsc_order id=\"o\"><resource_set id=\"s\"><resource_ref id=\"g\"/><resource_ref id=\"a\"/></resource_set></rsc_order><rsc_order id=\"q\" first=\"a\" then=\"u\"/>"),
                         resources(A, "<rsc_order id=\"o\">" + set.formatted("s") + "</rsc_order>"),
-                        "u is left out: resources of its class are gone since Pacemaker 3.0. Give it an agent of systemd or OCF before.\ng is left out: nothing is left in it.\nq is left out: what it speaks of is left out."),
+                        "u is omitted: Pacemaker 3.0 does not support its resource class. Use a systemd or OCF agent.\ng is omitted: all its members are omitted.\nq is omitted: it refers to an omitted object."),
                 Arguments.of(properties(pair("p", "stonith-action", "poweroff") + pair("q", "crmd-transition-delay", "1s") + pair("r", "remove-after-stop", "true")),
                         properties(pair("p", "stonith-action", "off") + pair("q", "transition-delay", "1s")),
-                        "The value poweroff of stonith-action is written off.\ncrmd-transition-delay is written transition-delay.\nremove-after-stop is left out: Pacemaker 3.0 no longer knows it."),
+                        "stonith-action=poweroff is written as stonith-action=off.\ncrmd-transition-delay is written as transition-delay.\nremove-after-stop is omitted: Pacemaker 3.0 does not support it."),
                 Arguments.of(resources(A, "<rsc_location id=\"l\" rsc=\"a\" role=\"Master\">" + rule.formatted("r", "1") + rule.formatted("s", "2") + "</rsc_location>"),
                         resources(A, "<rsc_location id=\"l\" rsc=\"a\" role=\"Promoted\">" + rule.formatted("r", "1") + "</rsc_location><rsc_location id=\"l-2\" rsc=\"a\" role=\"Promoted\">"
                                 + rule.formatted("s", "2") + "</rsc_location>"),
-                        "l is written as 2 constraints: Pacemaker 3.0 reads one rule in each.\nThe role Master is written Promoted.\nThe role Master is written Promoted."),
+                        "l is written as 2 constraints: Pacemaker 3.0 allows only one rule per constraint.\nThe role Master is written as Promoted.\nThe role Master is written as Promoted."),
                 Arguments.of(resources(A, "<rsc_location id=\"l\" rsc=\"a\" node=\"n\" score=\"7\"><lifetime>" + rule.formatted("r", "0") + "</lifetime></rsc_location>"),
                         resources(A, "<rsc_location id=\"l\" rsc=\"a\"><rule id=\"l-lifetime-rule\" boolean-op=\"and\" score=\"7\"><rule id=\"l-node-rule\" score=\"7\">"
                                 + "<expression id=\"l-node-rule-expr\" attribute=\"#uname\" operation=\"eq\" value=\"n\"/></rule>" + rule.formatted("r", "0") + "</rule></rsc_location>"),
-                        "The lifetime of l is written as a part of its rule."),
+                        "The lifetime of l is written as part of its rule."),
                 Arguments.of(resources(A + B, "<rsc_order id=\"o\" first=\"a\" then=\"b\"><lifetime>" + rule.formatted("r", "0") + "</lifetime></rsc_order>"),
-                        resources(A + B, "<rsc_order id=\"o\" first=\"a\" then=\"b\"/>"), "The lifetime of o is left out: Pacemaker 3.0 has none there, and the constraint always counts."),
+                        resources(A + B, "<rsc_order id=\"o\" first=\"a\" then=\"b\"/>"), "The lifetime of o is omitted: Pacemaker 3.0 does not support it here, so the constraint always applies."),
                 Arguments.of("<nodes><node id=\"1\" uname=\"n\" type=\"ping\"/></nodes><constraints/>", "<nodes><node id=\"1\" uname=\"n\" type=\"member\"/></nodes><constraints>"
                         + "<rsc_location id=\"ping-node-ban-n\" rsc-pattern=\".*\" node=\"n\" score=\"-INFINITY\" resource-discovery=\"never\"/></constraints>",
-                        "n is written as a member on which nothing may run: Pacemaker 3.0 has no ping nodes."),
+                        "n is written as a member node that cannot run resources: Pacemaker 3.0 does not support ping nodes."),
                 Arguments.of("<fencing-topology><fencing-level id=\"f\" index=\"10\" target=\"n\" devices=\"x\"/></fencing-topology>", "<fencing-topology/>",
-                        "The fencing level 10 is left out: 9 is the highest. Give it a lower one before."),
+                        "Fencing level 10 is omitted: the highest level is 9. Use a lower index."),
                 Arguments.of(resources("<primitive id=\"a\" class=\"ocf\" provider=\"x\" type=\"y\"><meta_attributes id=\"m\">" + pair("p", "restart-type", "restart") + "<nvpair id=\"q\" name=\"z\"/>"
                                 + pair("k", "k", "1") + "</meta_attributes><instance_attributes id=\"i\"><nvpair id-ref=\"k\" name=\"j\"/></instance_attributes></primitive>", ""),
                         resources("<primitive id=\"a\" class=\"ocf\" provider=\"x\" type=\"y\"><meta_attributes id=\"m\">" + pair("k", "k", "1")
                                 + "</meta_attributes><instance_attributes id=\"i\">" + pair("k-j", "j", "1") + "</instance_attributes></primitive>", ""),
-                        "restart-type is left out: Pacemaker 3.0 no longer knows it.\nz is left out: it has no value.\nj is written with its own value: Pacemaker 3.0 shares none between names."),
+                        "restart-type is omitted: Pacemaker 3.0 does not support it.\nz is omitted: it has no value.\nj is written with its own value: Pacemaker 3.0 cannot share a value between different names."),
                 Arguments.of(resources("<primitive id=\"u\" class=\"nagios\" type=\"x\"><meta_attributes id=\"m\">" + pair("p", "k", "v") + "</meta_attributes></primitive>"
                                 + "<primitive id=\"a\" class=\"ocf\" provider=\"x\" type=\"y\"><meta_attributes id-ref=\"m\"/></primitive>", ""),
                         resources("<primitive id=\"a\" class=\"ocf\" provider=\"x\" type=\"y\"><meta_attributes id=\"m\">" + pair("p", "k", "v") + "</meta_attributes></primitive>", ""),
-                        "u is left out: resources of its class are gone since Pacemaker 3.0. Give it an agent of systemd or OCF before."));
+                        "u is omitted: Pacemaker 3.0 does not support its resource class. Use a systemd or OCF agent."));
     }
 
     @ParameterizedTest
@@ -149,9 +149,9 @@ class CibTargetTest {
                 ExportOptions.DEFAULT.withTarget("pacemaker-2.0"));
         assertThat(configuration(result)).isEqualTo(PlainXml.lines("<configuration>" + resources(A + B, constraint.formatted("", "Master")) + "</configuration>"));
         assertThat(result.text()).startsWith("<cib validate-with=\"pacemaker-3.5\"");
-        assertThat(result.leftOut()).extracting(LeftOut::message).containsExactly("The role Promoted is written Master.",
-                "influence is left out: Pacemaker 2.0 does not know it.",
-                "The schema pacemaker-3.7 is left out: pacemaker-2.0 does not know it; pacemaker-3.5 stands in its place.");
+        assertThat(result.leftOut()).extracting(LeftOut::message).containsExactly("The role Promoted is written as Master.",
+                "influence is omitted: Pacemaker 2.0 does not support it.",
+                "The schema pacemaker-3.7: pacemaker-2.0 does not support it; pacemaker-3.5 is used instead.");
     }
 
     @Test
@@ -170,7 +170,7 @@ class CibTargetTest {
                 + pair("p", "restart-type", "restart") + "</meta_attributes></primitive>", ""));
         ExportResult result = new CibExporter().export(design, ExportOptions.DEFAULT.withTarget("pacemaker-3.0"));
         assertThat(result.leftOut()).contains(LeftOut.of(design.topology().named(Primitive.class, "a").orElseThrow().id(),
-                "restart-type is left out: Pacemaker 3.0 no longer knows it."));
+                "restart-type is omitted: Pacemaker 3.0 does not support it."));
         assertThat(result.origins()).hasSize(1);
     }
 
@@ -179,7 +179,7 @@ class CibTargetTest {
         assertThat(configuration(result)).isEqualTo(PlainXml.lines("<configuration>" + after + "</configuration>"));
         assertThat(result.text()).startsWith("<cib validate-with=\"" + expected + "\"");
         List<String> messages = result.leftOut().stream().map(LeftOut::message).toList();
-        assertThat(messages).containsExactlyElementsOf(Stream.concat(said.lines(), Stream.of("The schema " + schema + " is written " + expected + ".")).toList());
+        assertThat(messages).containsExactlyElementsOf(Stream.concat(said.lines(), Stream.of("The schema " + schema + " is changed to " + expected + ".")).toList());
     }
 
     private static List<String> configuration(ExportResult result) {
@@ -194,8 +194,8 @@ class CibTargetTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"pcs-0.10, write pacemaker-2.0 or pacemaker-2.1", "1.1.24, there are pacemaker-2.0", "2.2, there are pacemaker-2.0",
-            "latest, there are pacemaker-2.0"})
+    @CsvSource({"pcs-0.10, Use pacemaker-2.0 or pacemaker-2.1", "1.1.24, is not a valid target", "2.2, is not a valid target",
+            "latest, is not a valid target"})
     void whatNamesNoPacemakerOrSeveral(String text, String advice) {
         assertThatIllegalArgumentException().isThrownBy(() -> PacemakerTarget.of(text)).withMessageContaining(advice);
     }
@@ -215,7 +215,7 @@ class CibTargetTest {
         ExportResult old = new CibExporter().export(design, ExportOptions.DEFAULT.withTarget("2.1.1"));
         assertThat(old.text()).doesNotContain("pcmk_delay_base");
         assertThat(old.leftOut()).extracting(LeftOut::message)
-                .contains("pcmk_delay_base=n1:0s;n2:10s is left out: before 2.1.2 Pacemaker knows no delay for each node, and would not wait.");
+                .contains("pcmk_delay_base=n1:0s;n2:10s is omitted: Pacemaker before 2.1.2 does not support per-node delays and would not wait.");
     }
 
     @Test

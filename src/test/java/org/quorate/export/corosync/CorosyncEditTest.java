@@ -219,7 +219,7 @@ class CorosyncEditTest {
         corosync(each -> each.withLayout("totem {\n"));
         ExportResult result = new CorosyncExporter().export(design, ExportOptions.DEFAULT);
         assertThat(result.leftOut()).extracting(LeftOut::message).contains(
-                "The layout that corosync.conf came with, with its comments, is left out: a section is not closed.");
+                "The layout and comments of the imported corosync.conf: a section is not closed.");
         assertThat(result.text()).startsWith("totem {\n    version: 2\n    cluster_name: prod\n").doesNotContain("cellar");
     }
 

@@ -227,9 +227,9 @@ class CorosyncExporterTest {
         Design design = Design.EMPTY.withTopology(Topology.EMPTY.withElements(Elements.of(List.of(node(1, List.of("192.0.2.1")), node(2, List.of())))));
         ExportResult exported = new CorosyncExporter().export(design, ExportOptions.DEFAULT);
         assertThat(exported.text()).isEmpty();
-        assertThat(exported.leftOut()).containsExactly(LeftOut.of(ElementId.of("node.node2"), "corosync.conf is left out: node node2 has no address."));
+        assertThat(exported.leftOut()).containsExactly(LeftOut.of(ElementId.of("node.node2"), "corosync.conf: node node2 has no address."));
         assertThat(new CorosyncExporter().export(Design.EMPTY, ExportOptions.DEFAULT).leftOut())
-                .containsExactly(LeftOut.of("corosync.conf is left out: the design has no cluster nodes."));
+                .containsExactly(LeftOut.of("corosync.conf: the design has no cluster nodes."));
     }
 
     @Test
@@ -251,12 +251,12 @@ class CorosyncExporterTest {
         ExportResult exported = new CorosyncExporter().export(shape.design(), ExportOptions.DEFAULT);
         assertThat(CorosyncConfReader.read("corosync.conf", exported.text()).items()).hasSize(4);
         assertThat(exported.text()).doesNotContain("uidgid").doesNotContain("\u001b").doesNotContain("hold");
-        assertThat(exported.leftOut()).hasSize(3).first().extracting(LeftOut::message).asString().startsWith("totem.hold is left out: corosync.conf cannot hold");
+        assertThat(exported.leftOut()).hasSize(3).first().extracting(LeftOut::message).asString().startsWith("totem.hold: its name or value is not valid in corosync.conf");
     }
 
     @Test
     void isExportedAsAWhole() {
         assertThatThrownBy(() -> new CorosyncExporter().export(Design.EMPTY, ExportOptions.DEFAULT.withSection("nodes")))
-                .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("exported as a whole");
+                .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("must be exported whole");
     }
 }

@@ -118,7 +118,7 @@ class CrmshExporterTest {
         assertThat(odd.text()).isEqualTo("primitive b ocf:heartbeat:Dummy\n");
         assertThat(odd.leftOut()).hasSize(2);
         assertThat(result.leftOut()).extracting(LeftOut::message)
-                .anyMatch(message -> message.endsWith("crmsh 4.4 knows bundles of docker only."));
+                .anyMatch(message -> message.endsWith("crmsh 4.4 supports only docker bundles."));
     }
 
     private void assertLoads(Design design) throws IOException, UnusableFileException {

@@ -114,7 +114,7 @@ class ChangeScriptTest {
         Design four = Designs.cluster().named("").nodes(4).design();
 
         assertThat(ChangeScript.of(two, four, List.of(), ExportOptions.DEFAULT).text()).containsSubsequence(
-                "# Changes the cluster with pcs", "the addresses of node3 are not known",
+                "# Changes the cluster with pcs", "The addresses of node3 are unknown",
                 "pcs cluster node add node3 addr=node3 --enable --start --wait=180", "pcs cluster node add node4 addr=node4");
         assertThat(ChangeScript.of(four, two, List.of(), ExportOptions.DEFAULT).text()).contains("pcs cluster node remove node4")
                 .doesNotContain("two_node");
@@ -190,7 +190,7 @@ class ChangeScriptTest {
 
         Outcome outcome = build(before, Designs.cluster().nodes(2).design());
 
-        assertThat(outcome.said()).contains("What Pacemaker would do is not known", "has no status", "new.xml is ready")
+        assertThat(outcome.said()).contains("Cannot predict Pacemaker's actions", "has no status", "new.xml is ready")
                 .doesNotContain("  nothing", "OFFLINE");
     }
 
@@ -245,9 +245,9 @@ class ChangeScriptTest {
         Outcome outcome = build(wrapped(kind), plain().design());
 
         if (named == null) {
-            assertThat(outcome.said()).containsPattern("(?s)While what is removed stops.*> Stop +inner.*new.xml is ready");
+            assertThat(outcome.said()).containsPattern("(?s)To stop the removed resources.*> Stop +inner.*new.xml is ready");
         } else {
-            assertThat(outcome.error()).contains("Not built: that runs and is not managed");
+            assertThat(outcome.error()).contains("Not built: cannot remove these running, unmanaged resources");
             assertThat(outcome.output().lines()).contains(named);
             assertThat(folder.resolve("built")).doesNotExist();
         }
@@ -268,7 +268,7 @@ class ChangeScriptTest {
         Outcome outcome = onACluster("live resource create cache ocf:pacemaker:Dummy; bash change.bash build; bash change.bash push");
 
         assertThat(outcome.exit()).isEqualTo(1);
-        assertThat(outcome.said()).contains("make the script from its CIB", "this script's build is not in new.xml")
+        assertThat(outcome.said()).contains("create the script again from its CIB", "run this script's build first")
                 .doesNotContain("disabled mail");
     }
 
@@ -277,21 +277,21 @@ class ChangeScriptTest {
         Outcome outcome = onACluster("bash change.bash build; live resource ban mail node2; bash change.bash push");
 
         assertThat(outcome.exit()).isEqualTo(1);
-        assertThat(outcome.said()).contains("the cluster has changed since build").doesNotContain("disabled mail");
+        assertThat(outcome.said()).contains("the cluster has changed since the build").doesNotContain("disabled mail");
     }
 
     @Test
     void aPushThatStopsHalfWaySaysWhatIsDisabled() throws IOException {
         Outcome outcome = onACluster("bash change.bash build; STUCK=yes bash change.bash push");
 
-        assertThat(outcome.output()).containsSubsequence("The way back", "Before you go back, disable cache.", "to be removed: mail",
+        assertThat(outcome.output()).containsSubsequence("To roll back", "Before you roll back, disable cache.", "to be removed: mail",
                 "disabled mail");
-        assertThat(outcome.error()).contains("Not finished: what is to be removed may be disabled now");
+        assertThat(outcome.error()).contains("Not finished: resources to be removed may be disabled");
     }
 
     @Test
     void oneThatStopsInItsLastWaitSaysThatTheChangeIsMade() throws IOException {
-        assertThat(onACluster("bash change.bash build; bash change.bash push").error()).contains("Not finished: the change is in place");
+        assertThat(onACluster("bash change.bash build; bash change.bash push").error()).contains("Not finished: the change is applied");
     }
 
     @Test
@@ -300,7 +300,7 @@ class ChangeScriptTest {
                 sed s/cache/other/ change.bash >other.bash
                 bash change.bash build; bash other.bash build; bash change.bash push""");
 
-        assertThat(outcome.said()).contains("this script's build is not in new.xml").doesNotContain("disabled mail");
+        assertThat(outcome.said()).contains("run this script's build first").doesNotContain("disabled mail");
     }
 
     @Test
@@ -309,15 +309,15 @@ class ChangeScriptTest {
                 live constraint order mail then web
                 started; bash change.bash build""");
 
-        assertThat(outcome.output()).containsPattern("(?s)While what is removed stops.*> Stop +web.*new configuration.*> Start +cache");
+        assertThat(outcome.output()).containsPattern("(?s)To stop the removed resources.*> Stop +web.*new configuration.*> Start +cache");
     }
 
     @Test
     void aNodeThatIsAwayIsNamedAndItsReturnOutdatesTheBuild() throws IOException {
         Outcome outcome = onACluster("started node1; bash change.bash build; started; bash change.bash push");
 
-        assertThat(outcome.output()).containsPattern("More may stop or move when this ends.*\n.*OFFLINE.*node2");
-        assertThat(outcome.said()).contains("the cluster has changed since build").doesNotContain("disabled mail");
+        assertThat(outcome.output()).containsPattern("More may stop or move when these states end.*\n.*OFFLINE.*node2");
+        assertThat(outcome.said()).contains("the cluster has changed since the build").doesNotContain("disabled mail");
     }
 
     @ParameterizedTest
@@ -325,7 +325,7 @@ class ChangeScriptTest {
     void whatCannotBeStoppedIsNotRemoved(String command) throws IOException {
         Outcome outcome = onACluster("started; live %s; bash change.bash build; bash change.bash push".formatted(command));
 
-        assertThat(outcome.said()).contains("Not built: that runs and is not managed").doesNotContain("disabled mail");
+        assertThat(outcome.said()).contains("Not built: cannot remove these running, unmanaged resources").doesNotContain("disabled mail");
     }
 
     @Test
@@ -341,7 +341,7 @@ class ChangeScriptTest {
 
         assertThat(outcome.output().lines()).containsExactly("cluster config update totem token=5000", "8000",
                 "cluster config update totem token=5000");
-        assertThat(outcome.error()).contains("Nothing was changed: somebody has set token to that.");
+        assertThat(outcome.error()).contains("Nothing was changed: token has the unexpected value above.");
     }
 
     @Test

@@ -83,12 +83,12 @@ class ChangesByHandTest {
             "sed -i 's/type=\"pgsql\"/type=\"mysql\"/' $F | 4 | ~ agent: ocf:heartbeat:mysql -> ocf:heartbeat:pgsql",
             "pcs -f $F resource delete ip | 4 | + resource ip",
             "pcs -f $F resource ungroup shop | 4 | + group shop",
-            "pcs -f $F resource disable shop | 0 | = shop: target-role=Stopped was switched by hand and stays",
+            "pcs -f $F resource disable shop | 0 | = shop: target-role=Stopped was set manually and is kept",
             "pcs -f $F stonith disable f1 | 0 | ! f1 fences nothing until it is enabled: pcs stonith enable f1",
-            "pcs -f $F resource unmanage shop --monitor | 0 | = db: is-managed=false was switched by hand and stays",
-            "pcs -f $F node standby node2 | 0 | = node2: standby=on was switched by hand and stays",
-            "pcs -f $F resource ban shop node1 | 0 | = constraint cli-ban-shop-on-node1, made by 'pcs resource move' or 'ban', stays",
-            "pcs -f $F property set maintenance-mode=true | 0 | = cluster: maintenance-mode=true was switched by hand and stays"})
+            "pcs -f $F resource unmanage shop --monitor | 0 | = db: is-managed=false was set manually and is kept",
+            "pcs -f $F node standby node2 | 0 | = node2: standby=on was set manually and is kept",
+            "pcs -f $F resource ban shop node1 | 0 | = constraint cli-ban-shop-on-node1, created by 'pcs resource move' or 'ban', is kept",
+            "pcs -f $F property set maintenance-mode=true | 0 | = cluster: maintenance-mode=true was set manually and is kept"})
     void isPlannedByItsMeaning(String change, int status, String said) {
         Outcome outcome = after(change);
 
@@ -118,7 +118,8 @@ class ChangesByHandTest {
 
         assertThat(replaced.output()).contains("- monitor every 10s timeout: not set").doesNotContain("no longer monitored");
         assertThat(replaced.exit()).as("a change, and no loss").isEqualTo(4);
-        assertThat(lost.output()).contains("! it is no longer monitored", "1 to change, 0 to remove. Values are lost at: resource db.");
+        assertThat(lost.output()).contains("! it is no longer monitored",
+                "1 to change, 0 to remove. Values are removed from: resource db.");
     }
 
     @Test
@@ -154,7 +155,7 @@ class ChangesByHandTest {
         Outcome afterPush = RealTool.require("python3").run(folder, "helper.py", "running", "state.xml", "state.xml");
         Outcome alone = RealTool.require("python3").run(folder, "helper.py", "running", "state.xml", "none");
 
-        assertThat(planned.output()).isEqualTo("  = node node2 is not online, and is left as it is\n");
+        assertThat(planned.output()).isEqualTo("  = node node2 is not online, and is left unchanged\n");
         assertThat(afterPush.output()).isEqualTo("  = node node2 is not online, as before\nEverything else runs.\n");
         assertThat(alone.exit()).isEqualTo(1);
         assertThat(alone.error()).startsWith("  ! node node2 is not online\n");
@@ -162,7 +163,7 @@ class ChangesByHandTest {
 
     /// Such as a service that may run only on a node that was stopped on purpose.
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"other | 0 | = resource my_db does not run, as before", "my_db | 1 | ! resource my_db"})
+    @CsvSource(delimiter = '|', value = {"other | 0 | = resource my_db is not running, as before", "my_db | 1 | ! resource my_db"})
     void whatDidNotRunBeforeIsNoFailureOfTheScript(String failed, int status, String said) throws IOException {
         Files.writeString(folder.resolve("state.xml"), """
                 <crm_mon><resources><resource id="my_db" role="Stopped" managed="true"/></resources>
@@ -173,7 +174,7 @@ class ChangesByHandTest {
         assertThat(outcome.exit()).as(outcome.said()).isEqualTo(status);
         assertThat(outcome.said()).contains(said).doesNotContain("Everything runs.");
         assertThat(RealTool.require("python3").run(folder, "helper.py", "stopped", "state.xml").output())
-                .contains("my_db does not run now");
+                .contains("my_db is not running now");
     }
 
     @ParameterizedTest
@@ -250,7 +251,7 @@ class ChangesByHandTest {
         RealTool python = RealTool.require("python3");
 
         assertThat(python.run(folder, "helper.py", "running", "state.xml", "none").said())
-                .isEqualTo("  = resource new does not run: it is disabled or not managed\nEverything else runs.\n");
+                .isEqualTo("  = resource new is not running: it is disabled or not managed\nEverything else runs.\n");
     }
 
     @Test
@@ -304,7 +305,7 @@ class ChangesByHandTest {
         Outcome calm = RealTool.require("python3").run(folder, "helper.py", "running", "calm.xml", "none");
 
         assertThat(shot.exit()).isEqualTo(1);
-        assertThat(shot.said()).contains("  ! node node1 has been fenced meanwhile (reboot, success)\n");
+        assertThat(shot.said()).contains("  ! node node1 was fenced during this run (reboot, success)\n");
         assertThat(calm.said()).isEqualTo("  = node node3 is not online: it was stopped on purpose\nEverything else runs.\n");
     }
 
@@ -313,7 +314,7 @@ class ChangesByHandTest {
         Outcome outcome = RealTool.require("bash").run(folder, "-c",
                 "sed '/name=\"stop\"/d' built.xml >bare.xml; PATH=$PATH:/usr/sbin python3 helper.py advice bare.xml");
 
-        assertThat(outcome.said()).contains("! db: stop 20s by default, the agent installed here asks for 120s").doesNotContain("! ip");
+        assertThat(outcome.said()).contains("! db: stop 20s by default, the installed agent recommends 120s").doesNotContain("! ip");
     }
 
     @Test
@@ -325,7 +326,7 @@ class ChangesByHandTest {
                 python3 helper.py plan built.xml hasty.xml""");
 
         assertThat(outcome.exit()).as(outcome.said()).isEqualTo(4);
-        assertThat(outcome.output()).contains("! ip: stop 5s by default, the agent installed here asks for 20s").doesNotContain("db: stop");
+        assertThat(outcome.output()).contains("! ip: stop 5s by default, the installed agent recommends 20s").doesNotContain("db: stop");
     }
 
     @ParameterizedTest
@@ -336,7 +337,7 @@ class ChangesByHandTest {
                 "cp built.xml changed.xml; PATH=$PATH:/usr/sbin CIB_file=changed.xml %s; python3 helper.py unchanged built.xml changed.xml"
                         .formatted(change));
 
-        assertThat(outcome.error()).contains("Changed by somebody else in the meantime: " + object + ".");
+        assertThat(outcome.error()).contains("Changed outside this script since the plan: " + object + ".");
     }
 
     private static Outcome after(String change) {

@@ -97,7 +97,7 @@ class CorosyncCommandsTest {
 
         assertThat(file).content().contains("two_node: 1");
         assertThat(commands(conf(twoWithout()), waiting)).last()
-                .isEqualTo(byHand("quorum two_node=0", "not set; pcs makes it 1 on the way"));
+                .isEqualTo(byHand("quorum two_node=0", "not set; the commands above change it to 1"));
         assertSame(conf(twoWithout()), waiting, Files.readString(file), "quorum two_node=0");
         assertSame(conf(cluster()), conf(twoWithout()), conf(two()), "quorum two_node=0");
     }
@@ -145,7 +145,7 @@ class CorosyncCommandsTest {
         CorosyncCommands commands = new CorosyncCommands(CorosyncValues.of(have), CorosyncValues.of(want), DEVICE);
         List<String> lines = new ArrayList<>();
         commands.commands().forEach(command -> lines.add(LINE.formatted(command.live() ? "live" : "stop",
-                (command.byHand() ? "by hand: " : "pcs ") + String.join(" ", command.words()), command.now())));
+                (command.byHand() ? "manual: " : "pcs ") + String.join(" ", command.words()), command.now())));
         commands.joining().forEach((name, addresses) -> Stream
                 .of("host auth %s addr=%s".formatted(name, addresses.getFirst()),
                         "cluster node add %s addr=%s --enable --start".formatted(name, String.join(" addr=", addresses)))

@@ -138,10 +138,10 @@ class GuardedScriptTest {
 
         assertThat(script.run(Map.of(), "--phase").exit()).isEqualTo(2);
         assertThat(script.run(Map.of(), "--nonsense").error()).contains("Unknown argument: --nonsense");
-        assertThat(script.run(Map.of(), "--phase", "sleep").error()).contains("There is no phase sleep");
-        assertThat(script.run(Map.of(), "--phase", "setup").error()).contains("There is no phase setup in this script");
+        assertThat(script.run(Map.of(), "--phase", "sleep").error()).contains("This script has no phase sleep");
+        assertThat(script.run(Map.of(), "--phase", "setup").error()).contains("This script has no phase setup");
         assertThat(script.run(Map.of(), "--check", "--dry-run").exit()).isEqualTo(2);
-        assertThat(script.run(Map.of(), "--offline", "x", "--phase", "verify").error()).contains("only the phase configure");
+        assertThat(script.run(Map.of(), "--offline", "x", "--phase", "verify").error()).contains("only the configure phase");
     }
 
     @Test
@@ -150,7 +150,7 @@ class GuardedScriptTest {
         Outcome outcome = script(small().design()).run(Map.of(), "--offline", "cib.xml");
 
         assertThat(outcome.exit()).isEqualTo(1);
-        assertThat(outcome.error()).contains("Nothing has been done, because:", "  - SECRET_BMC is not set, and there is no terminal to ask.");
+        assertThat(outcome.error()).contains("Nothing has been changed, because:", "  - SECRET_BMC is not set, and there is no terminal to ask.");
         assertThat(folder.resolve("cib.xml")).doesNotExist();
     }
 
@@ -159,7 +159,7 @@ class GuardedScriptTest {
         RealTool.require("pcs");
         Outcome good = script(small().design()).run(Map.of("SECRET_BMC", "x"), "--check", "--offline", "cib.xml");
         assertThat(good.exit()).as(good.said()).isZero();
-        assertThat(good.output()).contains("Nothing stands in the way");
+        assertThat(good.output()).contains("All checks passed");
         assertThat(folder.resolve("cib.xml")).doesNotExist();
 
         Outcome bad = script(small().design()).run(Map.of("SECRET_BMC", "QUORATE-SECRET(x)"), "--check", "--offline", "cib.xml");
@@ -192,11 +192,11 @@ class GuardedScriptTest {
                 .property("dc-version", "2.1").resource("web").param("web", "text", "two\nlines").design();
 
         assertThat(export(design).leftOut()).extracting(LeftOut::message).contains(
-                "The 2 votes of node2: pcs cannot set votes of a node.",
-                "The option rrp_mode=passive of corosync's section totem: pcs cannot set it.",
-                "The option two_node=1 of corosync's section quorum: pcs cannot set it.",
+                "The 2 votes of node2: pcs cannot set node votes.",
+                "The option rrp_mode=passive in the Corosync section totem: pcs cannot set it.",
+                "The option two_node=1 in the Corosync section quorum: pcs cannot set it.",
                 "Line breaks and tabs in values of web: Pacemaker's tools do not keep them.",
-                "The cluster property dc-version: the cluster writes it itself.");
+                "The cluster property dc-version: the cluster sets it automatically.");
         assertThat(export(design).text()).contains("#   - The 2 votes of node2").doesNotContain("dc-version=", " quorum two_node")
                 .contains("MANUAL_OPTIONS=('node node2 quorum_votes=2' 'totem rrp_mode=passive' 'quorum two_node=1')");
     }
@@ -204,7 +204,7 @@ class GuardedScriptTest {
     @Test
     void namesTheQuorumDeviceThatGoesWithTheSetup() {
         assertThat(export(Designs.cluster().named("c").nodes(2).qdevice("ffsplit").design()).leftOut()).extracting(LeftOut::message)
-                .anyMatch(message -> message.contains("does not add the quorum device"));
+                .anyMatch(message -> message.startsWith("Quorum device"));
     }
 
     @Test
@@ -212,7 +212,7 @@ class GuardedScriptTest {
         ExportResult result = export(Designs.cluster().named("c").nodes(2).design());
 
         assertThat(result.text()).contains("PHASES=(configure verify)").doesNotContain("\nform() {");
-        assertThat(result.leftOut()).extracting(LeftOut::message).anyMatch(message -> message.startsWith("The script does not set the cluster up") && message.contains("give node1"));
+        assertThat(result.leftOut()).extracting(LeftOut::message).anyMatch(message -> message.startsWith("Cluster setup. The script only configures") && message.contains("give node1"));
     }
 
     @Test
@@ -221,7 +221,7 @@ class GuardedScriptTest {
                 .qdevice("ffsplit").property("stonith-watchdog-timeout", "20s").sbd("/dev/disk/by-id/a").cluster(cluster -> cluster.withSbd(cluster.sbd().map(sbd ->
                         sbd.withOptions(Map.of("SBD_WATCHDOG_TIMEOUT", "10"))))).design();
 
-        assertThat(export(design).text()).contains("# Run this on qnetd.example before:  pcs qdevice setup model net", "pcs host auth -u hacluster node1 addr=10.0.0.1 node2 addr=10.0.0.2 qnetd.example\n", """
+        assertThat(export(design).text()).contains("# First run this on qnetd.example:  pcs qdevice setup model net", "pcs host auth -u hacluster node1 addr=10.0.0.1 node2 addr=10.0.0.2 qnetd.example\n", """
                 form() {
                     pcs cluster setup c \\
                         node1 addr=10.0.0.1 addr=10.1.0.1 \\
@@ -246,7 +246,7 @@ class GuardedScriptTest {
                 .endsWith("\n# Resources\npcs -f work.xml resource create --no-default-ops web ocf:heartbeat:Dummy\npcs -f work.xml resource op remove web monitor\n")
                 .doesNotContain("vm1");
         assertThatIllegalArgumentException().isThrownBy(() -> exporter.export(small().design(), ExportOptions.DEFAULT.withSection("moon")))
-                .withMessageContaining("the section moon; it has crm_config, resources, constraints");
+                .withMessageContaining("the section moon. Use one of: crm_config, resources, constraints");
     }
 
     @Test
@@ -257,6 +257,6 @@ class GuardedScriptTest {
         assertThat(exporter.export(design, ExportOptions.DEFAULT.withTarget("pcs-0.11")).text()).startsWith("#!/usr/bin/env bash\n");
         assertThatIllegalArgumentException().isThrownBy(() -> exporter.export(design, ExportOptions.DEFAULT.withTarget("pcs-9"))).withMessageContaining("pcs-0.11");
         assertThatIllegalArgumentException().isThrownBy(() -> exporter.export(design, ExportOptions.DEFAULT.withStyle("baroque")))
-                .withMessage("the pcs script has no style baroque; it has guarded and plain");
+                .withMessage("The pcs script style baroque does not exist. Use guarded or plain");
     }
 }

@@ -57,13 +57,13 @@ class InterruptedScriptTest {
 
     @Test
     void atItsQuestion() throws IOException {
-        assertStopped(answered(tiny(), "goes on: =>^C"), CTRL_C, "Stopped. " + NOTHING);
-        assertStopped(answered(tiny(), "goes on: =>no"), 1, "Not changed.", "Stopped. " + NOTHING);
+        assertStopped(answered(tiny(), "to continue: =>^C"), CTRL_C, "Stopped. " + NOTHING);
+        assertStopped(answered(tiny(), "to continue: =>no"), 1, "Not changed.", "Stopped. " + NOTHING);
     }
 
     @Test
     void byALostConnection() throws IOException {
-        assertStopped(answered(tiny(), "goes on: =>HUP"), HANG_UP, "2 to add");
+        assertStopped(answered(tiny(), "to continue: =>HUP"), HANG_UP, "2 to add");
     }
 
     @Test
@@ -74,7 +74,7 @@ class InterruptedScriptTest {
 
     @Test
     void notAtAll() {
-        Outcome outcome = answered(tiny(), "goes on: =>yes");
+        Outcome outcome = answered(tiny(), "to continue: =>yes");
 
         assertThat(outcome.exit()).as(outcome.said()).isZero();
         assertThat(folder.resolve("cib.xml")).content().contains("id=\"web\"");

@@ -118,17 +118,17 @@ class PcsOfflineTest {
         Outcome refused = script(less).run(Map.of(), "--offline", "cib.xml");
 
         assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.output()).contains("  - resource extra", "  - constraint loc-extra-node1", "  = node1: standby=on was switched by hand and stays",
-                "  = web: target-role=Stopped was switched by hand and stays", "0 to add, 0 to change, 2 to remove.");
-        assertThat(refused.error()).containsPattern("There is no terminal to ask: --yes=[0-9a-f]{8} goes on with this plan.");
+        assertThat(refused.output()).contains("  - resource extra", "  - constraint loc-extra-node1", "  = node1: standby=on was set manually and is kept",
+                "  = web: target-role=Stopped was set manually and is kept", "0 to add, 0 to change, 2 to remove.");
+        assertThat(refused.error()).containsPattern("There is no terminal to ask for approval: use --yes=[0-9a-f]{8} to apply this plan.");
         assertThat(cib()).isEqualTo(before);
 
         Outcome replaced = script(less).run(Map.of(), "--offline", "cib.xml", "--replace");
 
         assertThat(replaced.exit()).as(replaced.said()).isZero();
         assertThat(cib()).contains("standby", "target-role").doesNotContain("extra");
-        String back = replaced.output().replaceAll("(?s).*The way back[^:]*: ([^\n]*).*", "HOME=. PATH=\\$PATH:/usr/sbin $1");
-        assertThat(RealTool.require("bash").run(folder, "-c", back).said()).contains("+ resource extra", "passwords in them: 2.");
+        String back = replaced.output().replaceAll("(?s).*To roll back[^:]*: ([^\n]*).*", "HOME=. PATH=\\$PATH:/usr/sbin $1");
+        assertThat(RealTool.require("bash").run(folder, "-c", back).said()).contains("+ resource extra", "the cluster's passwords: 2.");
         assertThat(Comparison.built(cib())).isEqualTo(Comparison.built(before));
     }
 
@@ -143,7 +143,7 @@ class PcsOfflineTest {
         Outcome asked = script.run(Map.of(), "--offline", "cib.xml", "--back", former);
 
         assertThat(List.of(mistyped.said(), asked.said())).allSatisfy(said -> assertThat(said).doesNotContain("rightly", "mistyped")
-                .contains("~ username: (secret) -> (new secret)", "! this script does not try the secret: with a wrong one, fencing fails"));
+                .contains("~ username: (secret) -> (new secret)", "! this script does not test the secret: with a wrong one, fencing fails"));
         assertThat(cib()).contains("mistyped");
         script.run(Map.of(), "--offline", "cib.xml", "--back", former, asked.error().replaceAll("(?s).*(--yes=\\w+).*", "$1"));
         assertThat(cib()).contains("rightly");

@@ -44,13 +44,13 @@ class PcsVersionTest {
     @Test
     void rolesAreNamedAsTheReleaseOfPcs010WantsThem() {
         assertThat(script("0.10")).contains("PCS=0.10", "PROMOTED=Master", "rule constraint-id=r role=\"$PROMOTED\" score=5 rack eq a and '#kind' ne remote", "constraint location add loc-web-node1 web node1 -5",
-                "new property set remove-after-stop=true", "pcs has no words for the id of a fencing level", "bundle create b container rkt");
+                "new property set remove-after-stop=true", "pcs does not support the id of a fencing level", "bundle create b container rkt");
     }
 
     @Test
     void eachPartOfAConditionIsAWordBefore012() {
         assertThat(script("0.11")).contains("PCS=0.11", "rule constraint-id=r role=Promoted score=5 rack eq a and '#kind' ne remote",
-                "constraint location add loc-web-node1 web node1 -5", "pcs has no words for the id of a fencing level", "bundle create b container rkt");
+                "constraint location add loc-web-node1 web node1 -5", "pcs does not support the id of a fencing level", "bundle create b container rkt");
     }
 
     @Test
@@ -64,8 +64,8 @@ class PcsVersionTest {
     void whatPacemaker3LacksIsNamedInTheHead() {
         ExportResult result = new PcsExporter().export(design(), ExportOptions.DEFAULT.withTarget("pcs-0.12"));
 
-        assertThat(result.leftOut()).extracting(LeftOut::message).contains("remove-after-stop is left out: Pacemaker 3.0 no longer knows it.");
-        assertThat(result.text()).contains("#   - remove-after-stop is left out", "#   - b is left out: rkt containers").doesNotContain("remove-after-stop=true", "container rkt");
+        assertThat(result.leftOut()).extracting(LeftOut::message).contains("remove-after-stop is omitted: Pacemaker 3.0 does not support it.");
+        assertThat(result.text()).contains("#   - remove-after-stop is omitted", "#   - b is omitted: Pacemaker 3.0 does not support rkt").doesNotContain("remove-after-stop=true", "container rkt");
         assertThat(result.origins()).anySatisfy(origin -> assertThat(origin.elements()).contains(Designs.id("web")));
     }
 
@@ -77,7 +77,7 @@ class PcsVersionTest {
         assertThat(exporter.export(design, ExportOptions.DEFAULT).text()).contains("for pcs 0.12.", "PCS=0.12");
         assertThat(exporter.export(design, ExportOptions.DEFAULT.withTarget("pcs-0.10")).text()).contains("for pcs 0.10.", "PCS=0.10");
         assertThatIllegalArgumentException().isThrownBy(() -> exporter.export(design, ExportOptions.DEFAULT.withTarget("pcs-0.13")))
-                .withMessage("the pcs script has no target pcs-0.13; it has pcs-0.10, pcs-0.11, pcs-0.12");
+                .withMessage("The pcs script target pcs-0.13 does not exist. Use one of: pcs-0.10, pcs-0.11, pcs-0.12");
     }
 
     @ParameterizedTest
@@ -90,14 +90,14 @@ class PcsVersionTest {
     @Test
     void pacemaker21HasTwoOfThem() {
         assertThatIllegalArgumentException().isThrownBy(() -> PcsVersion.of(Optional.of("2.1.7"), Optional.empty()))
-                .withMessageContaining("write pcs-0.10 or pcs-0.11");
+                .withMessageContaining("Use pcs-0.10 or pcs-0.11");
     }
 
     @Test
     void delaysPerNodeMayNotBeReadBeside010() {
         Design delayed = Designs.cluster().nodes(2).fence("f", "fence_virsh").param("f", "pcmk_delay_base", "node1:0s;node2:9s").design();
         assertThat(new PcsExporter().export(delayed, ExportOptions.DEFAULT.withTarget("pcs-0.10")).leftOut()).extracting(LeftOut::message)
-                .contains("The delays of f: a Pacemaker before 2.1.2 takes pcmk_delay_base=node1:0s;node2:9s for no delay.");
+                .contains("The delays of f: Pacemaker before 2.1.2 reads pcmk_delay_base=node1:0s;node2:9s as no delay.");
         assertThat(new PcsExporter().export(delayed, ExportOptions.DEFAULT.withTarget("pcs-0.11")).leftOut()).extracting(LeftOut::message)
                 .noneMatch(message -> message.contains("pcmk_delay_base"));
     }

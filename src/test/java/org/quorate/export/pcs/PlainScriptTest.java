@@ -44,7 +44,7 @@ class PlainScriptTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, pushed", "false, Not pushed: no SBD runs"})
+    @CsvSource({"true, pushed", "false, Not pushed: SBD is not running"})
     void aWatchdogTimeoutIsPushedOnlyWhereSbdRuns(boolean runs, String answer) {
         new ScriptRun(folder, export(Designs.cluster().nodes(3).property("stonith-watchdog-timeout", "10s").design()));
 
@@ -91,7 +91,7 @@ class PlainScriptTest {
         Outcome outcome = new ScriptRun(folder, export(GuardedScriptTest.hostile())).run(Map.of());
 
         assertThat(outcome.exit()).isEqualTo(2);
-        assertThat(outcome.output()).contains("setup   forms the cluster", "build   builds new.xml", "push    puts new.xml in place");
+        assertThat(outcome.output()).contains("setup   creates the cluster", "build   builds new.xml", "push    applies new.xml");
         assertThat(folder.resolve("hacked")).doesNotExist();
     }
 

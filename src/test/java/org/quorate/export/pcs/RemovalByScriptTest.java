@@ -119,7 +119,7 @@ class RemovalByScriptTest {
                 pcs -f live.xml resource disable old
                 python3 helper.py finish live.xml first.xml 0""");
 
-        assertThat(outcome.said()).isEqualTo("Stopped\n  = old: target-role=Stopped was switched by hand and stays\n");
+        assertThat(outcome.said()).isEqualTo("Stopped\n  = old: target-role=Stopped was set manually and is kept\n");
     }
 
     @Test
@@ -149,7 +149,7 @@ class RemovalByScriptTest {
                 python3 helper.py plan live.xml whole.xml""");
 
         assertThat(outcome.said()).isEqualTo("""
-                  ~ resource old is rid of the stop that an interrupted run has left
+                  ~ resource old is enabled again (an interrupted run disabled it)
                 0 to add, 1 to change, 0 to remove.
                 """);
         assertThat(outcome.exit()).isEqualTo(4);

@@ -3,7 +3,6 @@ package org.quorate.export.pcs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +20,7 @@ import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.compose.fencing.Setups;
 import org.quorate.designfile.DesignFile;
 import org.quorate.export.ExportOptions;
 import org.quorate.finding.UnusableFileException;
@@ -56,17 +56,13 @@ class SamplesOfflineTest {
         build(DesignFile.read(Path.of("samples", "scale-out-16-64-64.yaml")).design());
     }
 
+    @Test
+    void theResultOfAFencingSetupIsBuilt() throws IOException {
+        build(Setups.everyMethod());
+    }
+
     private void build(Design design) throws IOException {
-        RealTool.require("pcs");
-        Map<String, String> variables = new PcsExporter().plan(design).secrets().variables();
-        Map<String, String> secrets = variables.keySet().stream().collect(Collectors.toMap(name -> name, name -> "of " + name));
-        Map<String, String> environment = variables.entrySet().stream().collect(Collectors.toMap(Map.Entry::getValue, secret -> "of " + secret.getKey()));
-        ScriptRun script = new ScriptRun(folder, new PcsExporter().export(design, ExportOptions.DEFAULT).text());
-
-        Outcome outcome = script.run(environment, "--offline", "cib.xml");
-
-        assertThat(outcome.exit()).as(outcome.said()).isZero();
-        assertThat(Comparison.built(Files.readString(folder.resolve("cib.xml")))).isEqualTo(Comparison.exported(design, secrets));
+        OfflineBuild.assertBuilds(design, new PcsExporter().export(design, ExportOptions.DEFAULT).text(), folder);
     }
 
     private String simulated(Design design) {

@@ -69,7 +69,7 @@ class PictureTest {
     @Test
     void oneThatIsTooLargeIsRefused() {
         assertThatThrownBy(() -> Picture.png(design, ExportOptions.DEFAULT.withLook(Look.PRINT.withScale(100))))
-                .hasMessageContaining("choose a smaller scale");
+                .hasMessageContaining("Choose a smaller scale");
     }
 
     @Test

@@ -200,8 +200,8 @@ class HaClusterVariablesTest {
             ha_cluster_resource_groups: [{id: g, resource_ids: [web, gone]}]          | creates gone          | RESOURCES
             ha_cluster_resource_clones: [{resource_id: gone}]                         | creates gone          | RESOURCES
             ha_cluster_resource_clones: [{resource_id: web, id: 1st}]                 | not a valid id        | RESOURCES
-            ha_cluster_constraints_location: [{resource: {id: web}, node: "{{ n }}"}] | node is a template    | CONSTRAINTS
-            ha_cluster_alerts: "{{ ha_cluster_alerts }}"                              | is a template         | ALERTS
+            ha_cluster_constraints_location: [{resource: {id: web}, node: "{{ n }}"}] | node is an Ansible template    | CONSTRAINTS
+            ha_cluster_alerts: "{{ ha_cluster_alerts }}"                              | is an Ansible template         | ALERTS
             """)
     void unreadableEntryIsAnErrorAndTheRestStays(String line, String message, ClusterPart affected) {
         CibDraft draft = read(WEB + line);

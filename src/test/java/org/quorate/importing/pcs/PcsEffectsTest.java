@@ -106,11 +106,11 @@ class PcsEffectsTest {
             +b password=sesame password=other             | password has two different      | RESOURCES
             +b password=open sesame                       | expects NAME=VALUE              | RESOURCES
             resource create b heartbeat:x:y               | is not an agent name            | RESOURCES
-            resource enable a-clone b                     | no command before it creates b  | PARAMETERS
+            resource enable a-clone b                     | no earlier command creates b  | PARAMETERS
             resource disable a-clone --safe               | --safe is not supported         | PARAMETERS
             constraint location a-clone prefers n1 n2=x   | must be an integer              | CONSTRAINTS
             constraint location a prefers n1              | a is in the clone a-clone       | CONSTRAINTS
-            constraint order b then a-clone               | no command before it creates b  | CONSTRAINTS
+            constraint order b then a-clone               | no earlier command creates b  | CONSTRAINTS
             resource ban a-clone                          | where the resource was running  | CONSTRAINTS
             resource ban a-clone n1 lifetime=PT1H         | depends on the time             | CONSTRAINTS
             node standby                                  | the node where it was run       | NODE_ATTRIBUTES

@@ -96,7 +96,7 @@ class ReportTest {
 
         assertThat(nodes(read())).containsExactly("new");
         assertThat(read().told()).extracting(FileProblem::message)
-                .contains("3 other CIBs of the same cluster are not used: none is later.");
+                .contains("3 other CIBs of the same cluster are not used: none is newer.");
     }
 
     @Test
@@ -107,7 +107,7 @@ class ReportTest {
 
         assertThat(nodes(read())).containsExactly("of-b");
         assertThat(read().told()).extracting(FileProblem::message)
-                .anyMatch(said -> said.startsWith("The CIB of a has the same epoch and another configuration"));
+                .anyMatch(said -> said.startsWith("The CIB of a has the same epoch but a different configuration"));
     }
 
     @Test
@@ -145,7 +145,7 @@ class ReportTest {
 
         assertThat(outcome.exit()).as(outcome.said()).isZero();
         assertThat(home.resolve("design.yaml")).content().contains("name: open");
-        assertThat(outcome.said()).containsPattern("You may not read.*closed.txt|closed.txt: It cannot be read");
+        assertThat(outcome.said()).containsPattern("Skipped.*closed.txt.*permission denied|closed.txt: This file cannot be read");
     }
 
     @Test
@@ -154,7 +154,7 @@ class ReportTest {
         files.put("r/a/corosync.conf", "-> ../../../etc/hostname");
         files.put("r/pacemaker_authkey", cib(1, "secret"));
 
-        assertThatThrownBy(this::read).hasMessageContaining("It has no CIB");
+        assertThatThrownBy(this::read).hasMessageContaining("No CIB, corosync.conf");
     }
 
     @Test
@@ -182,7 +182,7 @@ class ReportTest {
 
         assertThat(nodes(read())).containsExactly("b");
         assertThat(read().told()).extracting(FileProblem::message)
-                .contains("The file has more than 67 million bytes, which no configuration needs.");
+                .contains("The file is larger than the limit of 67 million bytes.");
     }
 
     @Test
@@ -195,7 +195,7 @@ class ReportTest {
 
         assertThat(nodes(source)).containsExactly("a");
         assertThat(source.told()).contains(new FileProblem(Severity.ERROR, 0, 0,
-                "The file is packed, and it is damaged or not whole: it ends too early.", "report.tar/n/pe-input-1.bz2"));
+                "The compressed file is damaged or incomplete: it ends too early.", "report.tar/n/pe-input-1.bz2"));
     }
 
     @Test

@@ -108,7 +108,7 @@ class RunningClusterTest {
         try {
             RunningCluster cluster = through(server, false);
 
-            assertThatThrownBy(() -> cluster.source("ssh:shop1", () -> false)).hasMessageContaining("ssh does not come through: ")
+            assertThatThrownBy(() -> cluster.source("ssh:shop1", () -> false)).hasMessageContaining("The ssh connection failed: ")
                     .hasMessageContaining("Host key verification failed");
         } finally {
             end(server);
@@ -136,7 +136,7 @@ class RunningClusterTest {
         RunningCluster cluster = answering("Welcome!\n\nMARK cib\n<cib/>\nMARK = 0\n\nMARK /etc/corosync/corosync.conf\ntotem {", 0);
 
         assertThatThrownBy(() -> cluster.source("ssh:a", () -> false))
-                .hasMessage("ssh:a: The call broke off before its end, and nothing of it is used.");
+                .hasMessage("ssh:a: The ssh session ended early, so nothing was imported. Try again.");
     }
 
     @Test
@@ -145,7 +145,7 @@ class RunningClusterTest {
                 "\nMARK cib\n\nMARK = 1\n\nMARK /etc/corosync/corosync.conf\ntotem {\n}\n\nMARK = 0\n\nMARK end\n\nMARK = 0\n", 0);
 
         assertThat(cluster.source("ssh:a", () -> false).told()).extracting(FileProblem::message)
-                .anyMatch(said -> said.startsWith("a gives no CIB: add the user to the group haclient"));
+                .anyMatch(said -> said.startsWith("Cannot read the CIB on a. Add the user to the haclient group"));
     }
 
     @ParameterizedTest
@@ -166,13 +166,13 @@ class RunningClusterTest {
         RunningCluster cluster = answering("Welcome!", 1);
 
         assertThatThrownBy(() -> cluster.source("ssh+sudo:a", () -> false))
-                .hasMessage("ssh+sudo:a: sudo does not run sh there without a password; 'ssh a sudo -n sh -c true' says why.");
+                .hasMessage("ssh+sudo:a: sudo cannot run sh on this host without a password. To see why, run 'ssh a sudo -n sh -c true'.");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ssh:", "ssh+sudo:", "ssh:-oProxyCommand=x", "ssh:a b"})
     void whatIsNoHostIsRefused(String name) {
         assertThatThrownBy(() -> new RunningCluster(List.of("/nonexistent"), false).source(name, () -> false))
-                .hasMessageContaining("A host is expected after ssh:");
+                .hasMessageContaining("No host specified after ssh:");
     }
 }

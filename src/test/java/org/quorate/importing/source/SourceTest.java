@@ -83,7 +83,7 @@ class SourceTest {
 
         assertThat(source.files().getFirst().text()).startsWith("<cib epoch=\"4\">");
         assertThat(source.told()).extracting(FileProblem::toString)
-                .containsExactly("Line 1: The quotation marks are those of a text editor; they are read as straight ones.");
+                .containsExactly("Line 1: The text has typographic quotation marks. They are read as straight quotes.");
     }
 
     @ParameterizedTest
@@ -98,9 +98,9 @@ class SourceTest {
     @Test
     void whatIsNoTextIsRefused() {
         assertThatThrownBy(() -> read(new byte[] {'#', (byte) 0xc3, (byte) 0xc3, '\n'})).isInstanceOf(UnusableFileException.class)
-                .hasMessageContaining("Line 1: Here is a byte that is not UTF-8");
+                .hasMessageContaining("Line 1: This byte is not valid UTF-8");
         assertThatThrownBy(() -> read(new byte[] {0x1f, (byte) 0x8b, 8, 0})).isInstanceOf(UnusableFileException.class)
-                .hasMessageContaining("it is damaged or not whole");
+                .hasMessageContaining("is damaged or incomplete");
     }
 
     @Test
@@ -119,6 +119,6 @@ class SourceTest {
     void aFolderWithoutOneIsRefused(@TempDir Path folder) throws Exception {
         Files.writeString(folder.resolve("notes.txt"), "Call the data centre first.\n");
 
-        assertThatThrownBy(() -> Source.read(folder.toString())).hasMessageContaining("It has no CIB, no corosync.conf");
+        assertThatThrownBy(() -> Source.read(folder.toString())).hasMessageContaining("No CIB, corosync.conf");
     }
 }

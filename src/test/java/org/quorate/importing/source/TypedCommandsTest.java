@@ -115,11 +115,11 @@ class TypedCommandsTest {
                 pcs constraint colocation add one db role=Master
                 ./prepare-storage
                 """;
-        assertThat(Answer.typing(commands, "check", "-").err()).contains("Unknown command", "With --partly");
-        assertThat(Answer.typing(commands, "check", "-", "--partly").out()).startsWith("INCOMPLETE").doesNotContain("has role");
+        assertThat(Answer.typing(commands, "check", "-").err()).contains("Unknown command", "--partly");
+        assertThat(Answer.typing(commands, "check", "-", "--partly").out()).startsWith("INCOMPLETE").doesNotContain("OPS-11");
         // pcs adds the timeouts of the agent
         assertThat(Answer.typing(commands.replace("./prepare-storage", "mkfs /dev/sdb"), "check", "-").out())
-                .contains("has role, which is no option")
+                .contains("OPS-11")
                 .doesNotContain("RES-23");
     }
 

@@ -108,8 +108,8 @@ class RemovalTest {
     @Test
     void scenariosGoWithWhatTheyPlayAndExpectNothingOfWhatIsGone() {
         Design after = without(threeNodes(), ElementId.of("node2"));
-        assertThat(after.scenarios()).extracting(Scenario::name).contains("A cluster node dies")
-                .doesNotContain("A node is on standby when another dies");
+        assertThat(after.scenarios()).extracting(Scenario::name).contains("A cluster node fails")
+                .doesNotContain("A node fails while another is in standby");
         assertThat(after.scenarios()).filteredOn(scenario -> scenario.name().equals("A rack loses its power")).singleElement()
                 .satisfies(scenario -> assertThat(scenario.expected().fenced()).containsExactly("remote2"));
     }

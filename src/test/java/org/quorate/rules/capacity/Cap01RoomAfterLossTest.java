@@ -11,6 +11,7 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Components;
 import org.quorate.model.Host;
 import org.quorate.model.VirtualMachine;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
 
 class Cap01RoomAfterLossTest {
@@ -53,7 +54,7 @@ class Cap01RoomAfterLossTest {
     @Test
     void nothingIsKnown() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).opaque("vm1"))
-                .lacks("The design does not say what every cluster node offers and what virtual machines need.");
+                .lacks(MissingData.CAPACITY);
     }
 
     @Test

@@ -8,6 +8,7 @@ import org.quorate.Designs;
 import org.quorate.model.Components;
 import org.quorate.model.Host;
 import org.quorate.model.VirtualMachine;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
 
 class Cap11HostIsOvercommittedTest {
@@ -29,5 +30,11 @@ class Cap11HostIsOvercommittedTest {
     @Test
     void theyFillItExactly() {
         RuleVerdict.of(rule, carrying(40)).findsNothing();
+    }
+
+    @Test
+    void aMachineWithoutASizeIsNotEmpty() {
+        RuleVerdict.of(rule, carrying(40).vm("c", "big")).lacks(MissingData.CAPACITY, "c");
+        RuleVerdict.of(rule, carrying(41).vm("c", "big")).about("big");
     }
 }

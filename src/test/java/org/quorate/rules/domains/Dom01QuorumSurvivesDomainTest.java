@@ -1,14 +1,14 @@
 package org.quorate.rules.domains;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedFix.adding;
+import static org.quorate.rules.ExpectedFix.changing;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.analysis.Facts;
-import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.model.Network;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
 
 class Dom01QuorumSurvivesDomainTest {
@@ -19,13 +19,13 @@ class Dom01QuorumSurvivesDomainTest {
     void threeOfFiveInARack() {
         RuleVerdict.of(rule, Designs.cluster().rack("A").rack("B").hosts(5).place("host1", "A").place("host2", "A").place("host3", "A")
                         .place("host4", "B").place("host5", "B"))
-                .finds("The loss of rack A takes quorum: 2 votes are left together, and 3 are needed.").about("A");
+                .finds(on("A").stating("2", "3"));
     }
 
     @Test
     void oneVoteIsNeeded() {
         RuleVerdict.of(rule, Designs.cluster().rack("A").hosts(2).place("host1", "A").place("host2", "A").quorum("two_node", "1"))
-                .finds("The loss of rack A takes quorum: 0 votes are left together, and 1 is needed.");
+                .finds(on("A").stating("0", "1"));
     }
 
     @Test
@@ -37,7 +37,7 @@ class Dom01QuorumSurvivesDomainTest {
     @Test
     void theSwitchOfAllLinks() {
         RuleVerdict.of(rule, Designs.cluster().hosts(3).network("ring", Network.Purpose.CLUSTER).switches("sw1", "ring").link(0, "ring"))
-                .finds("The loss of switch sw1 takes quorum: 1 vote is left together, and 2 are needed.");
+                .finds(on("sw1").stating("1", "2"));
     }
 
     @Test
@@ -55,14 +55,12 @@ class Dom01QuorumSurvivesDomainTest {
     @Test
     void nothingIsSaidOfPlaces() {
         RuleVerdict.of(rule, Designs.cluster().hosts(3))
-                .lacks("The design does not say in which sites and racks, at which feeds and switches the hosts are.");
+                .lacks(MissingData.FAILURE_DOMAINS);
     }
 
     @Test
     void twoRacksNeedAThirdPlace() {
         Designs designs = Designs.cluster().rack("A").rack("B").hosts(3).place("host1", "A").place("host2", "A").place("host3", "B");
-        RuleVerdict.of(rule, designs).everyFixRemoves();
-        assertThat(rule.check(Facts.of(designs.design().topology())).flatMap(problem -> problem.fixes().stream())).allMatch(Fix::choice)
-                .extracting(Fix::label).containsExactly("Add a quorum device (lms) outside of A", "Put node1 into a rack of its own");
+        RuleVerdict.of(rule, designs).offers(adding("lms").asChoice(), changing("host1").asChoice()).everyFixRemoves();
     }
 }

@@ -1,15 +1,14 @@
 package org.quorate.rules.domains;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedFix.changing;
+import static org.quorate.rules.ExpectedProblem.on;
 
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.analysis.Facts;
-import org.quorate.finding.Fix;
 import org.quorate.model.Network;
 import org.quorate.model.Switch;
+import org.quorate.rules.ExpectedFix;
 import org.quorate.rules.RuleVerdict;
 
 class Dom02SurvivorsCanFenceTest {
@@ -25,8 +24,8 @@ class Dom02SurvivorsCanFenceTest {
     @Test
     void theControllerIsInTheRackThatBurns() {
         RuleVerdict.of(rule, rackWithController("B").controller("host1", "10.8.0.1", "mgmt", "msw"))
-                .finds("When rack A fails, nobody can fence node1: every fence path fails too.",
-                        "When rack B fails, nobody can fence node2, node3: every fence path fails too.").about("A", "node1");
+                .finds(on("A", "node1"),
+                        on("B", "node2", "node3"));
     }
 
     @Test
@@ -37,8 +36,8 @@ class Dom02SurvivorsCanFenceTest {
     @Test
     void aPduElsewhereOnTheSameFeed() {
         RuleVerdict.of(rule, Designs.cluster().feed("A").feed("B").hosts(2).supplies("host1", "A").supplies("host2", "B").fenceEach())
-                .finds("When power feed A fails, nobody can fence node1: every fence path fails too.",
-                        "When power feed B fails, nobody can fence node2: every fence path fails too.");
+                .finds(on("A", "node1"),
+                        on("B", "node2"));
         RuleVerdict.of(rule, Designs.cluster().feed("A").feed("B").hosts(2).supplies("host1", "A", "B").supplies("host2", "B",
                 "A").fenceEach()).findsNothing();
     }
@@ -46,18 +45,15 @@ class Dom02SurvivorsCanFenceTest {
     @Test
     void oneRemedyIsForAllRacks() {
         RuleVerdict.of(rule, rackWithController("B")).everyFixRemoves();
-        assertThat(remedies(rackWithController("B"))).hasSize(2)
-                .containsOnly("Fence node1, node2 and node3 by watchdog (SBD without disks, stonith-watchdog-timeout)");
+        ExpectedFix watchdogs = changing("host1", "host2", "host3").writing("stonith-watchdog-timeout").asChoice();
+        RuleVerdict.of(rule, rackWithController("B")).offers(watchdogs, watchdogs);
     }
 
     @Test
     void twoNodesGetWatchdogsOnlyWithAQuorumDevice() {
         Designs two = Designs.cluster().rack("A").rack("B").hosts(2).place("host1", "A").place("host2", "B").fenceEach();
         RuleVerdict.of(rule, two).everyFixRemoves();
-        assertThat(remedies(two)).isNotEmpty().allMatch(label -> label.startsWith("Add a quorum device (ffsplit) at a place of its own, and fence"));
-    }
-
-    private List<String> remedies(Designs designs) {
-        return rule.check(Facts.of(designs.design().topology())).flatMap(problem -> problem.fixes().stream()).map(Fix::label).toList();
+        ExpectedFix both = changing("host1", "host2").writing("ffsplit", "stonith-watchdog-timeout").asChoice();
+        RuleVerdict.of(rule, two).offers(both, both);
     }
 }

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
 import org.quorate.model.QuorumDevice;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
 
 class Dom03TwoSitesNeedThirdTest {
@@ -39,6 +40,6 @@ class Dom03TwoSitesNeedThirdTest {
 
     @Test
     void noSites() {
-        RuleVerdict.of(rule, Designs.cluster().hosts(2)).lacks("The design does not say at which sites the hosts are.");
+        RuleVerdict.of(rule, Designs.cluster().hosts(2)).lacks(MissingData.FAILURE_DOMAINS);
     }
 }

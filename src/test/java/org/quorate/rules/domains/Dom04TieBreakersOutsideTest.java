@@ -1,5 +1,7 @@
 package org.quorate.rules.domains;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -18,7 +20,7 @@ class Dom04TieBreakersOutsideTest {
 
     @Test
     void theDeviceIsInOneHalf() {
-        RuleVerdict.of(rule, device("A")).finds("The quorum device qdevice stands at site A, with half of the cluster.").about("qdevice", "A");
+        RuleVerdict.of(rule, device("A")).finds(on("qdevice", "A"));
     }
 
     @Test
@@ -28,7 +30,7 @@ class Dom04TieBreakersOutsideTest {
 
     @Test
     void twoOfThreeDisks() {
-        RuleVerdict.of(rule, disks("A", "A", "B")).finds("2 of 3 SBD disks are at site A, with half of the cluster.").about("A");
+        RuleVerdict.of(rule, disks("A", "A", "B")).finds(on("A").stating("2", "3"));
         RuleVerdict.of(rule, disks("A", "B", "C")).findsNothing();
         RuleVerdict.of(rule, disks("A", "A", "B").cluster(cluster -> cluster.withSbd(Optional.empty())).fence("s", "fence_sbd")
                 .param("s", "devices", "/dev/sbd0,/dev/sbd1,/dev/sbd2")).about("A");

@@ -1,5 +1,7 @@
 package org.quorate.rules.domains;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -15,14 +17,14 @@ class Dom05ReplicasOnDifferentHostsTest {
     @Test
     void apartInsideAndTogetherOutside() {
         RuleVerdict.of(rule, guests().colocation("A", "B", "-INFINITY"))
-                .finds("vm1 and vm2 hold A and B, and may run on one host.").about("vm1", "vm2").everyFixRemoves();
+                .finds(on("vm1", "vm2").stating("A", "B")).everyFixRemoves();
     }
 
     @Test
     void aCloneInGuests() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).guest("vm1", "g1").guest("vm2", "g2").resource("db").clone("dbs", "db")
                 .confine("dbs", "g1").confine("dbs", "g2"))
-                .finds("vm1 and vm2 hold the instances of dbs, and may run on one host.").everyFixRemoves();
+                .finds(on("vm1", "vm2").stating("dbs")).everyFixRemoves();
     }
 
     @Test

@@ -1,13 +1,19 @@
 package org.quorate.rules.domains;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.Facts;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Components;
+import org.quorate.model.Design;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
+import org.quorate.simulate.Placement;
 
 class Dom06ReplicasInDifferentRacksTest {
 
@@ -34,6 +40,24 @@ class Dom06ReplicasInDifferentRacksTest {
     }
 
     @Test
+    void theFixKeepsThemApartByTheRack() {
+        Design design = inRacks("a", "a", "b").fenceEach().location("vm1", "node1", "100").location("vm2", "node2", "100").design();
+        Design fixed = RuleVerdict.of(rule, design).everyFixRemoves().first().fixes().getFirst().edit().apply(design);
+        Placement placement = Placement.estimate(Facts.of(fixed.topology()));
+        assertThat(List.of(placement.node("vm1"), placement.node("vm2"))).containsOnlyOnce(Optional.of("node3"))
+                .doesNotContain(Optional.empty());
+        RuleVerdict.of(rule, inRacks("a", "a", "b").attribute("node1", "rack", "other")).offersNothing();
+    }
+
+    @Test
+    void preferencesSpreadThem() {
+        Designs preferring = inRacks("a", "a", "b").location("vm1", "node1", "100");
+        RuleVerdict.of(rule, preferring.location("vm2", "node3", "100")).findsNothing();
+        RuleVerdict.of(rule, inRacks("a", "a", "b").location("vm1", "node1", "100").location("vm2", "node2", "100")).about("vm1", "vm2",
+                "a");
+    }
+
+    @Test
     void oneHostInEachRack() {
         RuleVerdict.of(rule, inRacks("a", "b", "c")).findsNothing();
     }
@@ -48,6 +72,6 @@ class Dom06ReplicasInDifferentRacksTest {
 
     @Test
     void nobodySaysWhereTheHostsAre() {
-        RuleVerdict.of(rule, replicas()).lacks("The design does not say in which racks the hosts are.");
+        RuleVerdict.of(rule, replicas()).lacks(MissingData.FAILURE_DOMAINS);
     }
 }

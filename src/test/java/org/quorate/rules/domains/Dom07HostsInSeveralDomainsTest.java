@@ -1,5 +1,7 @@
 package org.quorate.rules.domains;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,12 +13,12 @@ class Dom07HostsInSeveralDomainsTest {
     @Test
     void oneHost() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).opaque("vm1").location("vm1", "node2", "-INFINITY"))
-                .finds("vm1 may run on node1 only.").about("vm1", "node1");
+                .finds(on("vm1", "node1"));
     }
 
     @Test
     void oneRack() {
-        RuleVerdict.of(rule, racks().location("vm1", "node3", "-INFINITY")).finds("vm1 may run in rack A only.").about("vm1", "A");
+        RuleVerdict.of(rule, racks().location("vm1", "node3", "-INFINITY")).finds(on("vm1", "A"));
     }
 
     @Test

@@ -1,6 +1,8 @@
 package org.quorate.rules.fencing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedFix.changing;
+import static org.quorate.rules.ExpectedFix.removing;
 
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +16,7 @@ import org.quorate.model.Host;
 import org.quorate.model.Network;
 import org.quorate.model.PowerSupply;
 import org.quorate.rules.Checker;
+import org.quorate.rules.ExpectedFix;
 import org.quorate.rules.Rules;
 
 /// A watchdog, or a device on another PDU, is no reason to take a node's fence device away unasked.
@@ -21,20 +24,18 @@ class FencingStaysAsStrongTest {
 
     @Test
     void deviceAndControllerAreMadeToAgreeEitherWay() {
-        assertThat(remedies("FEN-50", third("node3", "10.0.9.7"))).containsExactly("Set ip=10.0.9.3 on f3?",
-                "Give the management controller of host3 the address 10.0.9.7?");
+        offers("FEN-50", third("node3", "10.0.9.7"), changing("f3").writing("10.0.9.3").asChoice(), changing("host3").writing("10.0.9.7")
+                .asChoice());
     }
 
     @Test
     void aDeviceAtAnotherHostGetsItsOwnAddress() {
-        assertThat(remedies("FEN-50", third("node3", "10.0.9.1"))).containsExactly("Set ip=10.0.9.3 on f3",
-                "Remove f3, which fences node3 only?");
+        offers("FEN-50", third("node3", "10.0.9.1"), changing("f3").writing("10.0.9.3"), removing("f3").asChoice());
     }
 
     @Test
     void aDeviceGoesWhoseLikeDoesItsWork() {
-        assertThat(remedies("FEN-50", third("node3", "10.0.9.3").fence("old", "fence_ipmilan", "node3").param("old", "ip", "10.0.9.7")))
-                .containsExactly("Remove old, which fences node3 only");
+        offers("FEN-50", third("node3", "10.0.9.3").fence("old", "fence_ipmilan", "node3").param("old", "ip", "10.0.9.7"), removing("old"));
     }
 
     @Test
@@ -43,26 +44,24 @@ class FencingStaysAsStrongTest {
                 .change(Host.class, "host3", host -> host.withSupplies(List.of(supply("pa"), supply("pb"))))
                 .fence("fa", "fence_apc", "node3").param("fa", "pcmk_host_map", "node3:4").unit("fa", "pa")
                 .fence("fb", "fence_apc", "node3").param("fb", "pcmk_host_map", "node3:3").unit("fb", "pb");
-        assertThat(remedies("FEN-50", design)).containsExactly("Map node3 to outlet 3 in fa?", "Plug host3 into outlet 4?");
+        offers("FEN-50", design, changing("fa").writing("node3:3").asChoice(), changing("host3").writing("4").asChoice());
     }
 
     @Test
     void aDeviceForNobodyMayBeForTheNodeThatHasOnlyAWatchdog() {
-        assertThat(remedies("FEN-09", third("zeus", "bmc.example.com"))).containsExactly("Write node3 instead of zeus in f3?",
-                "Remove f3, which fences zeus only?");
+        offers("FEN-09", third("zeus", "bmc.example.com"), changing("f3").writing("node3").asChoice(), removing("f3").asChoice());
     }
 
     @Test
     void aDeviceForNobodyGoesWhereAllHaveTheirOwn() {
-        assertThat(remedies("FEN-09", third("node3", "10.0.9.3").fence("old", "fence_ipmilan", "zeus").param("old", "ip", "10.0.9.7")))
-                .containsExactly("Remove old, which fences zeus only");
+        offers("FEN-09", third("node3", "10.0.9.3").fence("old", "fence_ipmilan", "zeus").param("old", "ip", "10.0.9.7"), removing("old"));
     }
 
     @Test
     void theLevelBeforeTheWatchdogStays() {
-        assertThat(remedies("FEN-22", levels("node3", "f2"))).first().isEqualTo("Write f3 instead of f2?");
-        assertThat(remedies("FEN-21", levels("node3", "vanished"))).first().isEqualTo("Write f3 instead of vanished?");
-        assertThat(remedies("FEN-21", levels("zeus", "f3"))).first().asString().matches("Write node3 instead of zeus in .*\\?");
+        offersFirst("FEN-22", levels("node3", "f2"), changing("fl-node3-1").writing("f3").asChoice());
+        offersFirst("FEN-21", levels("node3", "vanished"), changing("fl-node3-1").writing("f3").asChoice());
+        offersFirst("FEN-21", levels("zeus", "f3"), changing("fl-zeus-1").writing("node3").asChoice());
     }
 
     private static Designs levels(String node, String device) {
@@ -87,13 +86,20 @@ class FencingStaysAsStrongTest {
                 .param("f2", "ip", "10.0.9.2");
     }
 
-    /// The remedies of a rule's one finding, each of which must settle it; a choice ends in a question mark.
-    private static List<String> remedies(String rule, Designs designs) {
-        Design design = designs.design();
+    private static void offers(String rule, Designs designs, ExpectedFix... expected) {
+        ExpectedFix.verify(designs.design(), remedies(rule, designs.design()), expected);
+    }
+
+    private static void offersFirst(String rule, Designs designs, ExpectedFix expected) {
+        expected.verify(designs.design(), remedies(rule, designs.design()).getFirst());
+    }
+
+    /// The remedies of a rule's one finding, each of which must settle it.
+    private static List<Fix> remedies(String rule, Design design) {
         assertThat(findings(rule, design)).hasSize(1);
         List<Fix> fixes = findings(rule, design).getFirst().fixes();
         fixes.forEach(fix -> assertThat(findings(rule, fix.edit().apply(design))).as(fix.label()).isEmpty());
-        return fixes.stream().map(fix -> fix.label() + (fix.choice() ? "?" : "")).toList();
+        return fixes;
     }
 
     private static List<Finding> findings(String rule, Design design) {

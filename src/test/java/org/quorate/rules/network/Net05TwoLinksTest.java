@@ -7,6 +7,7 @@ import org.quorate.Designs;
 import org.quorate.finding.Severity;
 import org.quorate.model.Components;
 import org.quorate.model.Network;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
 
 class Net05TwoLinksTest {
@@ -40,6 +41,6 @@ class Net05TwoLinksTest {
 
     @Test
     void nothingIsSaid() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2)).lacks("The design has neither addresses nor networks for corosync's links.");
+        RuleVerdict.of(rule, Designs.cluster().nodes(2)).lacks(MissingData.ADDRESSES);
     }
 }

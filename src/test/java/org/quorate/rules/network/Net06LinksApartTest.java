@@ -5,6 +5,7 @@ import static org.quorate.rules.ExpectedProblem.on;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.model.Network;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
 
 class Net06LinksApartTest {
@@ -42,6 +43,6 @@ class Net06LinksApartTest {
 
     @Test
     void networksAreNotKnown() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).links(2)).lacks("The design does not say over which networks corosync's links run.");
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).links(2)).lacks(MissingData.LINK_NETWORKS);
     }
 }

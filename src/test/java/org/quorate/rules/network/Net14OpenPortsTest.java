@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -15,14 +17,13 @@ class Net14OpenPortsTest {
     @Test
     void theSecondLinkAndRemoteNodes() {
         RuleVerdict.of(rule, open("22/tcp", "5405/udp").remote("r1"))
-                .finds("The firewalls on lan do not let 5406/udp (corosync's link 1) and 3121/tcp (remote and guest nodes) through.")
-                .about("lan").everyFixRemoves();
+                .finds(on("lan").stating("5406/udp", "1", "3121/tcp")).everyFixRemoves();
     }
 
     @Test
     void theLockManager() {
         RuleVerdict.of(rule, open("5404-5412/udp").resource("dlm", "ocf:pacemaker:controld"))
-                .finds("The firewalls on lan do not let 21064/tcp (the lock manager) through.");
+                .finds(on("lan").stating("21064/tcp"));
     }
 
     @Test

@@ -16,14 +16,14 @@ class Net15NumbersOfCorosyncTest {
     @ValueSource(strings = {"10 000", "10000 # ms", "10_000"})
     void whereOneNumberCanBeMeant(String token) {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).totem("token", token))
-                .finds("token is \"" + token + "\" in totem, and corosync does not start with it.").everyFixRemoves();
+                .finds(on().at("token").stating(token)).everyFixRemoves();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"10s", "1e4", "10.000", "-1", "5000000000", "0x10"})
     void whereNobodyKnows(String token) {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).totem("token", token))
-                .finds("token is \"" + token + "\" in totem, and corosync does not start with it.");
+                .finds(on().at("token").stating(token));
     }
 
     @Test

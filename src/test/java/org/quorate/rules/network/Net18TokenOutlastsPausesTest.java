@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.model.Design;
@@ -15,15 +17,15 @@ class Net18TokenOutlastsPausesTest {
 
     @Test
     void theDefaultIsTooShort() {
-        RuleVerdict.of(rule, azure()).finds("The token timeout is 3s, and Azure asks for 30s.").everyFixRemoves();
+        RuleVerdict.of(rule, azure()).finds(on().at("token").stating("3s", "Azure", "30s")).everyFixRemoves();
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("f", "fence_gce", "node1", "node2"))
-                .finds("The token timeout is 3s, and Google Cloud asks for 20s.");
+                .finds(on().at("token").stating("3s", "Google", "20s"));
     }
 
     @Test
     void consensusGrowsAlong() {
         Designs written = azure().totem("token", "5000").totem("consensus", "6000");
-        RuleVerdict.of(rule, written).finds("The token timeout is 5s, and Azure asks for 30s.").everyFixRemoves();
+        RuleVerdict.of(rule, written).finds(on().at("token").stating("5s", "Azure", "30s")).everyFixRemoves();
         Design fixed = rule.check(written.facts()).findFirst().orElseThrow().fixes().getFirst().edit().apply(written.design());
         RuleVerdict.of(new Net08ConsensusAboveToken(), fixed).findsNothing();
     }

@@ -18,9 +18,9 @@ class Nod02NodeIdsTest {
     @Test
     void missingZeroAndRepeated() {
         RuleVerdict.of(rule, id(id(id(Designs.cluster().nodes(4), "node1", null), "node2", "0"), "node4", "3"))
-                .finds("node1 has no node id.", "node2 has the node id 0, which is no number from 1 to 4294967295.",
-                        "node4 shares the node id 3 with node3.")
-                .about("node1").everyFixRemoves();
+                .finds(on("node1").ofCase("missing").at("nodeid"),
+                        on("node2").ofCase("invalid").at("nodeid").stating("0", "1", "4294967295"),
+                        on("node4").ofCase("duplicate").at("nodeid").stating("3", "node3")).everyFixRemoves();
     }
 
     @Test

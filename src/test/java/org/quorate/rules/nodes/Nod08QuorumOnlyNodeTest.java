@@ -1,5 +1,7 @@
 package org.quorate.rules.nodes;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -14,7 +16,7 @@ class Nod08QuorumOnlyNodeTest {
     @Test
     void aServiceMayStartOnASmallNode() {
         RuleVerdict.of(rule, memory(262_144, 262_144, 4096).resource("db"))
-                .finds("db may run on node3, which is much smaller than the other cluster nodes.").about("node3");
+                .finds(on("node3").ofCase("small").stating("db"));
     }
 
     @Test
@@ -39,7 +41,7 @@ class Nod08QuorumOnlyNodeTest {
 
     @Test
     void oneServiceWasForgotten() {
-        RuleVerdict.of(rule, keptAway().resource("late")).finds("late may run on node3, from which every other service is kept away.");
+        RuleVerdict.of(rule, keptAway().resource("late")).finds(on("node3").ofCase("not-banned").stating("late"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.nodes;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,7 +19,7 @@ class Nod13AddressesAreReadableTest {
     @ParameterizedTest
     @ValueSource(strings = {"10.0.0.991", "10.0.9,1", "10.0.0.{n}", "10.0.0", "fd00::1::2"})
     void whatIsNoAddress(String text) {
-        RuleVerdict.of(rule, at(text)).finds("node1 has the address %s, which is none.".formatted(text)).about("node1");
+        RuleVerdict.of(rule, at(text)).finds(on("node1").ofCase("malformed").stating(text));
     }
 
     @ParameterizedTest
@@ -28,14 +30,14 @@ class Nod13AddressesAreReadableTest {
 
     @Test
     void theLengthOfTheNetworkIsNoPartOfIt() {
-        RuleVerdict.of(rule, at("10.0.0.91/24")).finds("node1 has the address 10.0.0.91/24; only 10.0.0.91 belongs there.");
+        RuleVerdict.of(rule, at("10.0.0.91/24")).finds(on("node1").ofCase("prefix-length").stating("10.0.0.91/24", "10.0.0.91"));
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("vip", "ocf:heartbeat:IPaddr").param("vip", "ip", "192.0.2.3/24"))
-                .finds("vip has the address 192.0.2.3/24; only 192.0.2.3 belongs there.");
+                .finds(on("vip").ofCase("prefix-length").stating("192.0.2.3/24", "192.0.2.3"));
     }
 
     @Test
     void ofAService() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("vip", "ocf:heartbeat:IPaddr2").param("vip", "ip", "192.0.2.300"))
-                .finds("vip has the address 192.0.2.300, which is none.");
+                .finds(on("vip").ofCase("malformed").stating("192.0.2.300"));
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cli.Answer;
+import org.quorate.cli.CheckAnswer;
 
 class Nod15OneCorosyncConfTest {
 
@@ -46,8 +47,10 @@ class Nod15OneCorosyncConfTest {
 
     @Test
     void whatDiffersIsNamed() throws IOException {
-        assertThat(Answer.to("check", with(FILE.replace("3000", "5000").replace("192.0.2.1", "192.0.2.7"))).out())
-                .contains("warning  NOD-15  corosync.conf on b differs from the one that was read, in nodelist and totem.token.");
+        CheckAnswer answer = CheckAnswer.to(with(FILE.replace("3000", "5000").replace("192.0.2.1", "192.0.2.7")));
+
+        assertThat(answer.warnings()).contains("NOD-15 node:b");
+        answer.only("NOD-15").states("nodelist", "totem.token");
     }
 
     @Test
@@ -55,12 +58,13 @@ class Nod15OneCorosyncConfTest {
         String design = Answer.to("import", with(FILE.replace("shop", "store")), "-o", "-").out();
 
         assertThat(design).contains("quorate: 2");
-        assertThat(Answer.typing(design, "check", "-").out()).contains("error    NOD-15", "totem.cluster_name does not join the others");
+        assertThat(CheckAnswer.typing(design).only("NOD-15").cites("totem.cluster_name").severity()).isEqualTo("error");
     }
 
     @Test
     void commentsIndentationAndLoggingMayDiffer() throws IOException {
-        assertThat(Answer.to("check", with("# mine\n" + FILE.replace("    ", "\t").replace("off", "on"))).out()).contains("QUO-")
+        assertThat(CheckAnswer.to(with("# mine\n" + FILE.replace("    ", "\t").replace("off", "on"))).rules())
+                .anyMatch(rule -> rule.startsWith("QUO-"))
                 .doesNotContain("NOD-15");
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.rules.nodes;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,7 +21,7 @@ class Nod16ValidIdsTest {
     @ParameterizedTest
     @ValueSource(strings = {"1st-web", "rsc_ip_<SID>", "web server", "db:0", "-web"})
     void anInvalidNameIsAnError(String name) {
-        RuleVerdict.of(rule, withResource(name)).finds("\"%s\" is not a valid id, so Pacemaker refuses the CIB.".formatted(name));
+        RuleVerdict.of(rule, withResource(name)).finds(on("it").at("id").stating(name));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package org.quorate.rules.operation;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
@@ -9,9 +8,7 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.LocationConstraint;
-import org.quorate.rules.Checker;
 import org.quorate.rules.RuleVerdict;
-import org.quorate.rules.Rules;
 
 class Ops03NoMovesLeftTest {
 
@@ -28,8 +25,7 @@ class Ops03NoMovesLeftTest {
     void whatWouldDriftWithoutItIsSaid() {
         Design design = Designs.cluster().nodes(2).resource("A").location("A", "node1", "INFINITY")
                 .change(LocationConstraint.class, "loc-A-node1", each -> Components.with(each, "name", "cli-prefer-A")).design();
-        assertThat(new Checker(Rules.standard()).check(design).findings()).filteredOn(finding -> finding.rule().equals("OPS-03"))
-                .singleElement().satisfies(finding -> assertThat(finding.because().getFirst()).endsWith("set a resource-stickiness first."));
+        RuleVerdict.of(rule, design).cites("resource-stickiness");
     }
 
     @Test

@@ -16,13 +16,13 @@ class Ops09NumbersOfPacemakerTest {
     @Test
     void theDefaultCountsForWhatIsNoTime() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("db").operation("db", "start", "0s", "timeout", "120,5s"))
-                .finds(on("db").at("timeout").stating("120,5s", "20s"));
+                .finds(on("db").at("timeout").stating("120,5s")).cites("20s");
     }
 
     @Test
     void aFractionIsCutOff() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).property("stonith-timeout", "1.5min"))
-                .finds(on().at("stonith-timeout").as(Severity.WARNING).stating("1.5min", "60s"));
+                .finds(on().at("stonith-timeout").as(Severity.WARNING).stating("1.5min")).cites("60s");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.quorate.rules.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.List;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
-import org.quorate.finding.Finding;
+import org.quorate.Stated;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.QuorumDevice;
@@ -26,13 +27,13 @@ class Ops11KnownWordsTest {
     @Test
     void anAgentWithTwoLettersSwapped() {
         RuleVerdict.of(rule, Designs.cluster().resource("db", "ocf:heartbeat:pqsql"))
-                .finds("db has the agent ocf:heartbeat:pqsql, which is not known; probably pgsql is meant.").everyFixRemoves();
+                .finds(on("db").ofCase("agent").at("type").stating("ocf:heartbeat:pqsql", "pgsql")).everyFixRemoves();
     }
 
     @Test
     void anAgentWithoutItsLastLetter() {
         RuleVerdict.of(rule, Designs.cluster().resource("db", "ocf:heartbeat:pgsq"))
-                .finds("db has the agent ocf:heartbeat:pgsq, which is not known; probably pgsql is meant.").everyFixRemoves();
+                .finds(on("db").ofCase("agent").at("type").stating("ocf:heartbeat:pgsq", "pgsql")).everyFixRemoves();
     }
 
     /// They exist, and the catalogue lacks them.
@@ -77,9 +78,11 @@ class Ops11KnownWordsTest {
         Design design = Designs.cluster().nodes(2).design().withSettings(settings);
 
         assertThat(new Checker(Rules.standard()).check(design).findings()).filteredOn(finding -> finding.rule().equals("OPS-11"))
-                .extracting(Finding::message).containsExactly("A waiver is for rule NET-5, which there is not. Did you mean NET-05?",
-                        "The severities name NET-6, which is no rule. Did you mean NET-06?",
-                        "The severity of NET-05 is \"none\", which there is not; it is error, warning, info or off.");
+                .allMatch(finding -> finding.caseId().equals(Optional.of("settings")))
+                .extracting(finding -> finding.target()
+                        .option(), finding -> Stated.in(finding.message(), List.of("NET-5", "NET-05", "NET-6", "NET-06", "none")))
+                .containsExactlyInAnyOrder(tuple(Optional.empty(), List.of("NET-5", "NET-05")),
+                        tuple(Optional.of("NET-6"), List.of("NET-6", "NET-06")), tuple(Optional.of("NET-05"), List.of("NET-05", "none")));
     }
 
     @Test
@@ -105,14 +108,14 @@ class Ops11KnownWordsTest {
     @Test
     void anAgentInOtherCapitals() {
         RuleVerdict.of(rule, Designs.cluster().resource("vip", "ocf:heartbeat:IPAddr2"))
-                .finds("vip has the agent ocf:heartbeat:IPAddr2, which is not known; probably IPaddr2 is meant.").everyFixRemoves();
+                .finds(on("vip").ofCase("agent").at("type").stating("ocf:heartbeat:IPAddr2", "IPaddr2")).everyFixRemoves();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ocf:IPaddr2", "ocf:hearbeat:IPaddr2"})
     void anAgentWithoutItsProvider(String agent) {
         RuleVerdict.of(rule, Designs.cluster().resource("vip", agent).resource("own", "ocf:acme:IPaddr2"))
-                .finds("vip has the agent %s, which is not known; probably ocf:heartbeat:IPaddr2 is meant.".formatted(agent))
+                .finds(on("vip").ofCase("agent").at("type").as(Severity.ERROR).stating(agent, "ocf:heartbeat:IPaddr2"))
                 .everyFixRemoves();
     }
 
@@ -125,7 +128,7 @@ class Ops11KnownWordsTest {
     @Test
     void theProviderOfAnAgentThatTheCatalogueLacks() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("r", "ocf:precona:prm"))
-                .finds("r has the agent ocf:precona:prm, which is not known; probably ocf:percona:prm is meant.");
+                .finds(on("r").ofCase("agent").at("type").stating("ocf:precona:prm", "ocf:percona:prm"));
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("r", "ocf:percona:prm")).findsNothing();
     }
 

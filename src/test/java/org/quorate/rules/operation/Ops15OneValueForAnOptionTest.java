@@ -1,15 +1,19 @@
 package org.quorate.rules.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
+import org.quorate.Listings;
 import org.quorate.RealTool;
-import org.quorate.cli.Answer;
+import org.quorate.cli.CheckAnswer;
+import org.quorate.cli.SimulateAnswer;
+import org.quorate.rules.RuleVerdict;
 
 class Ops15OneValueForAnOptionTest {
 
-    private static Answer ask(int first, int last, String command) {
-        return Answer.typing("""
+    private static String cluster(int first, int last) {
+        return """
                 node 1: n1
                 node 2: n2
                 primitive fence stonith:external/sbd
@@ -17,24 +21,23 @@ class Ops15OneValueForAnOptionTest {
                 location home web 100: n1
                 rsc_defaults build-resource-defaults: resource-stickiness=%d
                 rsc_defaults rsc-options: resource-stickiness=%d
-                """.formatted(first, last), command.split(" "));
+                """.formatted(first, last);
     }
 
     @Test
     void differentValuesAreFound() {
-        assertThat(ask(1, 1000, "check -").out())
-                .contains("OPS-15  resource-stickiness has different values in several sets of the resource defaults.");
-        assertThat(ask(1000, 1000, "check -").out()).contains("RES-24").doesNotContain("OPS-15");
+        RuleVerdict.of("OPS-15", Listings.text(cluster(1, 1000))).finds(on().at("resource-stickiness"));
+        assertThat(CheckAnswer.typing(cluster(1000, 1000)).rules()).contains("RES-24").doesNotContain("OPS-15");
     }
 
     @Test
     void otherRulesGoByTheValueThatPacemakerTakes() {
         RealTool.require("crm_simulate");
-        String back = "simulate - --engine crm_simulate --fail n1 --then return:n1";
+        String[] back = {"--engine", "crm_simulate", "--fail", "n1", "--then", "return:n1"};
 
-        assertThat(ask(1, 1000, "check -").out()).doesNotContain("RES-42");
-        assertThat(ask(1, 1000, back).out()).doesNotContain("web on n1");
-        assertThat(ask(1000, 1, "check -").out()).contains("web goes back to n1");
-        assertThat(ask(1000, 1, back).out()).contains("web on n1");
+        assertThat(CheckAnswer.typing(cluster(1, 1000)).rules()).doesNotContain("RES-42");
+        assertThat(SimulateAnswer.typing(cluster(1, 1000), back).node("web")).isEqualTo("n2");
+        assertThat(CheckAnswer.typing(cluster(1000, 1)).only("RES-42").states("n1").objects()).containsExactly("web");
+        assertThat(SimulateAnswer.typing(cluster(1000, 1), back).node("web")).isEqualTo("n1");
     }
 }

@@ -1,7 +1,10 @@
 package org.quorate.rules.quorum;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
 
 class Quo02SurvivesAsAskedTest {
@@ -11,13 +14,13 @@ class Quo02SurvivesAsAskedTest {
     @Test
     void fourNodesSurviveOneLoss() {
         RuleVerdict.of(rule, Designs.cluster().nodes(4).survive(2))
-                .finds("The cluster is to survive the loss of 2 cluster nodes, and quorum lasts for 1.");
+                .finds(on().ofCase("survival").stating("2", "1"));
     }
 
     @Test
     void expectedVotesThatAreNeverReached() {
         RuleVerdict.of(rule, Designs.cluster().nodes(4).quorum("expected_votes", "9").survive(1))
-                .finds("The cluster is to survive the loss of 1 cluster node, and quorum is not there even with all of them.");
+                .finds(on().ofCase("never-quorate").stating("1"));
     }
 
     @Test
@@ -27,6 +30,6 @@ class Quo02SurvivesAsAskedTest {
 
     @Test
     void nothingIsAskedFor() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(4)).lacks("The design does not say how many cluster nodes may fail at once.");
+        RuleVerdict.of(rule, Designs.cluster().nodes(4)).lacks(MissingData.SURVIVAL_GOAL);
     }
 }

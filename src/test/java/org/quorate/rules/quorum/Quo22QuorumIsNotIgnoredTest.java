@@ -1,11 +1,9 @@
 package org.quorate.rules.quorum;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.rules.RuleVerdict;
 
@@ -29,11 +27,7 @@ class Quo22QuorumIsNotIgnoredTest {
     void withoutFencingTheServicesRunTwice() {
         Designs pair = Designs.cluster().nodes(2).property("no-quorum-policy", "ignore").property("stonith-enabled", "false");
 
-        assertThat(rule.check(Facts.of(pair.design().topology()))).singleElement().satisfies(problem -> {
-            assertThat(problem.because()).containsExactly(
-                    "A node that starts alone does not wait for its peer: the same services may run on both.");
-            assertThat(problem.severity()).isEmpty();
-        });
+        RuleVerdict.of(rule, pair).finds(on().at("no-quorum-policy")).hasReasons(1);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,13 +13,13 @@ class Quo23ClusterFilesystemFreezesTest {
     @Test
     void lockManagerWithStop() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).resource("dlm", "ocf:pacemaker:controld"))
-                .finds("dlm belongs to storage that the nodes lock together, and no-quorum-policy is stop.").about("dlm").everyFixRemoves();
+                .finds(on("dlm").ofCase("shared-locks").at("no-quorum-policy").stating("stop")).everyFixRemoves();
     }
 
     @Test
     void fileSystemWithStop() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).resource("fs", "ocf:heartbeat:Filesystem").param("fs", "fstype", "gfs2"))
-                .finds("fs belongs to a cluster file system, and no-quorum-policy is stop.");
+                .finds(on("fs").ofCase("file-system").at("no-quorum-policy").stating("stop"));
     }
 
     @Test

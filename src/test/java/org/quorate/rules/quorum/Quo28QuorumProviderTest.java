@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,13 +13,13 @@ class Quo28QuorumProviderTest {
     @Test
     void none() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).quorum("provider", ""))
-                .finds("corosync.conf names no quorum provider.").everyFixRemoves();
+                .finds(on().ofCase("missing").at("provider")).everyFixRemoves();
     }
 
     @Test
     void misspelt() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).quorum("provider", "votequorum"))
-                .finds("The quorum section of corosync.conf has the provider votequorum, which corosync does not know.").everyFixRemoves();
+                .finds(on().ofCase("unknown").at("provider").stating("votequorum")).everyFixRemoves();
     }
 
     @Test

@@ -1,17 +1,16 @@
 package org.quorate.rules.resources;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedFix.changing;
+import static org.quorate.rules.ExpectedFix.removing;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.finding.Fix;
 import org.quorate.model.Components;
 import org.quorate.model.Foreign;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Tag;
-import org.quorate.rules.Problem;
 import org.quorate.rules.RuleVerdict;
 
 class Res04UnknownResourceTest {
@@ -42,15 +41,15 @@ class Res04UnknownResourceTest {
                 .location("rsc_SAP_HA1", "node1", "-INFINITY").change(LocationConstraint.class, "loc-rsc_SAP_HA1-node1",
                         location -> Components.with(location, "name", "loc_QAS_never_on_a"));
         RuleVerdict.of(rule, designs).everyFixRemoves();
-        assertThat(rule.check(designs.facts()).findFirst().orElseThrow().fixes()).allMatch(Fix::choice).extracting(Fix::label)
-                .containsExactly("Speak of rsc_SAP_QAS instead", "Speak of rsc_ip_HA1 instead", "Remove loc_QAS_never_on_a");
+        String id = "loc-rsc_SAP_HA1-node1";
+        RuleVerdict.of(rule, designs).offers(changing(id).writing("rsc_SAP_QAS").asChoice(), changing(id).writing("rsc_ip_HA1").asChoice(),
+                removing(id).asChoice());
     }
 
     @Test
     void whatStandsInACloneHasNoNameOfItsOwn() {
         Designs design = Designs.cluster().nodes(2).resource("a").resource("b").clone("bs", "b");
         RuleVerdict.of(rule, design.order("a", "bs")).findsNothing();
-        assertThat(rule.check(design.order("a", "b").facts()).map(Problem::message)).singleElement().asString()
-                .endsWith("speaks of b, and not of its clone bs.");
+        RuleVerdict.of(rule, design.order("a", "b")).finds(on("ord-a-b", "bs").ofCase("clone-member").stating("b"));
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Res08PromotableHasRolesTest {
     @Test
     void systemd() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("web", "systemd:httpd").clone("c", "web").meta("c", "promotable", "true"))
-                .finds("c is promotable, and web uses systemd:httpd.").about("c", "web").everyFixRemoves();
+                .finds(on("c", "web").ofCase("not-ocf").at("promotable").stating("systemd:httpd")).everyFixRemoves();
     }
 
     /// crm_simulate shows both instances as unpromoted, as nothing sets a promotion score
@@ -19,7 +21,7 @@ class Res08PromotableHasRolesTest {
     void anAgentWithoutRoles() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("topo", "ocf:heartbeat:SAPHanaTopology").clone("c", "topo")
                 .meta("c", "promotable", "true"))
-                .finds("c is promotable, and ocf:heartbeat:SAPHanaTopology of topo has no roles.").everyFixRemoves();
+                .finds(on("c", "topo").ofCase("no-roles").at("promotable").stating("ocf:heartbeat:SAPHanaTopology")).everyFixRemoves();
     }
 
     @Test

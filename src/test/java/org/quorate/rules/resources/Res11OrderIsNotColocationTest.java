@@ -1,15 +1,13 @@
 package org.quorate.rules.resources;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedFix.adding;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.finding.Fix;
 import org.quorate.model.Components;
 import org.quorate.model.OrderConstraint;
-import org.quorate.rules.Problem;
 import org.quorate.rules.RuleVerdict;
 
 class Res11OrderIsNotColocationTest {
@@ -28,8 +26,7 @@ class Res11OrderIsNotColocationTest {
         Designs designs = Designs.cluster().nodes(2).resource("fs", "ocf:heartbeat:Filesystem").resource("ip").resource("db")
                 .group("shop", "ip", "db").order("fs", "db");
         RuleVerdict.of(rule, designs).finds(on("ord-fs-db").stating("db", "fs")).everyFixRemoves();
-        assertThat(rule.check(designs.facts())).flatExtracting(Problem::fixes).extracting(Fix::label)
-                .containsExactly("Colocate shop with fs");
+        RuleVerdict.of(rule, designs).offers(adding("resource=shop", "with=fs"));
     }
 
     /// ASCS and ERS of SAP: an address in each group, one starts where the other is not

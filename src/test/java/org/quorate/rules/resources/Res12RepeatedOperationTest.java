@@ -17,7 +17,7 @@ class Res12RepeatedOperationTest {
     void twice() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("A").operation("A", "monitor", "10s").operation("A", "monitor", "10",
                 "timeout", "20s"))
-                .finds(on("A").at("interval").stating("10")).about("A").everyFixRemoves();
+                .finds(on("A").ofCase("monitor").at("interval").stating("10")).about("A").everyFixRemoves();
     }
 
     @Test
@@ -30,7 +30,7 @@ class Res12RepeatedOperationTest {
     void monitorsOfTwoRolesAreBothKept() {
         Designs designs = Designs.cluster().nodes(2).resource("A").operation("A", "monitor", "10s", "role", "Master")
                 .operation("A", "monitor", "11s").operation("A", "monitor", "10s", "role", "Slave");
-        RuleVerdict.of(rule, designs).finds(on("A").at("interval").stating("10s")).everyFixRemoves();
+        RuleVerdict.of(rule, designs).finds(on("A").ofCase("monitor").at("interval").stating("10s")).everyFixRemoves();
         assertThat(rule.check(designs.facts()).findFirst().orElseThrow().fixes().getFirst().edit().apply(designs.design()).topology()
                 .named(Primitive.class, "A").orElseThrow().operations()).extracting(Operation::interval).containsExactly("10s", "11s", "12s");
     }

@@ -1,5 +1,8 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -19,7 +22,8 @@ class Res16ProbeLoadTest {
 
     @Test
     void preferencesAreNotEnough() {
-        RuleVerdict.of(rule, reference(false)).finds("The first start takes 6144 probes, and 64 resources are looked for on every node.");
+        RuleVerdict.of(rule, reference(false))
+                .finds(on(IntStream.rangeClosed(1, 64).mapToObj(i -> "app" + i).toArray(String[]::new)).stating("6144", "64"));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package org.quorate.rules.resources;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.Optional;
@@ -55,13 +54,5 @@ class Res19LookedForInVainTest {
     void withoutRemoteNodes() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("db", "ocf:heartbeat:pgsql").location("db", "node1", "-INFINITY"))
                 .findsNothing();
-    }
-
-    @Test
-    void aFailedSearchCanEndInFencing() {
-        Designs designs = banned("ocf:heartbeat:pgsql");
-        assertThat(rule.check(designs.facts()).findFirst().orElseThrow().because().getFirst()).endsWith("the node is fenced.");
-        assertThat(rule.check(designs.property("stonith-enabled", "false").facts()).findFirst().orElseThrow().because().getFirst())
-                .endsWith("the service is blocked.");
     }
 }

@@ -1,10 +1,16 @@
 package org.quorate.rules.resources;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.agents.ParameterLabels;
+import org.quorate.finding.Finding;
+import org.quorate.finding.Severity;
+import org.quorate.rules.Checker;
 import org.quorate.rules.RuleVerdict;
+import org.quorate.rules.Rules;
 
 class Res21RequiredParametersTest {
 
@@ -13,7 +19,20 @@ class Res21RequiredParametersTest {
     @Test
     void missing() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("data", "ocf:heartbeat:Filesystem").param("data", "device", "/dev/sdb"))
-                .finds(on("data").stating("ocf:heartbeat:Filesystem")).about("data");
+                .finds(on("data").at("directory").stating("ocf:heartbeat:Filesystem")).about("data");
+    }
+
+    @Test
+    void theParameterIsNamedWithTheLabelOfItsField() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("vip", "ocf:heartbeat:IPaddr2"))
+                .finds(on("vip").at("ip").stating("ip", ParameterLabels.of("ip")));
+    }
+
+    @Test
+    void aFenceDeviceWithoutAnAddressHasOneError() {
+        assertThat(new Checker(Rules.standard()).check(Designs.cluster().nodes(2).fence("pdu", "fence_apc_snmp", "node1", "node2").design())
+                .findings()).filteredOn(finding -> finding.severity() == Severity.ERROR && finding.subjects().contains(Designs.id("pdu")))
+                .extracting(Finding::rule).containsExactly("FEN-15");
     }
 
     @Test
@@ -36,6 +55,6 @@ class Res21RequiredParametersTest {
     void underAnotherName() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("vip", "ocf:heartbeat:awsvip")
                 .param("vip", "secondary-addresses", "10.0.0.9"))
-                .because("It sets secondary-addresses, which the agent does not have.");
+                .cites("secondary-addresses");
     }
 }

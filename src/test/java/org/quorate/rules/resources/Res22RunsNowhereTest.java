@@ -1,15 +1,19 @@
 package org.quorate.rules.resources;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.finding.Fix;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
+import org.quorate.rules.Checker;
 import org.quorate.rules.RuleVerdict;
+import org.quorate.rules.Rules;
 
 class Res22RunsNowhereTest {
 
@@ -23,6 +27,30 @@ class Res22RunsNowhereTest {
     void whatIsBannedFromEveryNodeAndWhatDependsOnIt() {
         RuleVerdict.of(rule, two().location("A", "node1", "-INFINITY").location("A", "node2", "-INFINITY").colocation("B", "A", "INFINITY"))
                 .finds(on("A", "loc-A-node1", "loc-A-node2").ofCase("banned"), on("B", "col-B-A").ofCase("dependency").stating("A"));
+    }
+
+    @Test
+    void aRootCauseIsOneFindingWithItsDependents() {
+        Design design = two().resource("C").location("A", "node1", "-INFINITY").location("A", "node2", "-INFINITY")
+                .colocation("B", "A", "INFINITY").order("B", "C").design();
+
+        assertThat(new Checker(Rules.standard()).check(design).findings()).filteredOn(finding -> finding.rule().equals("RES-22"))
+                .singleElement().satisfies(finding -> {
+                    assertThat(finding.subjects()).map(id -> design.topology().find(id).orElseThrow().name())
+                            .containsExactly("A", "loc-A-node1", "loc-A-node2", "B", "C");
+                    assertThat(finding.caseId()).contains("banned");
+                });
+    }
+
+    @Test
+    void theAdministratorDecidesWhetherToEnableAResource() {
+        assertThat(RuleVerdict.of(rule, two().meta("A", "target-role", "Stopped")).first().fixes()).singleElement().matches(Fix::choice);
+    }
+
+    @Test
+    void lackOfCapacityHasItsOwnFix() {
+        RuleVerdict.of(rule, two().property("placement-strategy", "utilization").capacity("node1", "cpu", "2").capacity("node2", "cpu", "2")
+                .demand("A", "cpu", "4")).finds(on("A").ofCase("capacity"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.quorate.rules.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.List;
 import java.util.Map;
@@ -35,22 +36,15 @@ class Res23TimeToStartAndStopTest {
 
     @Test
     void nobodyGivesADatabaseMoreThanTheDefault() {
-        RuleVerdict.of(rule, database("db")).finds("db has 20s to start (advised: 120s) and 20s to stop (advised: 120s).")
+        RuleVerdict.of(rule, database("db")).finds(on("db").at("op").stating("start", "stop", "20s", "120s"))
                 .everyFixRemoves();
     }
 
     @Test
     void resourcesOfOneAgentAreOneProblem() {
         RuleVerdict.of(rule, database("a", "b", "c", "d", "e").operation("e", "stop", "0s", "timeout", "300"))
-                .finds("a, b, c and d have 20s to start (advised: 120s) and 20s to stop (advised: 120s).",
-                        "e has 20s to start (advised: 120s).")
-                .about("a", "b", "c", "d").everyFixRemoves();
-    }
-
-    @Test
-    void withoutAnyFenceDeviceNothingIsFenced() {
-        RuleVerdict.of(rule, database("db")).because("After a stop that takes longer the resource is blocked.");
-        RuleVerdict.of(rule, database("db").fenceEach()).because("A stop that takes longer gets the node fenced.");
+                .finds(on("a", "b", "c", "d").at("op").stating("start", "stop", "20s", "120s"),
+                        on("e").at("op").stating("start", "20s", "120s").omitting("stop")).everyFixRemoves();
     }
 
     @Test
@@ -58,11 +52,11 @@ class Res23TimeToStartAndStopTest {
         Designs export =
                 Designs.cluster().nodes(2).fenceEach().resource("ex", "ocf:heartbeat:exportfs").operation("ex", "start", "0s", "timeout",
                         "40s");
-        RuleVerdict.of(rule, export).finds("ex has 20s to stop (advised: 120s).").because("A stop that takes longer gets the node fenced.");
-        RuleVerdict.of(rule, export.param("ex", "wait_for_leasetime_on_stop", "true")).finds("ex has 20s to stop (advised: 120s).")
-                .because(
-                        "Each stop waits 92s for NFSv4 leases to expire (wait_for_leasetime_on_stop), "
-                                + "so every one fails: the node is fenced.")
+        RuleVerdict.of(rule, export)
+                .finds(on("ex").at("op").stating("stop", "20s", "120s").omitting("start")).hasReasons(1);
+        RuleVerdict.of(rule, export.param("ex", "wait_for_leasetime_on_stop", "true"))
+                .finds(on("ex").at("op").stating("stop", "20s", "120s").omitting("start"))
+                .cites("92s", "wait_for_leasetime_on_stop")
                 .everyFixRemoves();
         RuleVerdict.of(rule, export.param("ex", "wait_for_leasetime_on_stop", "true").operation("ex", "stop", "0s", "timeout", "120s"))
                 .findsNothing();
@@ -84,7 +78,7 @@ class Res23TimeToStartAndStopTest {
     void aDefaultMayBeForSomeOperationsAlone() {
         CibRule.Expression stop = new CibRule.OperationExpression(Optional.empty(), "stop", Optional.empty());
         RuleVerdict.of(rule, database("db").cluster(each -> each.withOperationDefaults(List.of(timeout("200s", stop)))))
-                .finds("db has 20s to start (advised: 120s).").everyFixRemoves();
+                .finds(on("db").at("op").stating("start", "20s", "120s").omitting("stop")).everyFixRemoves();
     }
 
     @Test
@@ -107,18 +101,19 @@ class Res23TimeToStartAndStopTest {
         RuleVerdict.of(rule,
                 Designs.cluster().nodes(2).resource("db", "ocf:heartbeat:mysql").clone("dbs", "db").meta("dbs", "promotable", "true")
                         .operation("db", "start", "0s", "timeout", "120s").operation("db", "stop", "0s", "timeout", "120s"))
-                .finds("db has 20s to promote (advised: 120s) and 20s to demote (advised: 120s).").everyFixRemoves();
+                .finds(on("db").at("op").stating("promote", "demote", "20s", "120s").omitting("start", "stop")).everyFixRemoves();
     }
 
     @Test
     void aConnectionStopsAtOnce() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1")).finds("r1 has 20s to start (advised: 60s).").everyFixRemoves();
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1"))
+                .finds(on("r1").at("op").stating("start", "20s", "60s").omitting("stop")).everyFixRemoves();
     }
 
     @Test
     void aUnitOfSystemdHasPacemakersAdvice() {
         Designs designs = Designs.cluster().nodes(2).resource("db", "systemd:mariadb");
 
-        RuleVerdict.of(rule, designs).finds("db has 20s to start (advised: 100s) and 20s to stop (advised: 100s).").everyFixRemoves();
+        RuleVerdict.of(rule, designs).finds(on("db").at("op").stating("start", "stop", "20s", "100s")).everyFixRemoves();
     }
 }

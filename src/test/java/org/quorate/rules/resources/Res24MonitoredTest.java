@@ -6,9 +6,10 @@ import static org.quorate.rules.ExpectedProblem.on;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.Listings;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
-import org.quorate.cli.Answer;
+import org.quorate.cli.CheckAnswer;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.Operation;
@@ -57,11 +58,11 @@ class Res24MonitoredTest {
     void aPromotedInstanceNeedsItsOwnMonitor() {
         Designs promotable = Designs.cluster().nodes(2).resource("db", "ocf:pacemaker:Stateful").clone("db-clone", "db")
                 .meta("db-clone", "promotable", "true").operation("db", "monitor", "11s");
-        RuleVerdict.of(rule, promotable).finds("db is not monitored when promoted.");
+        RuleVerdict.of(rule, promotable).finds(on("db").ofCase("promoted"));
         RuleVerdict.of(rule, promotable.operation("db", "monitor", "10s", "role", "Master")).findsNothing();
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("db", "ocf:pacemaker:Stateful").clone("db-clone", "db")
                 .meta("db-clone", "promotable", "true").operation("db", "monitor", "10s", "role", "Promoted"))
-                .finds("db is not monitored while not promoted.");
+                .finds(on("db").ofCase("unpromoted"));
     }
 
     @Test
@@ -74,8 +75,8 @@ class Res24MonitoredTest {
     void sapsStartServiceIsLeftToItsInstance() {
         String cluster = "node 1: n1\nprimitive srv ocf:suse:SAPStartSrv params InstanceName=EN2_ASCS00_a";
 
-        assertThat(Answer.typing(cluster, "check", "-").out()).contains("FEN-02").doesNotContain("RES-24");
-        assertThat(Answer.typing(cluster + " op monitor interval=60", "check", "-").out()).contains("srv has a monitor that recurs");
+        assertThat(CheckAnswer.typing(cluster).rules()).contains("FEN-02").doesNotContain("RES-24");
+        RuleVerdict.of(rule, Listings.text(cluster + " op monitor interval=60")).finds(on("resource.srv").ofCase("unwanted").at("op"));
     }
 
     @Test

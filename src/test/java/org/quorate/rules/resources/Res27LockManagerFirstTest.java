@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -18,16 +20,15 @@ class Res27LockManagerFirstTest {
 
     @Test
     void twoClonesWithoutConstraints() {
-        RuleVerdict.of(rule, clones()).finds("lvmlockd needs dlm on its node, and there is no order and no colocation.").about("lvmlockd",
-                "dlm");
+        RuleVerdict.of(rule, clones()).finds(on("lvmlockd", "dlm").ofCase("no-order-no-colocation"));
     }
 
     @Test
     void halfOfTheConstraints() {
         RuleVerdict.of(rule, clones().order("dlm-clone", "lvmlockd-clone"))
-                .finds("lvmlockd needs dlm on its node, and there is no colocation.");
+                .finds(on("lvmlockd", "dlm").ofCase("no-colocation"));
         RuleVerdict.of(rule, clones().colocation("lvmlockd-clone", "dlm-clone", "INFINITY"))
-                .finds("lvmlockd needs dlm on its node, and there is no order.");
+                .finds(on("lvmlockd", "dlm").ofCase("no-order"));
     }
 
     @Test
@@ -40,14 +41,14 @@ class Res27LockManagerFirstTest {
     void aGroupHasBoth() {
         RuleVerdict.of(rule, locking().group("locking", "dlm", "lvmlockd").clone("locking-clone", "locking")).findsNothing();
         RuleVerdict.of(rule, locking().group("locking", "lvmlockd", "dlm").clone("locking-clone", "locking"))
-                .finds("lvmlockd needs dlm on its node, and there is no order.");
+                .finds(on("lvmlockd", "dlm").ofCase("no-order"));
     }
 
     @Test
     void aFileSystemAtTheEndOfTheChain() {
         Designs chain = clones().order("dlm-clone", "lvmlockd-clone").colocation("lvmlockd-clone", "dlm-clone", "INFINITY")
                 .resource("fs", "ocf:heartbeat:Filesystem").param("fs", "fstype", "gfs2").clone("fs-clone", "fs");
-        RuleVerdict.of(rule, chain).finds("fs needs dlm on its node, and there is no order and no colocation.");
+        RuleVerdict.of(rule, chain).finds(on("fs", "dlm").ofCase("no-order-no-colocation"));
         RuleVerdict.of(rule, chain.order("lvmlockd-clone", "fs-clone").colocation("fs-clone", "lvmlockd-clone", "INFINITY")).findsNothing();
     }
 }

@@ -3,9 +3,12 @@ package org.quorate.rules.resources;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.cli.Answer;
+import org.quorate.cli.CheckAnswer;
+import org.quorate.rules.ExpectedFix;
+import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.RuleVerdict;
 
 class Res28SomewhereElseToGoTest {
@@ -22,6 +25,19 @@ class Res28SomewhereElseToGoTest {
     void confinedToARemoteNode() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").resource("web").confine("web", "r1"))
                 .finds(on("web", "loc-web-r1").stating("r1"));
+    }
+
+    @Test
+    void theChoicesAddANodeOfTheSameKind() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").remote("r2").resource("web").confine("web", "r1"))
+                .offers(ExpectedFix.adding("r2", "exclusive").asChoice()).everyFixRemoves();
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("web").location("web", "node2", "-INFINITY"))
+                .offers(ExpectedFix.removing("loc-web-node2").asChoice());
+        RuleVerdict
+                .of(rule, Designs.cluster().nodes(2).property("symmetric-cluster", "false").resource("web").location("web", "node1", "1"))
+                .everyFixRemoves();
+        RuleVerdict.of(rule, ResourceRemedy.onlyOn("web", List.of("node1")).apply(Designs.cluster().nodes(3).resource("web").design()))
+                .everyFixRemoves();
     }
 
     @Test
@@ -52,7 +68,7 @@ class Res28SomewhereElseToGoTest {
 
     @Test
     void aRuleOnThePromotedRoleKeepsNothingFromStarting() {
-        assertThat(Answer.to("check", "drbd-handler.xml").out()).contains("OPS-08").doesNotContain("RES-28");
+        assertThat(CheckAnswer.to("drbd-handler.xml").rules()).contains("OPS-08").doesNotContain("RES-28");
     }
 
     @Test

@@ -22,7 +22,7 @@ class Res29PromotedRoleExistsTest {
 
     @Test
     void aMonitorNeverRuns() {
-        RuleVerdict.of(rule, drbd()).finds("drbds is not promotable, but a monitor of drbd speaks of its promoted role.").about("drbds")
+        RuleVerdict.of(rule, drbd()).finds(on("drbds").ofCase("not-promotable").stating("drbd"))
                 .everyFixRemoves();
     }
 
@@ -30,7 +30,7 @@ class Res29PromotedRoleExistsTest {
     void aConstraintNeverHolds() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("web").resource("fs").colocation("fs", "web", "INFINITY")
                 .change(ColocationConstraint.class, "col-fs-web", each -> Components.with(each, "withRole", Optional.of("Promoted"))))
-                .finds("web is not promotable, but col-fs-web speaks of its promoted role.").offersNothing();
+                .finds(on("web").ofCase("not-promotable").stating("col-fs-web")).offersNothing();
     }
 
     @Test
@@ -38,8 +38,8 @@ class Res29PromotedRoleExistsTest {
         RuleVerdict.of(rule, drbd().meta("drbds", "promotable", "true").resource("ip").colocation("ip", "drbds", "INFINITY")
                 .change(ColocationConstraint.class, "col-ip-drbds",
                         each -> each.withDependentRole(Optional.of("Master")).withWithRole(Optional.of("Master"))))
-                .finds("ip is not promotable, but col-ip-drbds speaks of its promoted role.")
-                .because("col-ip-drbds has no effect: ip does not follow drbds.").everyFixRemoves();
+                .finds(on("ip").ofCase("not-promotable").stating("col-ip-drbds"))
+                .cites("col-ip-drbds", "drbds").everyFixRemoves();
     }
 
     @Test
@@ -69,16 +69,16 @@ class Res29PromotedRoleExistsTest {
         Designs designs =
                 Designs.cluster().nodes(2).resource("db", "ocf:pacemaker:Stateful").operation("db", "monitor", "15s", "role", "Promoted");
         RuleVerdict.of(rule, designs.with(bundle(List.of())))
-                .finds("dbs is not promotable, but a monitor of db speaks of its promoted role.");
+                .finds(on("dbs").ofCase("not-promotable").stating("db"));
         RuleVerdict.of(rule, designs.with(bundle(List.of(NvSet.of(List.of(Nv.of("promotable", "true"))))))).findsNothing();
     }
 
     @Test
     void anAgentThatIsOfUseOnlyWhenPromoted() {
-        RuleVerdict.of(rule, bare().clone("drbds", "drbd")).finds("drbd is never promoted: drbds is not promotable.").everyFixRemoves();
+        RuleVerdict.of(rule, bare().clone("drbds", "drbd")).finds(on("drbds", "drbd").ofCase("never-promoted")).everyFixRemoves();
         RuleVerdict.of(rule, bare().clone("drbds", "drbd").meta("drbds", "promotable", "true")).findsNothing();
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("db", "ocf:heartbeat:galera"))
-                .finds("db is never promoted: it stands in no promotable clone.");
+                .finds(on("db").ofCase("never-promoted"));
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("drbd", "systemd:drbd")).findsNothing();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -9,12 +11,13 @@ import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.OrderConstraint;
+import org.quorate.rules.ExpectedProblem;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RuleVerdict;
 
 class Res32PromotedBeforeUseTest {
 
-    private static final String EARLY = "fs may start before r0-clone is promoted, and cannot be mounted then.";
+    private static final ExpectedProblem EARLY = on("fs", "r0-clone");
 
     private final Res32PromotedBeforeUse rule = new Res32PromotedBeforeUse();
 
@@ -93,7 +96,7 @@ class Res32PromotedBeforeUseTest {
 
     @Test
     void anyOfSeveralDevices() {
-        RuleVerdict.of(rule, drbd(mounted("/dev/drbd0"), "r1")).finds("fs may start before its DRBD device is promoted.").offersNothing();
+        RuleVerdict.of(rule, drbd(mounted("/dev/drbd0"), "r1")).finds(on("fs")).offersNothing();
         RuleVerdict.of(rule, promoted(drbd(mounted("/dev/drbd0"), "r1"), "fs")).findsNothing();
     }
 
@@ -115,9 +118,9 @@ class Res32PromotedBeforeUseTest {
 
     @Test
     void aServiceBesideTheDevice() {
-        RuleVerdict.of(rule, beside(service("ocf:heartbeat:mysql"), "db")).finds("db may start before r0-clone is promoted.")
-                .about("db", "r0-clone").as(Severity.WARNING).everyFixRemoves();
-        RuleVerdict.of(rule, service("systemd:mariadb").order("r0-clone", "db")).finds("db may start before r0-clone is promoted.")
+        RuleVerdict.of(rule, beside(service("ocf:heartbeat:mysql"), "db"))
+                .finds(on("db", "r0-clone").as(Severity.WARNING)).everyFixRemoves();
+        RuleVerdict.of(rule, service("systemd:mariadb").order("r0-clone", "db")).finds(on("db", "r0-clone").as(Severity.WARNING))
                 .everyFixRemoves();
         RuleVerdict.of(rule, promoted(beside(service("ocf:heartbeat:mysql"), "db"), "db")).findsNothing();
     }
@@ -139,7 +142,7 @@ class Res32PromotedBeforeUseTest {
         Designs two = promoted(mount(drbd(mounted("/dev/drbd0"), "r1"), "logs", "/dev/drbd1").group("g", "fs", "logs"), "g");
 
         RuleVerdict.of(rule, two)
-                .finds("Nothing ties r1-clone to what uses its device: it may be promoted too late, or on another node.");
+                .finds(on("r1-clone").as(Severity.WARNING));
         RuleVerdict.of(rule, order(two, "r1-clone", "promote", "g", Optional.of("start"))).findsNothing();
     }
 }

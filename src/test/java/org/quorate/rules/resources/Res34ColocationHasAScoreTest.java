@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -19,10 +21,9 @@ class Res34ColocationHasAScoreTest {
     @Test
     void withoutAScore() {
         RuleVerdict.of(rule, scored(Optional.empty()))
-                .finds("col-web-vip has no score and no effect: web and vip may run on different nodes.")
-                .about("col-web-vip").everyFixRemoves();
-        RuleVerdict.of(rule, scored(Optional.of(new Score("0")))).finds(
-                "col-web-vip has the score 0 and no effect: web and vip may run on different nodes.");
+                .finds(on("col-web-vip").ofCase("no-score").at("score").stating("web", "vip")).everyFixRemoves();
+        RuleVerdict.of(rule, scored(Optional.of(new Score("0"))))
+                .finds(on("col-web-vip").ofCase("zero").at("score").stating("0", "web", "vip"));
     }
 
     @Test

@@ -32,7 +32,7 @@ class Res35ReportsMoveNothingTest {
     @Test
     void beforeAServiceInAGroup() {
         RuleVerdict.of(rule, services("systemd:postgres_exporter").group("g", "report", "db").meta("report", "critical", "false"))
-                .finds("report only reports, and db cannot run without it.").everyFixRemoves();
+                .finds(on("report", "g").ofCase("required").stating("db")).everyFixRemoves();
     }
 
     @Test
@@ -41,7 +41,7 @@ class Res35ReportsMoveNothingTest {
                 .finds(on("report", "col-report-db").ofCase("critical").stating("db")).about("report", "col-report-db")
                 .everyFixRemoves();
         RuleVerdict.of(rule, services("systemd:telegraf.service").colocation("db", "report", "INFINITY"))
-                .finds("report only reports, and db cannot run without it.").everyFixRemoves();
+                .finds(on("report", "col-db-report").ofCase("required").stating("db")).everyFixRemoves();
         RuleVerdict.of(rule, services("systemd:telegraf").colocation("report", "db", "100")).findsNothing();
     }
 
@@ -61,7 +61,7 @@ class Res35ReportsMoveNothingTest {
     @Test
     void aServiceThatWaitsForIt() {
         RuleVerdict.of(rule, services("systemd:filebeat").order("report", "db"))
-                .finds("report only reports, and db does not start without it.").everyFixRemoves();
+                .finds(on("report", "ord-report-db").ofCase("required").stating("db")).everyFixRemoves();
         RuleVerdict.of(rule, services("systemd:filebeat").order("db", "report")).findsNothing();
     }
 

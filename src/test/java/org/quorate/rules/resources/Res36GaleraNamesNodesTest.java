@@ -38,9 +38,9 @@ class Res36GaleraNamesNodesTest {
     void theListOfPostgres() {
         Designs design = Designs.cluster().nodes(2).resource("db", "ocf:heartbeat:pgsql").clone("c", "db").meta("c", "promotable", "true");
         RuleVerdict.of(rule, design.param("db", "node_list", "node1,node2"))
-                .finds("db is never promoted: its node_list has \"node1,node2\", which is no node.");
+                .finds(on("db").ofCase("no-listed-node").at("node_list").stating("node1,node2"));
         RuleVerdict.of(rule, design.param("db", "node_list", "node1 b c"))
-                .finds("db cannot fail over to node2: its node_list has \"b\" and \"c\", which are no nodes.");
+                .finds(on("db").ofCase("node-list").at("node_list").stating("node2", "b", "c"));
         RuleVerdict.of(rule, design.param("db", "node_list", "NODE1 node2")).findsNothing();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -20,8 +22,7 @@ class Res38RunsWhereItsFilesAreTest {
     @Test
     void aDatabaseWhoseFilesMayBeMountedElsewhere() {
         RuleVerdict.of(rule, shop())
-                .finds("db uses /var/lib/mysql, which fs mounts, and may run on another node.")
-                .about("db")
+                .finds(on("db").ofCase("mount").stating("/var/lib/mysql", "fs"))
                 .everyFixRemoves();
     }
 
@@ -35,7 +36,7 @@ class Res38RunsWhereItsFilesAreTest {
     @Test
     void aMountOnEveryNodeMayHaveFailedOnOne() {
         RuleVerdict.of(rule, shop().clone("mounts", "fs"))
-                .finds("db uses /var/lib/mysql, which fs mounts, and may run where that has failed.")
+                .finds(on("db").ofCase("cloned-mount").stating("/var/lib/mysql", "fs"))
                 .everyFixRemoves();
         RuleVerdict.of(rule, shop().clone("mounts", "fs").colocation("db", "mounts", "INFINITY")).findsNothing();
     }
@@ -44,7 +45,7 @@ class Res38RunsWhereItsFilesAreTest {
     void aChainThroughAnotherCloneTiesThem() {
         Designs design = shop().clone("mounts", "fs").resource("libvirtd", "systemd:libvirtd").clone("libvirtds", "libvirtd")
                 .colocation("db", "libvirtds", "INFINITY");
-        RuleVerdict.of(rule, design).finds("db uses /var/lib/mysql, which fs mounts, and may run where that has failed.");
+        RuleVerdict.of(rule, design).finds(on("db").ofCase("cloned-mount").stating("/var/lib/mysql", "fs"));
         RuleVerdict.of(rule, design.colocation("libvirtds", "mounts", "INFINITY")).findsNothing();
     }
 
@@ -61,10 +62,10 @@ class Res38RunsWhereItsFilesAreTest {
     @Test
     void aFileSystemNeedsItsVolume() {
         RuleVerdict.of(rule, volume("/dev/web-data/lv"))
-                .finds("fs mounts /dev/web-data/lv, which vg activates, and may run on another node.")
+                .finds(on("fs").ofCase("volume").stating("/dev/web-data/lv", "vg"))
                 .everyFixRemoves();
         RuleVerdict.of(rule, volume("/dev/mapper/web--data-lv"))
-                .finds("fs mounts /dev/mapper/web--data-lv, which vg activates, and may run on another node.");
+                .finds(on("fs").ofCase("volume").stating("/dev/mapper/web--data-lv", "vg"));
         RuleVerdict.of(rule, volume("/dev/web/lv")).findsNothing();
         RuleVerdict.of(rule, volume("/dev/web-data/lv").group("g", "vg", "fs")).findsNothing();
     }
@@ -74,7 +75,7 @@ class Res38RunsWhereItsFilesAreTest {
         RuleVerdict.of(rule, volume("/dev/mapper/web--data--old-lv")).findsNothing();
         RuleVerdict.of(rule, volume("/dev/web-data/my-lv").param("vg", "lvname", "lv")).findsNothing();
         RuleVerdict.of(rule, volume("/dev/mapper/web--data-my--lv").param("vg", "lvname", "my-lv"))
-                .finds("fs mounts /dev/mapper/web--data-my--lv, which vg activates, and may run on another node.");
+                .finds(on("fs").ofCase("volume").stating("/dev/mapper/web--data-my--lv", "vg"));
     }
 
     @Test

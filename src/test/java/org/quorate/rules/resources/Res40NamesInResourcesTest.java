@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -14,12 +16,12 @@ class Res40NamesInResourcesTest {
     @Test
     void aMemberThatDoesNotExist() {
         RuleVerdict.of(rule, Designs.cluster().resource("address").resource("web-server").group("g", "address", "web-sevrer"))
-                .finds("g contains web-sevrer, which is no resource.").about("g").everyFixRemoves();
+                .finds(on("g").stating("web-sevrer")).everyFixRemoves();
     }
 
     @Test
     void aCloneOfNothing() {
-        RuleVerdict.of(rule, Designs.cluster().resource("drbd").clone("c", "drdb")).finds("c contains drdb, which is no resource.")
+        RuleVerdict.of(rule, Designs.cluster().resource("drbd").clone("c", "drdb")).finds(on("c").stating("drdb"))
                 .everyFixRemoves();
     }
 
@@ -34,7 +36,7 @@ class Res40NamesInResourcesTest {
         Primitive primitive = design.topology().named(Primitive.class, "vm1").orElseThrow().withTemplate(Optional.of("vms"));
 
         RuleVerdict.of(rule, design.withTopology(design.topology().withElements(design.topology().elements().with(primitive))))
-                .finds("vm1 is made from vms, which is no template.");
+                .finds(on("vm1").stating("vms"));
     }
 
     @Test

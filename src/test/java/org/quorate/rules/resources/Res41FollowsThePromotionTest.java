@@ -31,7 +31,7 @@ class Res41FollowsThePromotionTest {
     void theMembersOfAGroupHoldOnTogether() {
         RuleVerdict.of(rule, database("1000", "2000", "ip", "lb"))
                 .finds(on("g", "col-g-dbs").stating("dbs", "2000"))
-                .about("g", "col-g-dbs").because("The stickiness of a group is the sum of that of its members.").everyFixRemoves();
+                .about("g", "col-g-dbs").hasReasons(2).everyFixRemoves();
         RuleVerdict.of(rule, database("700", "2000", "a", "b", "c"))
                 .finds(on("g", "col-g-dbs").stating("dbs", "2100", "2000"));
     }

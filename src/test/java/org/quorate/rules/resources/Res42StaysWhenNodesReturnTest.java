@@ -21,7 +21,7 @@ class Res42StaysWhenNodesReturnTest {
     @Test
     void aPreferenceAndNoStickiness() {
         RuleVerdict.of(rule, preferring("100")).finds(on("ip").ofCase("failback").as(Severity.WARNING).stating("node1"))
-                .because("loc-ip-node1 weighs more than the stickiness, which is 0.").as(Severity.WARNING).everyFixRemoves();
+                .cites("loc-ip-node1", "0").as(Severity.WARNING).everyFixRemoves();
     }
 
     @Test

@@ -21,21 +21,21 @@ class Res48MeasuredToAnEndTest {
         RuleVerdict.of(rule, pinged())
                 .finds(on("p").ofCase("connectivity").as(Severity.INFO));
         RuleVerdict.of(rule, pinged().colocation("web", "c", "INFINITY"))
-                .because("The agent goes on running there, and so does what runs with it.");
+                .hasReasons(1);
         RuleVerdict.of(rule, pinged().param("p", "failure_score", "1")).findsNothing();
     }
 
     @Test
     void zeroHasToCount() {
         RuleVerdict.of(rule, below("0", "-INFINITY"))
-                .finds("Nothing leaves a node that p finds cut off: l gives the same score when pingd is 0.");
+                .finds(on("l").ofCase("same-score").stating("p", "pingd", "0"));
         RuleVerdict.of(rule, below("1", "-INFINITY").resourceDefault("resource-stickiness", "INFINITY")).findsNothing();
     }
 
     @Test
     void stickinessOutweighsIt() {
         RuleVerdict.of(rule, below("1", "-50").resourceDefault("resource-stickiness", "100"))
-                .finds("Nothing leaves a node that p finds cut off: pingd weighs 50, and the stickiness is 100.");
+                .finds(on("l").ofCase("low-score").stating("p", "pingd", "50", "100"));
         RuleVerdict.of(rule, below("1", "-50")).findsNothing();
     }
 

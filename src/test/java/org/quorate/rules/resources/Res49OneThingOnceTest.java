@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,7 +13,7 @@ class Res49OneThingOnceTest {
     @Test
     void aUnit() {
         RuleVerdict.of(rule, two("systemd:httpd"))
-                .finds("a and b both have the service httpd.");
+                .finds(on("b", "a").stating("httpd"));
         RuleVerdict.of(rule, two("systemd:httpd").confine("a", "node1").confine("b", "node2")).findsNothing();
     }
 
@@ -19,7 +21,7 @@ class Res49OneThingOnceTest {
     void anFsid() {
         Designs design = two("ocf:heartbeat:exportfs").param("a", "fsid", "1").param("b", "fsid", "1").param("a", "directory", "/a");
         RuleVerdict.of(rule, design.param("b", "directory", "/b"))
-                .finds("a and b both have the fsid 1.");
+                .finds(on("b", "a").stating("fsid", "1"));
         RuleVerdict.of(rule, design.param("b", "directory", "/a")).findsNothing();
     }
 
@@ -28,7 +30,7 @@ class Res49OneThingOnceTest {
         Designs design = two("ocf:heartbeat:Filesystem").param("a", "device", "/dev/sdb").param("b", "device", "/dev/sdb")
                 .param("a", "fstype", "xfs").param("b", "fstype", "xfs");
         RuleVerdict.of(rule, design)
-                .finds("a and b both have the device /dev/sdb.");
+                .finds(on("b", "a").stating("/dev/sdb"));
         RuleVerdict.of(rule, design.group("g", "a", "b")).findsNothing();
     }
 
@@ -36,9 +38,9 @@ class Res49OneThingOnceTest {
     void aMountPointOrADataDirectoryAlsoOnOneNode() {
         RuleVerdict.of(rule, two("ocf:heartbeat:Filesystem").param("a", "device", "/dev/sdb").param("b", "device", "/dev/sdb")
                 .param("a", "fstype", "xfs").param("b", "fstype", "xfs").param("a", "directory", "/srv").param("b", "directory", "/srv")
-                .group("g", "a", "b")).finds("a and b both have the device /dev/sdb.");
+                .group("g", "a", "b")).finds(on("b", "a").stating("/dev/sdb"));
         RuleVerdict.of(rule, two("ocf:heartbeat:pgsql").param("a", "pgdata", "/srv").param("b", "pgdata", "/srv"))
-                .finds("a and b both have the data directory /srv.");
+                .finds(on("b", "a").stating("/srv"));
     }
 
     private static Designs two(String agent) {

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,9 +13,9 @@ class Res51MigrationIsPossibleTest {
     @Test
     void itsStorageMovesAlong() {
         RuleVerdict.of(rule, machine().group("g", "fs", "vm"))
-                .finds("vm never migrates live: it needs fs, which has to stop when they move.");
+                .finds(on("vm", "fs").at("allow-migrate"));
         RuleVerdict.of(rule, machine().order("fs", "vm").colocation("vm", "fs", "INFINITY"))
-                .finds("vm never migrates live: it needs fs, which has to stop when they move.");
+                .finds(on("vm", "fs").at("allow-migrate"));
     }
 
     @Test
@@ -25,7 +27,7 @@ class Res51MigrationIsPossibleTest {
     @Test
     void theAgentCannot() {
         RuleVerdict.of(rule, machine().meta("fs", "allow-migrate", "true"))
-                .finds("fs has allow-migrate, and ocf:heartbeat:Filesystem cannot migrate.");
+                .finds(on("fs").at("allow-migrate").stating("ocf:heartbeat:Filesystem"));
     }
 
     private static Designs machine() {

@@ -1,14 +1,11 @@
 package org.quorate.rules.resources;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
-import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.RuleVerdict;
 
@@ -37,10 +34,9 @@ class Res52AddressLeadsToServiceTest {
         Designs design = serving("redis").clone("c", "s").colocation("ip", "c", "INFINITY");
         RuleVerdict.of(rule, design).findsNothing();
         Design promotable = design.meta("c", "promotable", "true").design();
-        assertThat(rule.check(Facts.of(promotable.topology())).map(Problem::message)).singleElement().asString()
-                .startsWith("ip may lead to a replica of c");
+        RuleVerdict.of(rule, promotable).finds(on("col-ip-c", "ip").ofCase("no-role").stating("c")).everyFixRemoves();
         Design beside = ResourceRemedy.runBesidePromoted("ip", "c").apply(promotable);
-        RuleVerdict.of(rule, beside).as(Severity.INFO);
+        RuleVerdict.of(rule, beside).as(Severity.INFO).everyFixRemoves();
         RuleVerdict.of(rule, ResourceRemedy.startAfterPromotion("ip", "c").apply(beside)).findsNothing();
     }
 

@@ -1,11 +1,9 @@
 package org.quorate.rules.resources;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.rules.Problem;
 import org.quorate.rules.RuleVerdict;
 
 class Res55ServedTogetherTest {
@@ -47,8 +45,8 @@ class Res55ServedTogetherTest {
     void aColocationThatStickinessOutweighs() {
         Designs design = served("systemd:nginx").colocation("s", "ip", "50");
         RuleVerdict.of(rule, design).findsNothing();
-        assertThat(rule.check(design.resourceDefault("resource-stickiness", "100").facts()).map(Problem::message)).singleElement()
-                .asString().startsWith("s stays behind when ip moves").endsWith("weighs 50, and the stickiness is 100.");
+        RuleVerdict.of(rule, design.resourceDefault("resource-stickiness", "100"))
+                .finds(on("col-s-ip", "s").ofCase("low-score").at("score").stating("ip", "50", "100"));
     }
 
     private static Designs served(String agent) {

@@ -1,5 +1,7 @@
 package org.quorate.rules.resources;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -10,13 +12,13 @@ class Res59ServersWaitForFilesTest {
 
     @Test
     void theOrderOfAGroup() {
-        RuleVerdict.of(rule, both().group("g", "s", "fs")).finds("s runs with fs, and starts before that is mounted.");
+        RuleVerdict.of(rule, both().group("g", "s", "fs")).finds(on("s", "fs").ofCase("reversed"));
         RuleVerdict.of(rule, both().group("g", "fs", "s")).findsNothing();
     }
 
     @Test
     void aColocationIsNoOrder() {
-        RuleVerdict.of(rule, both().colocation("s", "fs", "INFINITY")).finds("s runs with fs, and may start before that is mounted.");
+        RuleVerdict.of(rule, both().colocation("s", "fs", "INFINITY")).finds(on("s", "fs").ofCase("unordered"));
         RuleVerdict.of(rule, both().colocation("s", "fs", "INFINITY").order("fs", "s")).findsNothing();
         RuleVerdict.of(rule, both()).findsNothing();
     }

@@ -7,6 +7,7 @@ import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
+import org.quorate.rules.ExpectedFix;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.RuleVerdict;
 
@@ -33,6 +34,11 @@ class Res65DependentsCanFollowTest {
                 .meta("dbs", "promotable", "true").resource("vip").confine("vip", "node1").design();
         assertThat(rule.check(Facts.of(ResourceRemedy.runBesidePromoted("vip", "dbs").apply(design).topology()))).singleElement()
                 .satisfies(problem -> assertThat(problem.severity()).isEmpty());
+    }
+
+    @Test
+    void theChoiceAllowsTheDependentOnTheOtherNodes() {
+        RuleVerdict.of(rule, following()).offers(ExpectedFix.removing("loc-vip-node3").asChoice()).everyFixRemoves();
     }
 
     @Test

@@ -29,7 +29,7 @@ class RollingUpdateTest {
                 .allSatisfy(step -> assertThat(step.out().isQuorate()).isTrue())
                 .as("two of three votes are left, and nobody may fail").allMatch(step -> step.endsQuorum().size() == 2);
         assertThat(update.steps()).flatExtracting(Step::unfenceable).isEmpty();
-        assertThat(update.steps().getFirst().meanwhile()).isEqualTo("quorum holds, unless one of node1 and node3 fails too");
+        assertThat(update.steps().getFirst().meanwhile()).isEqualTo("quorum is kept unless one of node1 and node3 also fails");
         assertThat(update.steps().getFirst().moved()).extracting(Outcome.Fate::resource).contains("vm-guest3")
                 .doesNotContain("fence-node2");
     }
@@ -44,7 +44,7 @@ class RollingUpdateTest {
     void quorumThatIsIgnoredDoesNotHold() {
         Facts ignoring = Designs.cluster().hosts(3).fenceEach().resource("web").property("no-quorum-policy", "ignore").facts();
         assertThat(RollingUpdate.of(ignoring, WhatIf.of(ignoring)).steps()).extracting(Step::meanwhile)
-                .allMatch(text -> text.startsWith("quorum holds, unless"));
+                .allMatch(text -> text.startsWith("quorum is kept unless"));
     }
 
     @Test

@@ -125,50 +125,50 @@ class PreventionTest {
 
     static Stream<Arguments> remedies() {
         return Stream.of(
-                row("of two halves one goes on", racks("A", "A", "B", "B"), "B", "Set auto_tie_breaker, so that of two halves the one with node1 goes on: quorum would be kept"),
-                row("the other half", racks("A", "A", "B", "B"), "A", "Set auto_tie_breaker with the highest node id, so that of two halves the one with node4 goes on: quorum"),
-                row("a quorum device decides", racks("A", "A", "B", "B"), "B", "Add a quorum device (ffsplit) outside of B: quorum would be kept: 3 votes would be left, and 3 are needed"),
+                row("of two halves one goes on", racks("A", "A", "B", "B"), "B", "Set auto_tie_breaker, so that the partition with node1 keeps quorum in an even split: quorum would be kept"),
+                row("the other half", racks("A", "A", "B", "B"), "A", "Set auto_tie_breaker with the highest node ID, so that the partition with node4 keeps quorum in an even split: quorum"),
+                row("a quorum device decides", racks("A", "A", "B", "B"), "B", "Add a quorum device (ffsplit) outside B: quorum would be kept (3 votes, 3 required)"),
                 row("in a place of its own", racks("A", "A", "B", "B").rack("C"), "A", "Add a quorum device (ffsplit) in C: quorum would be kept"),
                 row("a watchdog behind the levels of a remote node", watched(web(3)).remote("r1").fenceAt("fence-r1", "fence_ipmilan", "r1").level("r1", 1, "fence-r1")
-                        .resource("backup").location("backup", "r1", "100"), "fence-r1 r1-host", "Give r1 a watchdog (fence_watchdog): r1 would be fenced by the watchdog timeout"),
-                row("a watchdog where there is none", web(3), "fence-node1 host1", "Fence node1 by watchdog (SBD without disks, stonith-watchdog-timeout): node1 would be fenced "),
+                        .resource("backup").location("backup", "r1", "100"), "fence-r1 r1-host", "Enable watchdog fencing for r1 (fence_watchdog): r1 would be fenced by the watchdog timeout"),
+                row("a watchdog where there is none", web(3), "fence-node1 host1", "Enable watchdog fencing for node1 (diskless SBD, stonith-watchdog-timeout): node1 would be fenced "),
                 row("the device that no level uses", web(3).fenceAt("pdu", "fence_apc", "node1").level("node1", 1, "fence-node1"), "fence-node1 host1",
                         "Add a fencing level for node1 with pdu: node1 would be fenced by pdu after "),
-                row("no node waits for another that cannot be fenced", five(), "host1 host2", "Set concurrent-fencing=true, so that no node waits for the fencing of another: node2 would be fenced by fence-node2"),
-                row("power for the controller", powered(), "pdu1", "Power the management controller of host1 from B: node1 would be fenced by fence-node1 after "),
-                row("power for the host", powered(), "A", "Give host1 a second power supply, from B: node1 would not be lost, and web would go on running on node1."),
-                row("power for one of two supplies", powered().supplies("host1", "pdu1", "pdu1"), "pdu1", "Feed one power supply of host1 from B: node1 would not be lost"),
+                row("no node waits for another that cannot be fenced", five(), "host1 host2", "Set concurrent-fencing=true, so that nodes are fenced in parallel: node2 would be fenced by fence-node2"),
+                row("power for the controller", powered(), "pdu1", "Power the BMC of host1 from B: node1 would be fenced by fence-node1 after "),
+                row("power for the host", powered(), "A", "Add a second power supply to host1, connected to B: node1 would stay online, and web would keep running on node1."),
+                row("power for one of two supplies", powered().supplies("host1", "pdu1", "pdu1"), "pdu1", "Connect one power supply of host1 to B: node1 would stay online"),
                 row("power for a switch", net().feed("A").feed("B").change(Switch.class, "sw", each -> each.withSupplies(List.of(
                         new PowerSupply(Optional.of(Designs.id("A")),
-                        Optional.empty())))), "A", "Give sw a second power supply, from B: quorum would be kept"),
-                row("another rack", watched(racks("A", "B", "B").rack("C")), "B", "Put node2 into C: quorum would be kept: 2 votes would be left"),
-                row("a rack that is not drawn", watched(racks("A", "B", "B")), "B", "Put node2 into a rack of its own: quorum would be kept: 2 votes would be left, and 2 are needed"),
-                row("a third site that is drawn", watched(spread("X", "Y", "Y").site("Z")), "Y", "Put node2 into Z: quorum would be kept: 2 votes would be left, and 2 are needed"),
-                row("a site that is not drawn", watched(spread("X", "Y", "Y")), "Y", "Put node2 into a site of its own: quorum would be kept: 2 votes would be left, and 2 are needed"),
-                row("from the rack of a dead site", watched(spread("R", "S", "S")), "Y", "Put node2 into a site of its own: quorum would be kept: 2 votes would be left, and 2 are needed"),
+                        Optional.empty())))), "A", "Add a second power supply to sw, connected to B: quorum would be kept"),
+                row("another rack", watched(racks("A", "B", "B").rack("C")), "B", "Move node2 to C: quorum would be kept (2 votes"),
+                row("a rack that is not drawn", watched(racks("A", "B", "B")), "B", "Move node2 to a separate rack: quorum would be kept (2 votes, 2 required)"),
+                row("a third site that is drawn", watched(spread("X", "Y", "Y").site("Z")), "Y", "Move node2 to Z: quorum would be kept (2 votes, 2 required)"),
+                row("a site that is not drawn", watched(spread("X", "Y", "Y")), "Y", "Move node2 to a separate site: quorum would be kept (2 votes, 2 required)"),
+                row("from the rack of a dead site", watched(spread("R", "S", "S")), "Y", "Move node2 to a separate site: quorum would be kept (2 votes, 2 required)"),
                 row("without the feed of the dead site", watched(spread("X", "Y", "Y")).change(PowerFeed.class, "F", each -> each
                         .withSite(Optional.of(Designs.id("Y"))))
-                        .supplies("host2", "F"), "Y", "Put node2 into a site of its own: quorum would be kept: 2 votes would be left, and 2 are needed"),
-                row("who is shot at later survives", web(2), "split:node1/node2", "Set pcmk_delay_base=10s on fence-node1, so that of two nodes that fence each other node1 survives: "
-                        + "it would not be left to chance what happens."),
-                row("a link over another network", twoNets("sw-m"), "sw", "Add corosync link 1 over m: quorum would be kept: 3 votes would be left, and 2 are needed"),
-                row("a link over a network of its own", net(), "sw", "Add corosync link 1 over a network and a switch of its own: quorum would be kept"),
-                row("where the other network goes with the switch", twoNets("sw"), "sw", "Add corosync link 1 over a network and a switch of its own: quorum would be kept"),
-                row("a link with addresses", net().links(1), "sw", "Add corosync link 1 over a network and a switch of its own: quorum would be kept"),
-                row("a line between sites", sites().resource("web").confine("web", "node3"), "X-Y", "Connect X and Y by a second line: "),
-                row("the controller that no device uses", controlled(), "apc host1", "Fence node1 by the management controller of host1 (fence_ipmilan): node1 would be fenced by fence-node1-ipmi"),
+                        .supplies("host2", "F"), "Y", "Move node2 to a separate site: quorum would be kept (2 votes, 2 required)"),
+                row("who is shot at later survives", web(2), "split:node1/node2", "Set pcmk_delay_base=10s on fence-node1, so that node1 wins a fence race: "
+                        + "the outcome would be predictable."),
+                row("a link over another network", twoNets("sw-m"), "sw", "Add Corosync link 1 on network m: quorum would be kept (3 votes, 2 required)"),
+                row("a link over a network of its own", net(), "sw", "Add Corosync link 1 on a separate network and switch: quorum would be kept"),
+                row("where the other network goes with the switch", twoNets("sw"), "sw", "Add Corosync link 1 on a separate network and switch: quorum would be kept"),
+                row("a link with addresses", net().links(1), "sw", "Add Corosync link 1 on a separate network and switch: quorum would be kept"),
+                row("a line between sites", sites().resource("web").confine("web", "node3"), "X-Y", "Add a second site link between X and Y: "),
+                row("the controller that no device uses", controlled(), "apc host1", "Fence node1 through the BMC of host1 (fence_ipmilan): node1 would be fenced by fence-node1-ipmi"),
                 row("the outlets that no device uses", outlets(), "fence-node1 host1",
-                        "Fence node1 by the outlets of pdu1 and pdu2 (fence_apc_snmp): node1 would be fenced by fence-node1-pdu1 and fence-node1-pdu2"),
+                        "Fence node1 through the outlets of pdu1 and pdu2 (fence_apc_snmp): node1 would be fenced by fence-node1-pdu1 and fence-node1-pdu2"),
                 row("the last men stand", Designs.cluster().hosts(5).fenceEach(), "host1 then host2 then host3",
-                        "Set last_man_standing and wait_for_all, so that each loss that is survived lowers the expected votes: quorum would be kept: 2 votes"),
+                        "Set last_man_standing and wait_for_all, so that the expected votes decrease after each node failure: quorum would be kept (2 votes"),
                 row("the last man stands", Designs.cluster().hosts(3).fenceEach(), "host3 then host2",
-                        "Set last_man_standing and wait_for_all with auto_tie_breaker, so that each loss that is survived lowers the expected votes: quorum would be kept: 1 vote would be left, and 1 is needed"),
+                        "Set last_man_standing and wait_for_all with auto_tie_breaker, so that the expected votes decrease after each node failure: quorum would be kept (1 vote, 1 required)"),
                 row("the last man with the highest node id stands", Designs.cluster().hosts(3).fenceEach(), "host1 then host2",
-                        "Set last_man_standing and wait_for_all with auto_tie_breaker for the highest node id, so that each loss that is survived lowers the expected votes: quorum"),
-                row("room for a service", full("utilization"), "host3", "Give node1 room for db3 (memory=3000): db3 would run on node1."),
-                row("another remote node", confined(), "r1-host", "Allow backup on r2 too (location constraint): backup would run on r2."),
+                        "Set last_man_standing and wait_for_all with auto_tie_breaker for the highest node ID, so that the expected votes decrease after each node failure: quorum"),
+                row("room for a service", full("utilization"), "host3", "Increase the capacity of node1 for db3 (memory=3000): db3 would run on node1."),
+                row("another remote node", confined(), "r1-host", "Also allow backup on r2 (add a location constraint): backup would run on r2."),
                 row("without the ban", Designs.cluster().hosts(2).fenceEach().resource("web").location("web", "node2", "-INFINITY"), "host1",
-                        "Allow web on node2 too (without loc-web-node2): web would run on node2."));
+                        "Also allow web on node2 (remove loc-web-node2): web would run on node2."));
     }
 
     static Stream<Arguments> nonsense() {
@@ -179,15 +179,15 @@ class PreventionTest {
                         "fence-node1 host1", "watchdog"),
                 row("no watchdog for an even number", web(4), "fence-node1 host1", "watchdog"),
                 row("no device that is used", web(3).level("node1", 1, "fence-node1"), "fence-node1 host1", "Add a fencing level"),
-                row("no rack that only moves the harm", watched(racks("A", "B", "B")), "B", "Put node2 into A"),
-                row("no site that only moves the harm", watched(spread("X", "Y", "Y")), "Y", "Put node2 into X"),
+                row("no rack that only moves the harm", watched(racks("A", "B", "B")), "B", "Move node2 to A"),
+                row("no site that only moves the harm", watched(spread("X", "Y", "Y")), "Y", "Move node2 to X"),
                 row("no delay beside a quorum device", racks("A", "A").qdevice("ffsplit"), "qdevice split:node1/node2", "pcmk_delay"),
                 row("no power for what burnt", powered().rack("R").place("host1", "R"), "R fence-node1", "ower"),
                 row("no quorum device where there is one", racks("A", "A", "B", "B").qdevice("ffsplit"), "qdevice host1 host2", "Add a quorum device"),
                 row("no link over what fails too", twoNets("sw"), "sw", "over m"),
                 row("no link between what is dead", web(3), "host1 host2", "corosync link"),
                 row("no link for an old transport", net().transport("udpu"), "sw", "corosync link"),
-                row("no controller without power", controlled().feed("A").supplies("host1", "A"), "A apc", "management controller"),
+                row("no controller without power", controlled().feed("A").supplies("host1", "A"), "A apc", "BMC"),
                 row("no outlets of a dead PDU", outlets(), "fence-node1 pdu1 host1", "outlets"),
                 row("no last man where all go at once", Designs.cluster().hosts(5).fenceEach(), "host1 host2 host3", "last_man_standing"),
                 row("no last man beside a quorum device", Designs.cluster().hosts(5).fenceEach().qdevice("lms"), "qdevice host1 then host2 then host3 host4", "last_man_standing"),
@@ -246,7 +246,7 @@ class PreventionTest {
         assertThat(slow.suggestions()).extracting(Suggestion::sentence).anyMatch(sentence -> sentence.startsWith("Set concurrent-fencing"));
         assertThat(together.harm().of(Harm.Kind.UNFENCED)).containsExactly("node1");
         assertThat(together.suggestions()).extracting(Suggestion::sentence).noneMatch(sentence -> sentence.startsWith("Set concurrent-fencing"))
-                .anyMatch(sentence -> sentence.startsWith("Allow backup on node3 too (location constraint): backup would run on node3"));
+                .anyMatch(sentence -> sentence.startsWith("Also allow backup on node3 (add a location constraint): backup would run on node3"));
     }
 
     @ParameterizedTest
@@ -275,6 +275,6 @@ class PreventionTest {
 
         assertThat(advice.suggestions()).isEmpty();
         assertThat(advice.isWorthTelling()).isTrue();
-        assertThat(advice.nothing()).startsWith("No single change of those that were tried").contains("a quorum device", "another place for a host");
+        assertThat(advice.nothing()).startsWith("No single change prevents").contains("a quorum device", "another location for a host");
     }
 }

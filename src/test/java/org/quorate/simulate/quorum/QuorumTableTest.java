@@ -32,8 +32,8 @@ class QuorumTableTest {
         QuorumTable table = table(Designs.cluster().nodes(3));
 
         assertThat(table.byCount()).extracting(QuorumTable.Row::lost, QuorumTable.Row::left, QuorumTable.Row::quorate, QuorumTable.Row::reason).containsExactly(
-                tuple("none", 3, true, "3 votes, needed: 2"), tuple("any cluster node", 2, true, "2 votes, needed: 2"),
-                tuple("any 2 cluster nodes", 1, false, "1 vote, needed: 2"), tuple("any 3 cluster nodes", 0, false, "no cluster node is left"));
+                tuple("none", 3, true, "3 votes, 2 required"), tuple("any cluster node", 2, true, "2 votes, 2 required"),
+                tuple("any 2 cluster nodes", 1, false, "1 vote, 2 required"), tuple("any 3 cluster nodes", 0, false, "all cluster nodes are down"));
     }
 
     @Test

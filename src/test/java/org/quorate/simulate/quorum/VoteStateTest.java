@@ -20,7 +20,7 @@ class VoteStateTest {
         VoteState state = running(Designs.cluster().nodes(5)).next(event("1 2 3", "4 5"));
 
         assertThat(signs(state)).isEqualTo("+++ --");
-        assertThat(reasons(state)).containsExactly("3 votes, needed: 3", "2 votes, needed: 3");
+        assertThat(reasons(state)).containsExactly("3 votes, 3 required", "2 votes, 3 required");
     }
 
     @Test
@@ -31,7 +31,7 @@ class VoteStateTest {
         assertThat(signs(alone)).isEqualTo("+");
         assertThat(reasons(alone)).containsExactly("two_node: one vote is enough");
         assertThat(signs(restarted)).isEqualTo("-");
-        assertThat(reasons(restarted)).containsExactly("wait_for_all: 1 vote, and all 2 must be there at once");
+        assertThat(reasons(restarted)).containsExactly("wait_for_all: 1 vote, all 2 required at the same time");
         assertThat(signs(restarted.next(event("1 2")))).isEqualTo("++");
     }
 
@@ -40,7 +40,7 @@ class VoteStateTest {
         VoteState lost = running(Designs.cluster().nodes(4).quorum("wait_for_all", "1")).next(event("1 2"));
 
         assertThat(signs(lost)).isEqualTo("--");
-        assertThat(reasons(lost)).containsExactly("2 votes, needed: 3; wait_for_all: to begin again, all 4 must be there at once");
+        assertThat(reasons(lost)).containsExactly("2 votes, 3 required; wait_for_all requires all 4 to regain quorum");
         assertThat(signs(lost.next(event("1 2 3")))).isEqualTo("---");
         assertThat(signs(lost.next(event("1 2 3")).next(event("1 2 3 4")))).isEqualTo("++++");
     }
@@ -50,7 +50,7 @@ class VoteStateTest {
         Designs designs = Designs.cluster().nodes(3).quorum("last_man_standing", "1").quorum("wait_for_all", "1");
 
         assertThat(reasons(running(designs).next(event("1 2")).next(event("1"))))
-                .containsExactly("last_man_standing stops at two nodes without auto_tie_breaker: 1 vote, needed: 2");
+                .containsExactly("last_man_standing stops at two nodes without auto_tie_breaker: 1 vote, 2 required");
         assertThat(signs(running(designs.quorum("auto_tie_breaker", "1")).next(event("1 2")).next(event("1")))).isEqualTo("+");
     }
 
@@ -60,13 +60,13 @@ class VoteStateTest {
         VoteState joinedByAFreshNode = halved.next(event("1")).next(event("1 2"));
 
         assertThat(signs(halved)).isEqualTo("++ --");
-        assertThat(reasons(halved)).containsExactly("auto_tie_breaker: half of the votes, and the lowest node id is here",
-                "auto_tie_breaker: half of the votes, and the lowest node id is not here");
+        assertThat(reasons(halved)).containsExactly("auto_tie_breaker: half of the votes, including the lowest node ID",
+                "auto_tie_breaker: half of the votes, without the lowest node ID");
         assertThat(signs(joinedByAFreshNode)).isEqualTo("+-");
         assertThat(joinedByAFreshNode.partitions().getFirst()).satisfies(partition -> {
             assertThat(partition.quorate()).isFalse();
             assertThat(partition.isDivided()).isTrue();
-            assertThat(partition.reason().text()).isEqualTo("the members disagree: quorate for node1 alone");
+            assertThat(partition.reason().text()).isEqualTo("quorate only according to node1");
         });
     }
 
@@ -86,7 +86,7 @@ class VoteStateTest {
         VoteState hurried = running(design).next(event("1 2 3 4").atOnce()).next(event("1 2 3").atOnce()).next(event("1 2"));
 
         assertThat(signs(slowly)).isEqualTo("++");
-        assertThat(reasons(slowly)).containsExactly("last_man_standing: the expected votes have shrunk to 2, and 2 are here");
+        assertThat(reasons(slowly)).containsExactly("last_man_standing: expected votes reduced to 2, 2 present");
         assertThat(signs(slowly.next(event("1")))).isEqualTo("-");
         assertThat(signs(hurried)).isEqualTo("--");
     }
@@ -115,7 +115,7 @@ class VoteStateTest {
         VoteState state = running(Designs.cluster().nodes(4).qdevice("ffsplit")).next(event("1 2 !", "3 4 !"));
 
         assertThat(signs(state)).isEqualTo("++ --");
-        assertThat(reasons(state)).containsExactly("3 votes with the quorum device's 1, needed: 3", "2 votes, needed: 3");
+        assertThat(reasons(state)).containsExactly("3 votes including 1 from the quorum device, 3 required", "2 votes, 3 required");
         assertThat(signs(state.next(event("3 4 !")))).as("the vote moves when the winner dies").isEqualTo("++");
     }
 
@@ -162,9 +162,9 @@ class VoteStateTest {
         VoteState state = running(Designs.cluster().nodes(4).qdevice("lms").quorum("last_man_standing", "1"));
 
         assertThat(signs(state)).isEqualTo("----");
-        assertThat(reasons(state)).containsExactly("corosync does not start: last_man_standing and a quorum device exclude each other");
+        assertThat(reasons(state)).containsExactly("Corosync does not start: last_man_standing cannot be used with a quorum device");
         assertThat(reasons(running(Designs.cluster().nodes(2).totem("crypto_cipher", "aes256"))))
-                .containsExactly("corosync does not start: crypto_cipher is aes256 without a crypto_hash");
+                .containsExactly("Corosync does not start: crypto_cipher is aes256, but no crypto_hash is set");
     }
 
     @Test
@@ -175,16 +175,16 @@ class VoteStateTest {
                 .change(ClusterNode.class, "node1", each -> each.withNodeId(Optional.empty())));
 
         assertThat(signs(none)).isEqualTo("---");
-        assertThat(reasons(none)).containsExactly("Pacemaker does not start: corosync has no quorum provider");
-        assertThat(reasons(misspelt)).containsExactly("corosync does not start: it knows no quorum provider votequorum");
-        assertThat(reasons(nameless)).containsExactly("corosync does not start: knet needs a node id for each node");
+        assertThat(reasons(none)).containsExactly("Pacemaker does not start: corosync.conf sets no quorum provider");
+        assertThat(reasons(misspelt)).containsExactly("Corosync does not start: quorum provider votequorum does not exist");
+        assertThat(reasons(nameless)).containsExactly("Corosync does not start: knet requires a nodeid for each node");
     }
 
     @Test
     void noNodeIsQuorateWhereSbdIsMissed() {
         VoteState state = running(Designs.cluster().nodes(3).property("have-watchdog", "false").property("stonith-watchdog-timeout", "10s"));
 
-        assertThat(reasons(state)).containsExactly("Pacemaker does not start: stonith-watchdog-timeout is set, and sbd does not run");
+        assertThat(reasons(state)).containsExactly("Pacemaker does not start: stonith-watchdog-timeout is set, but SBD is not running");
     }
 
     @Test

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.RandomShop;
 import org.quorate.analysis.Facts;
 import org.quorate.cli.Answer;
+import org.quorate.cli.SimulateAnswer;
 import org.quorate.model.Design;
 import org.quorate.model.Info;
 import org.quorate.simulate.whatif.ClusterCondition;
@@ -46,20 +47,20 @@ class LiveClusterStateTest {
     @Test
     void aNodeThatIsDownNowAndAFailureOfTheDayCount() {
         Answer now = Answer.to("simulate", "status-now.xml", "--now");
-        Answer fails = Answer.to("simulate", "status-now.xml", "--now", "--fail", "n2");
+        SimulateAnswer fails = SimulateAnswer.to("status-now.xml", "--now", "--fail", "n2");
         Answer fresh = Answer.to("simulate", "status-now.xml", "--fail", "n2");
 
         assertThat(now.err()).doesNotContain("<status>");
-        assertThat(fresh.err()).contains("<status> is no part");
-        assertThat(now.lines("runs")).contains("n1: fence, db", "n2: web");
-        assertThat(fails.lines("partition")).containsExactly("n1: not quorate (1 vote, needed: 2)");
-        assertThat(fresh.lines("partition")).containsExactly("n1, n3: quorate (2 votes, needed: 2)");
+        assertThat(fresh.err()).contains("<status> section is not part");
+        assertThat(now.out()).containsPattern("\nn1 +db\nn2 +web\n");
+        assertThat(fails.partitions()).containsExactly("[n1] 1/2");
+        assertThat(fresh.out()).contains("Quorum: kept by n1 and n3");
     }
 
     @Test
     void theSweepBeginsWithItToo() {
-        assertThat(Answer.to("sweep", "status-now.xml", "--now").out()).contains("quorum is lost with: host:n1; host:n2");
-        assertThat(Answer.to("sweep", "status-now.xml").out()).doesNotContain("quorum is lost with: host:n1");
+        assertThat(Answer.to("sweep", "status-now.xml", "--now").out()).containsPattern("host:n1 or host:n2 +LOST");
+        assertThat(Answer.to("sweep", "status-now.xml").out()).doesNotContain("LOST");
     }
 
     @Test
@@ -67,6 +68,6 @@ class LiveClusterStateTest {
         Answer answer = Answer.to("simulate", "duplicate-id.xml", "--now");
 
         assertThat(answer.code()).isEqualTo(2);
-        assertThat(answer.err()).contains("--now needs a CIB with its status, as 'cibadmin --query' prints it");
+        assertThat(answer.err()).contains("--now needs the cluster status");
     }
 }

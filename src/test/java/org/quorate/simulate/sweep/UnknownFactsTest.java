@@ -51,6 +51,14 @@ class UnknownFactsTest {
     }
 
     @Test
+    void theImpactOfAStorageThatNothingUsesIsUnknown() throws UnclearEventException {
+        assertThat(gaps(mounting("/dev/drbd0"), "san")).singleElement().satisfies(gap -> assertThat(gap.option()).contains("san"));
+        assertThat(SweepAssumptions.of(mounting("/dev/drbd0").facts()).storage()).hasSize(1);
+        assertThat(SweepAssumptions.unknownImpact(mounting("/dev/drbd0").facts())).isPresent();
+        assertThat(SweepAssumptions.unknownImpact(mounting("/dev/a").facts())).isEmpty();
+    }
+
+    @Test
     void spareCapacityIsNotKnownWhileAVirtualMachineHasNoSize() {
         Designs designs = Designs.cluster().nodes(1).capacity("node1", "memory", "8").guest("a", "guest-a").demand("a", "memory", "3");
         assertThat(spare(designs.facts())).isEqualTo(Map.of("memory", 5));

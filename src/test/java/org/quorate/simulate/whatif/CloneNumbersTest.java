@@ -61,7 +61,7 @@ class CloneNumbersTest {
         List<Outcome> outcomes = play("crash:ping@node3");
         assertThat(clone(outcomes.getLast())).filteredOn(fate -> fate.turn() == Turn.RESTARTED).singleElement().extracting(Fate::to).isEqualTo(Optional.of("node3"));
         assertThat(whatIf.words().of(outcomes.getLast().events().getFirst())).isEqualTo("crash:ping@node3");
-        assertThatThrownBy(() -> play("crash:node1@node2")).hasMessageContaining("write crash:node1");
+        assertThatThrownBy(() -> play("crash:node1@node2")).hasMessageContaining("crash:node1.");
     }
 
     @Test

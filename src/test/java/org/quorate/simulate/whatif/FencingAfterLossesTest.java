@@ -79,7 +79,7 @@ class FencingAfterLossesTest {
         for (Outcome outcome : new Outcome[] {device, tieBreaker}) {
             assertThat(outcome.isQuorate()).isTrue();
             assertThat(outcome.fenced()).hasSize(8).noneMatch(Outcome.Fencing::possible);
-            assertThat(outcome.fenced().getFirst().why()).isEqualTo("the management controller of host1 is dead");
+            assertThat(outcome.fenced().getFirst().why()).isEqualTo("the BMC of host1 is down");
             assertThat(Play.changes(outcome)).as("what runs goes on").isEqualTo("web node1>- BLOCKED");
         }
     }
@@ -105,7 +105,7 @@ class FencingAfterLossesTest {
 
         Outcome outcome = play.then("host3");
         assertThat(Play.fenced(outcome)).isEqualTo("node3 by node1 level 2 fence-node3");
-        assertThat(outcome.fenced().getFirst().tried()).containsExactly("level 1: pdu1, which outlet1 works with, is dead");
+        assertThat(outcome.fenced().getFirst().tried()).containsExactly("level 1: pdu1, which outlet1 depends on, is down");
         assertThat(Play.changes(outcome)).contains("web node3>node1 MOVED");
         assertThat(Play.times(outcome, Kind.FENCING)).as("level 1 fails first").isEqualTo("FENCING 28.5 FENCING 40.5");
     }

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.RealTool;
-import org.quorate.cli.Answer;
+import org.quorate.cli.SimulateAnswer;
 
 class FormerPrimaryTest {
 
@@ -14,62 +14,67 @@ class FormerPrimaryTest {
     private static final String PGSQL = "pgsql params rep_mode=sync node_list=\"n1 n2\" master_ip=192.0.2.9";
 
     /// n1 is preferred by more than the scores of `Stateful` differ, and by less than those of the databases
-    private static Answer play(String agent, String events) {
-        return Answer.typing("""
+    private static SimulateAnswer play(String agent, String events) {
+        return SimulateAnswer.typing("""
                 node 1: n1
                 node 2: n2
                 primitive fence stonith:external/sbd params pcmk_delay_max=30 op monitor interval=60
                 primitive db %s op monitor interval=10 role=Master op monitor interval=11 role=Slave
                 ms dbs db meta notify=true
                 location first dbs role=Master 20: n1
-                """.formatted(agent), ("simulate - " + events).split(" "));
+                """.formatted(agent), events.split(" ")).allSteps();
     }
 
     @Test
     void theReplicaTakesOverFromAPrimaryThatCrashes() {
-        Answer answer = play(HANA.formatted(true, true), "--do crash:db@n1");
+        SimulateAnswer answer = play(HANA.formatted(true, true), "--do crash:db@n1");
 
-        assertThat(answer.lines("promoted")).singleElement().asString().contains("on n2: it takes over");
-        assertThat(answer.lines("restarted")).singleElement().asString().contains("on n1").doesNotContain("promoted");
+        assertThat(answer.resources("promoted")).singleElement().asString().endsWith(">n2 takes-over");
+        assertThat(answer.resources("restarted")).singleElement().asString().contains("n1>n1");
+        assertThat(answer.promoted()).map(answer::node).containsExactly("n2");
     }
 
     @Test
     void aPrimaryThatIsToBeRestartedStays() {
-        assertThat(play(HANA.formatted(false, false), "--do crash:db@n1").lines("restarted")).singleElement().asString()
-                .contains("on n1 (promoted)");
+        isRestartedAsPrimary(play(HANA.formatted(false, false), "--do crash:db@n1"));
     }
 
     @Test
     void aPrimaryWithoutAReplicaIsRestarted() {
-        assertThat(play(HANA.formatted(true, false), "--do standby:n2 --then crash:db@n1").lines("restarted")).singleElement().asString()
-                .contains("on n1 (promoted)");
+        isRestartedAsPrimary(play(HANA.formatted(true, false), "--do standby:n2 --then crash:db@n1"));
+    }
+
+    private static void isRestartedAsPrimary(SimulateAnswer answer) {
+        assertThat(answer.resources("restarted")).singleElement().asString().contains("n1>n1");
+        assertThat(answer.promoted()).map(answer::node).containsExactly("n1");
     }
 
     @Test
     void theScoreOfThePrimaryOutweighsAWeakPreference() {
-        assertThat(play(HANA.formatted(true, true), "--fail n1 --then return:n1").lines("promoted")).hasSize(1);
-        assertThat(play("ocf:pacemaker:Stateful", "--fail n1 --then return:n1").out()).contains("is promoted on n1");
+        assertThat(play(HANA.formatted(true, true), "--fail n1 --then return:n1").resources("promoted")).hasSize(1);
+        SimulateAnswer stateful = play("ocf:pacemaker:Stateful", "--fail n1 --then return:n1");
+        assertThat(stateful.promoted()).map(stateful::node).containsExactly("n1");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"builtin", "crm_simulate"})
     void aFormerPrimaryStaysStopped(String engine) {
         RealTool.require("crm_simulate");
-        Answer answer = play(PGSQL, "--do crash:db@n1 --engine " + engine);
+        SimulateAnswer answer = play(PGSQL, "--do crash:db@n1 --engine " + engine);
 
-        assertThat(answer.lines("promoted")).singleElement().asString().contains("on n2");
-        assertThat(answer.lines("lost")).singleElement().asString().contains("the former primary on n1 does not start until", "PGSQL.lock");
+        assertThat(answer.resources("promoted")).singleElement().asString().contains(">n2");
+        assertThat(answer.resources("lost")).singleElement().asString().endsWith("n1>- not-rejoined");
+        answer.states("resources", "PGSQL.lock");
     }
 
     @Test
     void itsNodeReturnsWithoutItUntilSomebodyHasSeenToIt() {
         String manual = HANA.formatted(true, false);
 
-        assertThat(play(manual, "--fail n1 --then return:n1").out()).doesNotContain("started ")
-                .contains("it stays stopped until it is registered as secondary");
-        assertThat(play(manual, "--fail n1 --then return:n1 --then fail:n2").lines("lost")).singleElement().asString()
-                .contains("the former primary on n1");
-        assertThat(play(manual, "--fail n1 --then return:n1 --then return:dbs").lines("started")).singleElement().asString()
-                .contains("on n1");
+        assertThat(play(manual, "--fail n1 --then return:n1").states("assumed", "registered").resources("started")).isEmpty();
+        assertThat(play(manual, "--fail n1 --then return:n1 --then fail:n2").resources("lost")).singleElement().asString()
+                .endsWith("not-rejoined");
+        assertThat(play(manual, "--fail n1 --then return:n1 --then return:dbs").resources("started")).singleElement().asString()
+                .contains(">n1");
     }
 }

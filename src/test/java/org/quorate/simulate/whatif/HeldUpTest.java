@@ -31,10 +31,10 @@ class HeldUpTest {
         Outcome outcome = Play.on(five()).then("host:host1", "host:host2");
         assertThat(Play.fenced(outcome)).isEqualTo("node1 by nobody; node2 by nobody");
         assertThat(outcome.fenced().getLast().why()).isEqualTo(
-                "it waits for the fencing of node1, which is not possible (one node after the other: concurrent-fencing is false by default in Pacemaker 2.1)");
+                "fencing is queued behind node1, which cannot be fenced (nodes are fenced one at a time: concurrent-fencing is false by default in Pacemaker 2.1)");
         assertThat(Play.changes(outcome)).isEqualTo("on-node1 node1>- BLOCKED; on-node2 node2>- BLOCKED");
-        assertThat(outcome.fate("on-node2").orElseThrow().why()).isEqualTo("it may still run on node2, which is not fenced");
-        assertThat(outcome.timeline()).anySatisfy(step -> assertThat(step.text()).isEqualTo("node2 is not fenced: it waits for the fencing of node1, which is not possible."));
+        assertThat(outcome.fate("on-node2").orElseThrow().why()).isEqualTo("node2 is not yet fenced and may still be running resources");
+        assertThat(outcome.timeline()).anySatisfy(step -> assertThat(step.text()).isEqualTo("Fencing of node2 is queued behind node1, which cannot be fenced."));
     }
 
     @Test
@@ -45,7 +45,7 @@ class HeldUpTest {
         Outcome outcome = Play.on(designs).then("host:host1", "host:host5");
         assertThat(Play.fenced(outcome)).matches("node1 by node. fence-node1; node5 by nobody");
         assertThat(Play.changes(outcome)).isEqualTo("web node1>- BLOCKED");
-        assertThat(outcome.fate("web").orElseThrow().why()).isEqualTo("all starts wait for the fencing of node5, which is not possible");
+        assertThat(outcome.fate("web").orElseThrow().why()).isEqualTo("all starts wait for node5, which cannot be fenced");
     }
 
     @Test

@@ -64,7 +64,7 @@ class PartedNetworkTest {
 
         assertThat(outcome.timeline()).extracting(TimelineStep::kind).doesNotContain(Kind.STOP);
         assertThat(outcome.timeline()).filteredOn(step -> step.kind() == Kind.QUORUM).singleElement()
-                .satisfies(step -> assertThat(step.text()).isEqualTo("node1 keeps quorum and goes on (two_node: one vote is enough), and so does node2."));
+                .satisfies(step -> assertThat(step.text()).isEqualTo("node1 keeps quorum (two_node: one vote is enough), and so does node2."));
     }
 
     @Test
@@ -91,7 +91,7 @@ class PartedNetworkTest {
 
         Outcome another = play.then("host3");
         assertThat(Play.fenced(another)).isEqualTo("node3 by node1 fence-node3");
-        assertThat(another.timeline()).filteredOn(step -> step.kind() == Kind.DETECTION).extracting(TimelineStep::text).containsExactly("Corosync has noticed that node3 is gone.");
+        assertThat(another.timeline()).filteredOn(step -> step.kind() == Kind.DETECTION).extracting(TimelineStep::text).containsExactly("Corosync detects the loss of node3.");
         assertThat(Play.fenced(play.then("join"))).isEmpty();
     }
 
@@ -110,7 +110,7 @@ class PartedNetworkTest {
 
         assertThat(Play.quorate(outcome)).isEqualTo("node1+ node2+");
         assertThat(Play.dangers(outcome)).isEqualTo("CHANCE");
-        assertThat(outcome.warnings().getFirst().text()).contains("who survives is chance, it may be neither");
+        assertThat(outcome.warnings().getFirst().text()).contains("Any of them, or none, may survive");
     }
 
     @Test
@@ -188,6 +188,6 @@ class PartedNetworkTest {
         assertThat(Play.partitions(outcome)).isEqualTo("node1,node2+ node3-");
         assertThat(Play.fenced(outcome)).isEqualTo("node3 by node1 fence-node3");
         assertThat(Play.dangers(outcome)).isEqualTo("CHANCE");
-        assertThat(outcome.warnings().getFirst().text()).contains("formed anew over and over");
+        assertThat(outcome.warnings().getFirst().text()).contains("membership keeps changing");
     }
 }

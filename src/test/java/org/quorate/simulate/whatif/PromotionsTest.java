@@ -38,7 +38,7 @@ class PromotionsTest {
     void theOtherInstanceTakesOver() {
         Outcome outcome = Play.on(database()).then("host:host1");
         assertThat(roles(outcome)).isEqualTo("db:0 node1>node3 MOVED; db:1 node2>node2 PROMOTED promoted");
-        assertThat(outcome.fate("db:1").orElseThrow().why()).isEqualTo("it takes over from db:0 on node1");
+        assertThat(outcome.fate("db:1").orElseThrow().why()).isEqualTo("takes over from db:0 on node1");
         assertThat(outcome.timeline()).extracting(TimelineStep::text).contains("db:1 is promoted on node2.").anyMatch(text -> text.contains("promote db:1"));
         List<Long> ends = outcome.timeline().stream().filter(step -> step.kind() == TimelineStep.Kind.SERVICES).map(TimelineStep::typical).toList();
         assertThat(outcome.timeline().stream().filter(step -> step.kind() == TimelineStep.Kind.FENCING).map(TimelineStep::typical)).allSatisfy(fenced -> assertThat(ends).allMatch(end -> end > fenced));
@@ -75,7 +75,7 @@ class PromotionsTest {
     void withoutQuorumItIsDemotedWhereThePolicySaysSo() {
         Outcome outcome = Play.on(database().property("no-quorum-policy", "demote")).then("host:host2", "host:host3");
         assertThat(roles(outcome)).startsWith("db:0 node1>node1 DEMOTED");
-        assertThat(outcome.fate("db:0").orElseThrow().why()).isEqualTo("there is no quorum");
+        assertThat(outcome.fate("db:0").orElseThrow().why()).isEqualTo("the cluster has no quorum");
     }
 
     @Test

@@ -12,14 +12,10 @@ import org.quorate.simulate.quorum.Reason.Key;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.whatif.Judged.Cause;
 
-/// Programs know reasons by their words, which therefore never change; people read them in singular and plural.
+/// Programs know reasons by their words, which therefore never change; people read them as clauses.
 class ReasonsTest {
 
     private static final List<String> NODES = List.of("node1", "node2");
-
-    private static String ofSeveral(FateReason reason) {
-        return reason.word() + ": " + reason.text(2);
-    }
 
     @Test
     void ofWhatBecomesOfResources() {
@@ -30,7 +26,7 @@ class ReasonsTest {
                 new FateReason.StartedInVain("node1"), new FateReason.NotRejoined("node1", "it is registered"),
                 new FateReason.Recovered(), new FateReason.Unnoticed(Optional.empty()),
                 new FateReason.LeftBlocked(), new FateReason.MachineDead(),
-                new FateReason.MachineUnreachable(), new FateReason.MachineRestarted(), new FateReason.NeededStartsAnew("dlm"),
+                new FateReason.MachineUnreachable(), new FateReason.MachineRestarted("guest1"), new FateReason.NeededStartsAnew("dlm"),
                 new FateReason.TakenAlong("web"),
                 new FateReason.StoppedByHolder("node1"),
                 new FateReason.NodeGone("it.example", FateReason.Absence.GONE),
@@ -43,49 +39,19 @@ class ReasonsTest {
                 "started-in-vain", "not-rejoined", "recovered", "unnoticed", "left-blocked", "machine-dead",
                 "machine-unreachable", "machine-restarted", "needed-starts-anew", "taken-along",
                 "stopped-by-holder", "node-gone", "clone-runs-on", "takes-over", "promoted-elsewhere");
-        assertThat(all).extracting(ReasonsTest::ofSeveral).contains(
-                "nowhere-left: no node is left for them",
-                "no-quorum: there is no quorum: their nodes are fenced",
-                "may-still-run: they may still run on node1, which cannot be fenced",
-                "failed: they have failed",
-                "recovered: they are started again",
-                "unnoticed: nobody notices that they have failed: they have no monitor",
-                "machine-dead: their machines are dead",
-                "machine-unreachable: their machines cannot be reached",
-                "machine-restarted: their machines are started again",
-                "node-gone: their node it.example is gone",
-                "clone-runs-on: their node node1 is gone, and their clones run on with 3 others");
+        assertThat(all).extracting(FateReason::text).doesNotHaveDuplicates()
+                .contains("the partition has no quorum, so its nodes are fenced", "node1 is down; 3 other instances continue");
+        assertThat(all).extracting(FateReason::capitalised).as("a name keeps its spelling")
+                .contains("No eligible node remains", "it.example is down", "guest1 restarts");
     }
 
     @Test
     void ofTheScheduler() {
-        assertThat(Stream.of(Reason.values()).map(FateReason.Unplaced::new).map(ReasonsTest::ofSeveral)).containsExactly(
-                "to-be-stopped: they are to be stopped",
-                "refused: their agents refuse to start while fencing is disabled",
-                "no-notifications: their agents refuse to start without notifications",
-                "node-not-named: their agents refuse to start on a node that their configuration does not name",
-                "misconfigured: their agents refuse their configuration",
-                "no-fence-device: fencing is enabled and there is no fence device",
-                "unmanaged: they are not managed",
-                "stop-all-resources: all resources are to be stopped",
-                "ticket: their ticket is not granted",
-                "shutdown-lock: they are kept for a node that was shut down in order (shutdown-lock)",
-                "capacity: no node has room for them",
-                "colocation: what they have to run with, or apart from, leaves them no node",
-                "enough-instances: the other instances are enough",
-                "group: another member of their group does not run",
-                "banned: no node may run them",
-                "failed-everywhere: they have failed on the nodes that may run them, and wait for a cleanup",
-                "no-node: no node that may run them is up and in service",
-                "no-quorum: there is no quorum",
-                "order: what has to start before them does not run",
-                "machine-down: the machine that they run in does not run",
-                "circle: they wait for each other to start",
-                "deadlock: they wait for each other to stop: Pacemaker cannot carry out its plan, and they stay where they are",
-                "starts-wait: all starts wait for the fencing of a node that cannot be fenced",
-                "may-still-run: a node that may still run them cannot be fenced",
-                "held: what has to stop before them cannot be stopped",
-                "node-joining: a node is still joining");
+        assertThat(Stream.of(Reason.values()).map(FateReason.Unplaced::new).map(FateReason::word)).containsExactly("to-be-stopped",
+                "refused", "no-notifications", "node-not-named", "misconfigured", "no-fence-device", "unmanaged", "stop-all-resources",
+                "ticket", "shutdown-lock", "capacity", "colocation", "enough-instances", "group", "banned", "failed-everywhere", "no-node",
+                "no-quorum", "order", "machine-down", "circle", "deadlock", "starts-wait", "may-still-run", "held", "node-joining");
+        assertThat(Reason.values()).extracting(Reason::text).doesNotHaveDuplicates();
     }
 
     @Test
@@ -108,7 +74,7 @@ class ReasonsTest {
                 "storage-hangs", "sbd-quorum", "sbd-alone", "sbd-disks", "unseen", "waits-for-fencing",
                 "no-device",
                 "tried-in-vain");
-        assertThat(all.getLast().text()).isEqualTo("pdu1 is dead and cannot confirm; pdu1 is dead and cannot confirm");
+        assertThat(all.getLast().text()).isEqualTo("pdu1 is down; pdu1 is down");
     }
 
     @Test

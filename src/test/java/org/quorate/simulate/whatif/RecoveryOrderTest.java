@@ -44,16 +44,17 @@ class RecoveryOrderTest {
     @Test
     void whatIsOrderedAfterAnotherStopsBeforeItAndStartsAfterIt() {
         assertThat(told(apart().order("a", "b"), "standby:node1"))
-                .containsExactly("2.5 b stops on node2.", "4.5 a stops on node1.", "6.5 a runs on node2.", "8.5 b runs on node2.");
+                .containsExactly("2.5 b stops on node2.", "4.5 a stops on node1.", "6.5 a is running on node2.",
+                        "8.5 b is running on node2.");
     }
 
     @Test
     void anExportCanWaitForItsClientsLeases() {
         Designs designs = Designs.cluster().hosts(2).fenceEach().resource("ex", "ocf:heartbeat:exportfs")
                 .operation("ex", "stop", "0s", "timeout", "120s").location("ex", "node1", "100");
-        assertThat(told(designs, "standby:node1")).containsExactly("2.5 ex stops on node1.", "4.5 ex runs on node2.");
+        assertThat(told(designs, "standby:node1")).containsExactly("2.5 ex stops on node1.", "4.5 ex is running on node2.");
         assertThat(told(designs.param("ex", "wait_for_leasetime_on_stop", "1"), "standby:node1"))
-                .containsExactly("94.5 ex stops on node1.", "96.5 ex runs on node2.");
+                .containsExactly("94.5 ex stops on node1.", "96.5 ex is running on node2.");
     }
 
     @Test
@@ -61,13 +62,14 @@ class RecoveryOrderTest {
         Designs designs = apart().with(new OrderConstraint(Designs.id("o"), "o", "a", Optional.of("start"), "b", Optional.of("stop"),
                 Optional.of("Optional"), Optional.of("false"), Foreign.NONE));
         assertThat(told(designs, "start-fails:a@node1"))
-                .containsExactly("2.5 a stops on node1.", "4.5 a runs on node2.", "6.5 b stops on node2.", "8.5 b runs on node1.");
+                .containsExactly("2.5 a stops on node1.", "4.5 a is running on node2.", "6.5 b stops on node2.",
+                        "8.5 b is running on node1.");
     }
 
     @Test
     void whatIsIndependentGoesOnAtTheSameTime() {
         assertThat(told(apart(), "start-fails:a@node1"))
-                .containsExactly("2.5 a stops on node1, b stops on node2.", "4.5 a runs on node2, b runs on node1.");
+                .containsExactly("2.5 a stops on node1, b stops on node2.", "4.5 a is running on node2, b is running on node1.");
     }
 
     @Test
@@ -75,7 +77,8 @@ class RecoveryOrderTest {
         List<TimelineStep> steps = steps(apart().order("a", "b"), "host1");
         long fenced = Play.on(apart()).then("host1").timeline().stream().filter(step -> step.kind() == Kind.FENCING)
                 .mapToLong(TimelineStep::typical).max().orElseThrow();
-        assertThat(steps).extracting(TimelineStep::text).containsExactly("b stops on node2.", "a runs on node2.", "b runs on node2.");
+        assertThat(steps).extracting(TimelineStep::text).containsExactly("b stops on node2.", "a is running on node2.",
+                "b is running on node2.");
         assertThat(steps.getFirst().typical()).isLessThan(fenced);
         assertThat(steps.get(1).begin()).isEqualTo(fenced);
     }
@@ -83,17 +86,18 @@ class RecoveryOrderTest {
     @Test
     void theMembersOfAGroupStartOneAfterTheOtherAndStopTheOtherWayRound() {
         assertThat(told(group(), "standby:node1")).containsExactly("2.5 c stops on node1.", "4.5 b stops on node1.",
-                "6.5 a stops on node1.", "8.5 a runs on node2.",
-                "10.5 b runs on node2.", "12.5 c runs on node2.");
+                "6.5 a stops on node1.", "8.5 a is running on node2.",
+                "10.5 b is running on node2.", "12.5 c is running on node2.");
         assertThat(told(group().meta("g", "ordered", "false"), "standby:node1")).containsExactly("2.5 a, b and c stop on node1.",
-                "4.5 a, b and c run on node2.");
+                "4.5 a, b and c are running on node2.");
     }
 
     @Test
     void atWorstEachMemberOfAGroupTakesItsWholeTimeout() {
         List<TimelineStep> steps = steps(group(), "host1");
         long before = steps.getFirst().bound() - 60_000;
-        assertThat(steps).extracting(TimelineStep::text).containsExactly("a runs on node2.", "b runs on node2.", "c runs on node2.");
+        assertThat(steps).extracting(TimelineStep::text).containsExactly("a is running on node2.", "b is running on node2.",
+                "c is running on node2.");
         assertThat(steps).extracting(step -> step.bound() - before).containsExactly(60_000L, 120_000L, 180_000L);
     }
 
@@ -105,7 +109,7 @@ class RecoveryOrderTest {
                         .operation("free", "start", "0s", "timeout", "70s")
                         .location("a", "node1", "100").location("b", "node1", "100").location("free", "node1", "100");
         List<TimelineStep> steps = steps(chain, "host1");
-        assertThat(steps).extracting(TimelineStep::text).containsExactly("a and free run on node2.", "b runs on node2.");
+        assertThat(steps).extracting(TimelineStep::text).containsExactly("a and free are running on node2.", "b is running on node2.");
         assertThat(steps.getLast().bound() - steps.getFirst().bound()).as("b waits for a, not for free")
                 .isEqualTo(30_000 + 50_000 - 70_000);
     }
@@ -118,8 +122,8 @@ class RecoveryOrderTest {
                 .with(new OrderConstraint(Designs.id("o"), "o", "dbs", Optional.of("promote"), "web", Optional.of("start"),
                         Optional.empty(), Optional.empty(), Foreign.NONE));
         assertThat(told(designs, "standby:node1")).containsExactly("2.5 web stops on node1.", "4.5 db:0 is demoted on node1.",
-                "6.5 db:0 stops on node1.", "8.5 db:0 runs on node3.", "10.5 db:1 is promoted on node2.",
-                "12.5 web runs on node2.");
+                "6.5 db:0 stops on node1.", "8.5 db:0 is running on node3.", "10.5 db:1 is promoted on node2.",
+                "12.5 web is running on node2.");
     }
 
     @Test
@@ -127,8 +131,8 @@ class RecoveryOrderTest {
         Designs designs = Designs.cluster().hosts(3).fenceEach().guest("vm1", "guest1").location("vm1", "node1", "100").resource("db")
                 .confine("db", "guest1");
         assertThat(told(designs, "standby:node1")).containsExactly("2.5 db stops on guest1.", "12.5 guest1 stops on node1.",
-                "17.5 guest1 runs on node2.",
-                "52.5 guest1 has booted and is connected to the cluster again.", "54.5 db runs on guest1.");
+                "17.5 vm1 is running on node2.",
+                "52.5 guest1 has booted and reconnected to the cluster.", "54.5 db is running on guest1.");
     }
 
     @Test

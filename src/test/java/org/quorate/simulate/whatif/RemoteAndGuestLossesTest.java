@@ -53,7 +53,7 @@ class RemoteAndGuestLossesTest {
 
         assertThat(Play.partitions(outcome)).isEqualTo("node1,node2,node3+");
         assertThat(Play.fenced(outcome)).isEqualTo("remote1 by nobody");
-        assertThat(outcome.fenced().getFirst().why()).isEqualTo("the management controller of remote1-host is dead");
+        assertThat(outcome.fenced().getFirst().why()).isEqualTo("the BMC of remote1-host is down");
         assertThat(Play.changes(outcome)).isEqualTo("remote1 node1>- LOST; backup remote1>- BLOCKED");
         assertThat(outcome.timeline()).filteredOn(step -> step.kind() == Kind.DETECTION).singleElement().satisfies(step -> {
             assertThat(step.typical()).as("half an interval and the timeout of the connection's monitor").isEqualTo(50_000);
@@ -97,7 +97,7 @@ class RemoteAndGuestLossesTest {
         assertThat(Play.partitions(outcome)).isEqualTo("node1- node2,node3+");
         assertThat(Play.fenced(outcome)).isEqualTo("node1 by node2 fence-node1");
         assertThat(Play.changes(outcome)).isEqualTo("remote1 node1>node2 MOVED; backup remote1>remote1 RESTARTED");
-        assertThat(outcome.fate("backup").orElseThrow().why()).isEqualTo("node1 has stopped it, since it has no quorum and held the connection");
+        assertThat(outcome.fate("backup").orElseThrow().why()).isEqualTo("node1 held the remote connection and has lost quorum");
     }
 
     @Test

@@ -25,7 +25,7 @@ class ScenarioRunTest {
         assertThat(instead(List.of("host:host3"), runs("node1"))).containsExactly(Optional.empty());
         assertThat(instead(List.of("host:host3"), runs("node2"))).containsExactly(Optional.of("it runs on node1"));
         assertThat(instead(List.of("host:host3"), stopped())).containsExactly(Optional.of("it runs on node1"));
-        assertThat(instead(List.of("host:host2", "host:host3"), runs("any"))).containsExactly(Optional.of("it runs nowhere"));
+        assertThat(instead(List.of("host:host2", "host:host3"), runs("any"))).containsExactly(Optional.of("it is stopped"));
         assertThat(instead(List.of("host:host2", "host:host3"), stopped())).containsExactly(Optional.empty());
     }
 

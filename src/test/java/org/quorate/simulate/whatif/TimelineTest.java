@@ -111,9 +111,9 @@ class TimelineTest {
     @Test
     void thePacemakerThatTheDesignIsForSaysWhetherItIs() {
         assertThat(fenceTwo(three(), "2.1")).extracting(TimelineStep::begin).containsExactly(8530L, 20_530L);
-        assertThat(fenceTwo(three(), "2.1").getLast().origin()).endsWith("one node after the other: concurrent-fencing is false by default in Pacemaker 2.1");
+        assertThat(fenceTwo(three(), "2.1").getLast().origin()).endsWith("nodes are fenced one at a time: concurrent-fencing is false by default in Pacemaker 2.1");
         assertThat(fenceTwo(three(), "3.0")).extracting(TimelineStep::begin).containsExactly(8530L, 8530L);
-        assertThat(fenceTwo(three(), "3.0").getLast().origin()).endsWith("several nodes at a time: concurrent-fencing is true by default in Pacemaker 3.0");
+        assertThat(fenceTwo(three(), "3.0").getLast().origin()).endsWith("nodes are fenced in parallel: concurrent-fencing is true by default in Pacemaker 3.0");
     }
 
     @Test
@@ -130,7 +130,7 @@ class TimelineTest {
         assertThat(fencing(play(three().param("fence-node1", "pcmk_delay_base", "2s").param("fence-node1", "pcmk_delay_max", "6s"), "host1")))
                 .singleElement().satisfies(step -> {
                     assertThat(step.typical()).isEqualTo(step.begin() + 4000 + 12_000);
-                    assertThat(step.origin()).endsWith("; pcmk_delay_base; half of what pcmk_delay_max adds");
+                    assertThat(step.origin()).endsWith("; pcmk_delay_base; half of the random delay (pcmk_delay_max)");
                 });
         assertThat(fencing(play(Designs.cluster().hosts(2).fenceEach().quorum("two_node", "1").resource("web").meta("web", "priority", "5").location("web", "node1", "100")
                 .property("priority-fencing-delay", "30s"), "host1"))).singleElement().satisfies(step -> assertThat(step.origin()).endsWith("; priority-fencing-delay"));
@@ -143,7 +143,7 @@ class TimelineTest {
 
         assertThat(steps).extracting(TimelineStep::kind).doesNotContain(TimelineStep.Kind.DETECTION, TimelineStep.Kind.QUORUM);
         assertThat(fencing(steps)).extracting(TimelineStep::text)
-                .containsExactly("node1 is fenced by node2 with fence-node1: what it runs has lost a ticket with loss-policy fence.");
+                .containsExactly("node1 is fenced by node2 with fence-node1: a resource on the node has lost a ticket with loss-policy=fence.");
     }
 
     @Test
@@ -151,7 +151,7 @@ class TimelineTest {
         List<TimelineStep> steps = play(three().sbd().property("stonith-watchdog-timeout", "10s"), "split:node1/node2/node3");
 
         assertThat(steps).filteredOn(step -> step.kind() == TimelineStep.Kind.LOSS).singleElement().satisfies(loss -> {
-            assertThat(loss.text()).isEqualTo("web stays stopped: sbd has reset node1.");
+            assertThat(loss.text()).isEqualTo("web stays stopped: SBD has reset node1.");
             assertThat(fencing(steps)).extracting(TimelineStep::typical).contains(loss.typical());
         });
     }
@@ -161,7 +161,7 @@ class TimelineTest {
         List<TimelineStep> steps = play(three(), "fence-node1", "host1");
 
         assertThat(steps).filteredOn(step -> step.ending() == TimelineStep.Ending.OPEN).extracting(TimelineTest::bar).containsExactly(
-                "web 8.5-8.5 OPEN blocked: it may still run on node1, which cannot be fenced", "Fence node1 28.5-28.5 OPEN blocked: waits for a person to confirm");
+                "web 8.5-8.5 OPEN blocked: node1 cannot be fenced and may still be running resources", "Fence node1 28.5-28.5 OPEN blocked: needs manual confirmation");
     }
 
     @Test
@@ -174,27 +174,27 @@ class TimelineTest {
     static Stream<Arguments> sentences() {
         return Stream.of(
                 Arguments.of(three(), "host1", "EVENT", "host1 fails."),
-                Arguments.of(three(), "host1", "DETECTION", "Corosync has noticed that node1 is gone."),
-                Arguments.of(three(), "host1", "QUORUM", "node2 and node3 keep quorum and go on (2 votes, needed: 2)."),
-                Arguments.of(three(), "host1", "PLAN", "The DC has planned what to do: fence node1; start web."),
+                Arguments.of(three(), "host1", "DETECTION", "Corosync detects the loss of node1."),
+                Arguments.of(three(), "host1", "QUORUM", "node2 and node3 keep quorum (2 votes, 2 required)."),
+                Arguments.of(three(), "host1", "PLAN", "The DC schedules these actions: fence node1; start web."),
                 Arguments.of(three(), "host1", "FENCING", "node1 is fenced by node2 with fence-node1."),
-                Arguments.of(three(), "host1", "SERVICES", "web runs on node2."),
-                Arguments.of(levels(), "fence-node1 host1", "FENCING", "Fencing node1 fails with level 1 (fence-node1 has failed)."),
+                Arguments.of(three(), "host1", "SERVICES", "web is running on node2."),
+                Arguments.of(levels(), "fence-node1 host1", "FENCING", "Fencing of node1 fails with level 1 (fence-node1 has failed)."),
                 Arguments.of(three().sbd().property("stonith-watchdog-timeout", "10s"), "fence-node1 then host1", "FENCING",
-                        "Fencing node1 fails with fence-node1 (fence-node1 has failed)."),
-                Arguments.of(three(), "fence-node1 then host1", "LOSS", "web stays blocked: it may still run on node1, which cannot be fenced."),
-                Arguments.of(three(), "host1 host2", "QUORUM", "Quorum is lost: node3 (1 vote, needed: 2)."),
-                Arguments.of(three(), "host1 host2 host3", "QUORUM", "No cluster node is left."),
-                Arguments.of(three(), "host2 host3", "STOP", "Without quorum on node1: all resources stop."),
-                Arguments.of(three(), "host2 host3", "PLAN", "Without quorum the DC starts nothing and fences nobody."),
-                Arguments.of(three(), "split:node1/node2+node3", "DETECTION", "The membership has parted: node1 | node2 and node3."),
-                Arguments.of(three(), "split:node1/node2+node3", "QUORUM", "node2 and node3 keep quorum and go on (2 votes, needed: 2); node1 has no quorum."),
-                Arguments.of(three(), "host1 then return:host1", "DETECTION", "node1 has joined the membership again."),
-                Arguments.of(three(), "fence-node2", "LOSS", "fence-node2 stays stopped: it has failed."),
-                Arguments.of(three().feed("A").pdu("spare", "A"), "spare", "EVENT", "spare fails: the cluster goes on as before."),
+                        "Fencing of node1 fails with fence-node1 (fence-node1 has failed)."),
+                Arguments.of(three(), "fence-node1 then host1", "LOSS", "web stays blocked: node1 cannot be fenced and may still be running resources."),
+                Arguments.of(three(), "host1 host2", "QUORUM", "Quorum is lost: node3 (1 vote, 2 required)."),
+                Arguments.of(three(), "host1 host2 host3", "QUORUM", "All cluster nodes are down."),
+                Arguments.of(three(), "host2 host3", "STOP", "The partition of node1 has no quorum, so all resources stop."),
+                Arguments.of(three(), "host2 host3", "PLAN", "Without quorum, the DC starts no resources and fences no nodes."),
+                Arguments.of(three(), "split:node1/node2+node3", "DETECTION", "The cluster splits into partitions: node1 | node2 and node3."),
+                Arguments.of(three(), "split:node1/node2+node3", "QUORUM", "node2 and node3 keep quorum (2 votes, 2 required); node1 has no quorum."),
+                Arguments.of(three(), "host1 then return:host1", "DETECTION", "node1 has rejoined the cluster."),
+                Arguments.of(three(), "fence-node2", "LOSS", "fence-node2 stays stopped: the resource has failed permanently."),
+                Arguments.of(three().feed("A").pdu("spare", "A"), "spare", "EVENT", "spare fails: the cluster continues unchanged."),
                 Arguments.of(three(), "standby:node1", "STOP", "web stops on node1."),
                 Arguments.of(Designs.cluster().hosts(3).remote("remote1").fenceEach(), "remote1-host", "DETECTION",
-                        "The monitor of the connection to remote1 has failed: it no longer answers."),
+                        "The connection monitor detects the loss of remote1."),
                 Arguments.of(Designs.cluster().host("a").node("a").on("a", "a").host("b").node("b").on("b", "b"), "host:a", "EVENT", "host a fails."));
     }
 
@@ -208,9 +208,9 @@ class TimelineTest {
     @Test
     void theOneThatFencesSaysWhatFailedBeforeIt() {
         assertThat(fencing(play(levels(), "fence-node1 host1"))).last()
-                .satisfies(step -> assertThat(step.text()).isEqualTo("node1 is fenced by node2 with pdu (level 2), since fence-node1 has failed."));
+                .satisfies(step -> assertThat(step.text()).isEqualTo("node1 is fenced by node2 with pdu (level 2), because fence-node1 has failed."));
         assertThat(fencing(play(three().sbd().property("stonith-watchdog-timeout", "10s"), "fence-node1", "host1"))).last().satisfies(step -> {
-            assertThat(step.text()).isEqualTo("node1 counts as fenced once the watchdog timeout has passed, since fence-node1 has failed.");
+            assertThat(step.text()).isEqualTo("node1 is assumed fenced after the watchdog timeout, because fence-node1 has failed.");
             assertThat(step.origin()).isEqualTo("stonith-watchdog-timeout 10s");
         });
     }
@@ -226,38 +226,38 @@ class TimelineTest {
     void aClusterThatStartsAnewWaitsForADcAndOneThatRegainsQuorumForMoreNodes() {
         Designs designs = Designs.cluster().hosts(3).fenceEach().resource("web");
         Play all = Play.on(designs);
-        assertThat(all.then("host:host1", "host:host2", "host:host3").fate("web").orElseThrow().why()).isEqualTo("no cluster node is left");
-        assertThat(texts(all.then("return:host:host1", "return:host:host2"))).contains("node1 and node2 form a membership; node3 has not been seen.",
-                "node1 and node2 have quorum and begin to work (2 votes, needed: 2).");
+        assertThat(all.then("host:host1", "host:host2", "host:host3").fate("web").orElseThrow().why()).isEqualTo("all cluster nodes are down");
+        assertThat(texts(all.then("return:host:host1", "return:host:host2"))).contains("node1 and node2 start the cluster; node3 is still missing.",
+                "node1 and node2 gain quorum (2 votes, 2 required).");
         assertThat(all.condition().placement()).containsKey("web");
 
         Play one = Play.on(designs);
         one.then("host:host1", "host:host2", "host:host3");
         Outcome alone = one.then("return:host:host1");
-        assertThat(texts(alone)).containsExactly("host1 returns.", "node1 forms a membership alone.", "There is no quorum: node1 (1 vote, needed: 2).");
+        assertThat(texts(alone)).containsExactly("host1 returns.", "node1 starts the cluster alone.", "The cluster has no quorum: node1 (1 vote, 2 required).");
         Outcome two = one.then("return:host:host2");
-        assertThat(texts(two)).contains("node2 has joined the membership again; node3 has not been seen.");
+        assertThat(texts(two)).contains("node2 has rejoined the cluster; node3 is still missing.");
         assertThat(origin(two)).startsWith("5s for more nodes to join");
         assertThat(two.placement()).hasEntrySatisfying("web", node -> assertThat(node).isPresent());
         assertThat(Play.fenced(two)).matches("node3 by node. fence-node3");
 
         Play slow = Play.on(designs.property("dc-deadtime", "1min"));
         slow.then("host:host1", "host:host2", "host:host3");
-        assertThat(origin(slow.then("return:host:host1", "return:host:host2"))).startsWith("60s for a DC to be heard of (dc-deadtime)");
+        assertThat(origin(slow.then("return:host:host1", "return:host:host2"))).startsWith("60s to find a DC (dc-deadtime)");
     }
 
     @Test
     void aFailureIsNoticedByTheMonitorThatIsGivenOrAdded() {
         Designs designs = Designs.cluster().hosts(3).fenceEach().resource("web").operation("web", "monitor", "20s").resource("ip");
-        assertThat(texts(Play.on(designs).then("crash:web"))).startsWith("web crashes.", "The monitor of web has failed.");
-        assertThat(texts(Play.on(designs).then("ip"))).startsWith("ip fails.", "The monitor of ip has failed.");
-        assertThat(texts(Play.on(designs).then("ip", "web"))).contains("The monitor of web has failed.");
+        assertThat(texts(Play.on(designs).then("crash:web"))).startsWith("web crashes.", "The monitor detects the failure of web.");
+        assertThat(texts(Play.on(designs).then("ip"))).startsWith("ip fails.", "The monitor detects the failure of ip.");
+        assertThat(texts(Play.on(designs).then("ip", "web"))).contains("The monitor detects the failure of web.");
     }
 
     @Test
     void aGuestNodeIsMissedByItsConnection() {
         Designs designs = Designs.cluster().hosts(2).fenceEach().guest("vm", "guest1");
-        assertThat(texts(Play.on(designs).then("crash:vm:vm"))).contains("The monitor of the connection to guest1 has failed.");
+        assertThat(texts(Play.on(designs).then("crash:vm:vm"))).contains("The connection monitor detects the loss of guest1.");
     }
 
     @Test
@@ -270,11 +270,11 @@ class TimelineTest {
     @Test
     void whatIsSoAlreadyIsSaid() {
         Play play = Play.on(Designs.cluster().hosts(3).fenceEach().resource("web").location("web", "node1", "10"));
-        assertThat(texts(play.then("return:host:host2"))).containsExactly("host2 returns: it was so already.");
-        assertThat(texts(play.then("unstandby:node3"))).singleElement().asString().endsWith(": it was so already.");
+        assertThat(texts(play.then("return:host:host2"))).containsExactly("host2 returns: the cluster was already in this state.");
+        assertThat(texts(play.then("unstandby:node3"))).singleElement().asString().endsWith(": the cluster was already in this state.");
         play.then("host:host3");
-        assertThat(texts(play.then("host:host3"))).singleElement().asString().endsWith(": it was so already.");
-        assertThat(texts(Play.on(Designs.cluster().hosts(3).rack("spare").fenceEach()).then("spare"))).singleElement().asString().endsWith(": the cluster goes on as before.");
+        assertThat(texts(play.then("host:host3"))).singleElement().asString().endsWith(": the cluster was already in this state.");
+        assertThat(texts(Play.on(Designs.cluster().hosts(3).rack("spare").fenceEach()).then("spare"))).singleElement().asString().endsWith(": the cluster continues unchanged.");
     }
 
     @Test
@@ -284,8 +284,8 @@ class TimelineTest {
         List<TimelineStep> timeline = Play.on(designs).then("host:host1").timeline();
         long booted = timeline.stream().filter(step -> step.kind() == TimelineStep.Kind.CONNECTION).mapToLong(TimelineStep::typical).max().orElseThrow();
         assertThat(timeline).filteredOn(step -> step.kind() == TimelineStep.Kind.SERVICES).satisfiesExactly(
-                web -> assertThat(web).satisfies(step -> assertThat(step.text()).startsWith("web runs on")).satisfies(step -> assertThat(step.typical()).isLessThan(booted)),
-                db -> assertThat(db).satisfies(step -> assertThat(step.text()).isEqualTo("db runs on guest1.")).satisfies(step -> assertThat(step.begin()).isEqualTo(booted)));
+                web -> assertThat(web).satisfies(step -> assertThat(step.text()).startsWith("web is running on")).satisfies(step -> assertThat(step.typical()).isLessThan(booted)),
+                db -> assertThat(db).satisfies(step -> assertThat(step.text()).isEqualTo("db is running on guest1.")).satisfies(step -> assertThat(step.begin()).isEqualTo(booted)));
     }
 
     private static List<String> texts(Outcome outcome) {

@@ -156,7 +156,7 @@ class WhatIfTest {
     void aRaceWithoutADelayIsChance() {
         Outcome outcome = Play.on(two()).then("split:node1/node2");
 
-        assertThat(outcome.warnings()).singleElement().extracting(Warning::text).asString().contains("at the same time", "chance");
+        assertThat(outcome.warnings()).singleElement().extracting(Warning::text).asString().contains("at the same time", "Any of them");
     }
 
     @Test
@@ -188,30 +188,30 @@ class WhatIfTest {
     @ValueSource(strings = {"A", "sw1", "host1/bmc", "host1/port1", "node1/link0"})
     void whatHasNothingToStartAgainCannotCrash(String name) {
         Designs designs = rings().rack("A");
-        assertThatThrownBy(() -> Play.on(designs).then("crash:" + name)).hasMessageContaining(name + " cannot crash").hasMessageContaining("write fail:" + name);
+        assertThatThrownBy(() -> Play.on(designs).then("crash:" + name)).hasMessageContaining(name + " cannot crash").hasMessageContaining("Use fail:" + name);
     }
 
     @Test
     void aRemoteNodeWhoseNetworkIsDeadIsNotSaidToBeDead() {
         Outcome outcome = Play.on(remote().network("net", Network.Purpose.CLUSTER).switches("sw", "net").port("remote1-host", "net", "sw")).then("net");
-        assertThat(outcome.fate("remote1")).hasValueSatisfying(fate -> assertThat(fate.why()).isEqualTo("its machine cannot be reached"));
+        assertThat(outcome.fate("remote1")).hasValueSatisfying(fate -> assertThat(fate.why()).isEqualTo("the host or VM is unreachable"));
     }
 
     @Test
     void whatIsNotClearIsSaid() {
         Designs designs = Designs.cluster().host("a").node("a").on("a", "a");
         Designs rack = Designs.cluster().rack("a").host("a");
-        assertThatThrownBy(() -> Play.on(rack).then("a")).hasMessageContaining("a is not clear; write one of rack:a, host:a");
-        assertThatThrownBy(() -> Play.on(designs).then("host:a/psu9")).hasMessageContaining("nothing that can fail is called host:a/psu9");
-        assertThatThrownBy(() -> Play.on(designs).then("grant:t")).hasMessageContaining("no constraint speaks of a ticket t");
-        assertThatThrownBy(() -> Play.on(designs).then("split:a+a")).hasMessageContaining("in two groups");
-        assertThatThrownBy(() -> Play.on(designs).then("")).hasMessageContaining("an event has no words");
-        assertThatThrownBy(() -> Play.on(designs).then("return:")).hasMessageContaining("return: does not say what");
-        assertThatThrownBy(() -> Play.on(designs).then("host:b")).hasMessageContaining("did you mean host:a?");
-        assertThatThrownBy(() -> Play.on(designs).then("standby:b")).hasMessageContaining("there is no node b; did you mean a?");
-        assertThatThrownBy(() -> Play.on(designs).then("stand-by:a")).hasMessageContaining("the events are");
-        assertThatThrownBy(() -> Play.on(designs).then("reboot:a")).hasMessageContaining("the events are fail, crash, return");
-        assertThatThrownBy(() -> Play.on(designs).then("node:nowhere")).hasMessageEndingWith("nothing that can fail is called node:nowhere");
+        assertThatThrownBy(() -> Play.on(rack).then("a")).hasMessageContaining("The name a is ambiguous. Use one of: rack:a, host:a.");
+        assertThatThrownBy(() -> Play.on(designs).then("host:a/psu9")).hasMessageContaining("The design has no object named host:a/psu9 that can fail.");
+        assertThatThrownBy(() -> Play.on(designs).then("grant:t")).hasMessageContaining("No ticket constraint uses ticket t.");
+        assertThatThrownBy(() -> Play.on(designs).then("split:a+a")).hasMessageContaining("listed twice");
+        assertThatThrownBy(() -> Play.on(designs).then("")).hasMessageContaining("An event is empty");
+        assertThatThrownBy(() -> Play.on(designs).then("return:")).hasMessageContaining("return: has no target");
+        assertThatThrownBy(() -> Play.on(designs).then("host:b")).hasMessageContaining("Did you mean host:a?");
+        assertThatThrownBy(() -> Play.on(designs).then("standby:b")).hasMessageContaining("Node b does not exist. Did you mean a?");
+        assertThatThrownBy(() -> Play.on(designs).then("stand-by:a")).hasMessageContaining("Valid events");
+        assertThatThrownBy(() -> Play.on(designs).then("reboot:a")).hasMessageContaining("Valid events: fail, crash, return");
+        assertThatThrownBy(() -> Play.on(designs).then("node:nowhere")).hasMessageEndingWith("The design has no object named node:nowhere that can fail.");
     }
 
     @Test
@@ -220,7 +220,7 @@ class WhatIfTest {
         Outcome outcome = play.then("host:host4");
         assertThat(outcome.fate("ping:3")).hasValueSatisfying(fate -> {
             assertThat(fate.turn()).isEqualTo(Outcome.Turn.ENDED);
-            assertThat(fate.why()).isEqualTo("its node node4 is gone, and its clone runs on with 3 others");
+            assertThat(fate.why()).isEqualTo("node4 is down; 3 other instances continue");
         });
         assertThat(outcome.lost()).isEmpty();
         assertThat(outcome.timeline()).noneMatch(step -> step.text().contains("ping"));
@@ -231,7 +231,7 @@ class WhatIfTest {
     void theMembersOfAGroupBehindOneThatDoesNotRunSaySo() {
         Play play = Play.on(Designs.cluster().hosts(2).fenceEach().resource("fs").resource("ip").resource("db").group("all", "fs", "ip", "db"));
         Outcome outcome = play.then("standby:node1", "standby:node2");
-        assertThat(outcome.fate("fs").orElseThrow().why()).isEqualTo("no node that may run it is up and in service");
-        assertThat(List.of("ip", "db")).allSatisfy(name -> assertThat(outcome.fate(name).orElseThrow().why()).isEqualTo("another member of its group does not run"));
+        assertThat(outcome.fate("fs").orElseThrow().why()).isEqualTo("no eligible node is online");
+        assertThat(List.of("ip", "db")).allSatisfy(name -> assertThat(outcome.fate(name).orElseThrow().why()).isEqualTo("another member of the group is stopped"));
     }
 }

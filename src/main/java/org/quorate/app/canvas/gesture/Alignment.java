@@ -20,10 +20,10 @@ public enum Alignment {
     RIGHT("Align right", true, Rect::right, false),
     TOP("Align top", false, Rect::y, false),
     BOTTOM("Align bottom", false, Rect::bottom, false),
-    CENTRE_ACROSS("Centre across", true, Rect::centerX, false),
-    CENTRE_DOWN("Centre down", false, Rect::centerY, false),
-    DISTRIBUTE_ACROSS("Distribute across", true, Rect::centerX, true),
-    DISTRIBUTE_DOWN("Distribute down", false, Rect::centerY, true);
+    CENTRE_ACROSS("Centre horizontally", true, Rect::centerX, false),
+    CENTRE_DOWN("Centre vertically", false, Rect::centerY, false),
+    DISTRIBUTE_ACROSS("Distribute horizontally", true, Rect::centerX, true),
+    DISTRIBUTE_DOWN("Distribute vertically", false, Rect::centerY, true);
 
     private final String label;
     private final boolean across;

@@ -3,6 +3,7 @@ package org.quorate.app.canvas.gesture;
 import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.compose.Offer;
+import org.quorate.compose.Repetition;
 
 /// Lets somebody choose between offers.
 public interface Chooser {
@@ -11,6 +12,9 @@ public interface Chooser {
     ///
     /// @param x of the canvas' screen
     void choose(List<Offer> offers, double x, double y, Consumer<Offer> then);
+
+    /// Asks for a number, and for the way if there are several.
+    void count(String question, List<Repetition> ways, double x, double y, Consumer<Offer> then);
 
     /// The first has been done; another one may take its place.
     ///

@@ -98,7 +98,7 @@ public final class Movable {
     }
 
     private static String label(Picture picture, List<Placed> boxes) {
-        return "Move " + (boxes.size() == 1 ? name(picture, boxes.getFirst()) : boxes.size() + " elements");
+        return "Move " + (boxes.size() == 1 ? name(picture, boxes.getFirst()) : boxes.size() + " objects");
     }
 
     /// Moves the free ones among the elements within what contains them. The others there make room.

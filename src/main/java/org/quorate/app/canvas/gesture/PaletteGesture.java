@@ -11,6 +11,7 @@ import org.quorate.app.document.OwnStep;
 import org.quorate.compose.Offer;
 import org.quorate.compose.PaletteDrop;
 import org.quorate.compose.PaletteItem;
+import org.quorate.compose.Repetition;
 import org.quorate.compose.Verdict;
 import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
@@ -84,13 +85,11 @@ public final class PaletteGesture implements Gesture {
     }
 
     private void askHowMany(Optional<Placed> over, Pointer pointer) {
-        List<Offer> counts = PaletteDrop.counts(model.draft(agent), item, over.flatMap(placed -> placed.id().element()));
-        if (!counts.isEmpty()) {
-            chooser.choose(counts, pointer.x(), pointer.y(), chosen -> {
-                model.session().commit(chosen.edit());
-                model.selection().set(chosen.shows());
-            });
-        }
+        Repetition several = PaletteDrop.repetition(model.draft(agent), item, over.flatMap(placed -> placed.id().element()));
+        chooser.count("Number to add", List.of(several), pointer.x(), pointer.y(), chosen -> {
+            model.session().commit(chosen.edit());
+            model.selection().set(chosen.shows());
+        });
     }
 
     private void drop(List<Offer> offers, Offer best, Optional<Placed> over, Pointer pointer) {
@@ -118,7 +117,8 @@ public final class PaletteGesture implements Gesture {
     private boolean isFree() {
         return switch (item) {
             case SITE, RACK, STORAGE, CLUSTER_NODE, REMOTE_NODE, HOST, QUORUM_DEVICE, NOTE -> true;
-            case PDU, SWITCH, VIRTUAL_MACHINE, SERVICE, FENCE_DEVICE, BUNDLE, TEMPLATE, TAG, TICKET, ACL_ROLE, ACL_USER, ACL_GROUP, ALERT -> false;
+            case PDU, SWITCH, VIRTUAL_MACHINE, SERVICE, FENCE_DEVICE, BUNDLE, TEMPLATE, TAG, TICKET, ACL_ROLE, ACL_USER, ACL_GROUP, ALERT, NETWORK,
+                    LOCATION, FENCING_LEVEL, NODE_ATTRIBUTES -> false;
         };
     }
 

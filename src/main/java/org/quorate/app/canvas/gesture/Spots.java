@@ -19,7 +19,7 @@ public final class Spots {
 
     public static Edit fold(Design design, Collection<ElementId> ids) {
         boolean on = !is(design, ids, Spot::folded);
-        return changed(on ? "Fold" : "Unfold", ids, spot -> spot.withFolded(on));
+        return changed(on ? "Collapse" : "Expand", ids, spot -> spot.withFolded(on));
     }
 
     public static Edit lock(Design design, Collection<ElementId> ids) {

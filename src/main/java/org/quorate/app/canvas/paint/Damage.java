@@ -84,6 +84,9 @@ record Damage(Viewport viewport, Rect area) {
             case Shape.Line line -> point(line.x1(), line.y1()).union(point(line.x2(), line.y2()));
             case Shape.Text text -> reach(text);
             case Shape.Glyph glyph -> new Rect(glyph.x(), glyph.y(), glyph.size(), glyph.size());
+            case Shape.Card card -> card.rect();
+            case Shape.Polyline line ->
+                    line.points().stream().map(each -> point(each.x(), each.y())).reduce(Rect::union).orElseThrow().grown(line.width());
             case Shape.Polygon polygon ->
                     polygon.points().stream().map(each -> point(each.x(), each.y())).reduce(Rect::union).orElseThrow();
         }).grown(FRINGE);

@@ -56,8 +56,8 @@ public final class OverlayPainter {
         image.show(model, drawing, colours, scale);
         begin(above);
         dragged(model);
-        model.hovered().filter(id -> !model.selection().contains(id)).flatMap(model.seen()::show).map(Placed::bounds)
-                .ifPresent(bounds -> frame(screen(bounds).grown(1), Token.ACCENT, 1));
+        model.hovered().filter(id -> !model.selection().contains(id)).stream().flatMap(id -> model.seen().instances(id).stream()).map(Placed::bounds)
+                .forEach(bounds -> frame(screen(bounds).grown(1), Token.ACCENT, 1));
         sought(model);
         model.links().pointed().ifPresent(link -> line(link, link.kind().token(), Math.max(2, link.kind().px())));
         model.links().shown().ifPresentOrElse(link -> selected(link, model.links().held()), () -> selection(model, focused));
@@ -105,7 +105,7 @@ public final class OverlayPainter {
         boolean thick = colours.palette() == Palette.HIGH_CONTRAST;
         model.links().ofSelection().forEach(link -> line(link, Token.ACCENT, 3));
         for (ElementId id : model.selection().ids()) {
-            seen.show(id).map(Placed::bounds).map(this::screen).ifPresent(bounds -> frame(bounds.grown(Handles.gap(model.viewport())), Token.ACCENT, thick ? 3 : 2));
+            seen.instances(id).stream().map(Placed::bounds).map(this::screen).forEach(bounds -> frame(bounds.grown(Handles.gap(model.viewport())), Token.ACCENT, thick ? 3 : 2));
         }
         Optional<ElementId> primary = model.selection().primary();
         if (model.selection().ids().size() == 1 && model.feedback() == Feedback.NONE) {

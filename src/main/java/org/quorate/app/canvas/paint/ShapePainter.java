@@ -23,6 +23,7 @@ public final class ShapePainter {
     private static final double ICON_ASCENT = 0.875;
 
     private final GraphicsContext gc;
+    private final RoundShapes round;
     private final CanvasFonts fonts = new CanvasFonts();
     private Viewport viewport = Viewport.of(1, 1);
     private Colours colours;
@@ -32,6 +33,7 @@ public final class ShapePainter {
 
     public ShapePainter(GraphicsContext gc, Colours colours) {
         this.gc = gc;
+        round = new RoundShapes(gc);
         this.colours = colours;
     }
 
@@ -153,7 +155,21 @@ public final class ShapePainter {
             case Shape.Text text -> text(text);
             case Shape.Glyph glyph -> glyph(glyph);
             case Shape.Polygon polygon -> polygon(polygon);
+            case Shape.Card card -> card(card);
+            case Shape.Polyline line -> round.polyline(line, viewport);
         }
+    }
+
+    private void card(Shape.Card card) {
+        Rect outer = screen(card.rect());
+        double radius = card.radius() * viewport.zoom();
+        double border = card.width() == 0 ? 0 : Math.max(1, Math.round(card.width() * viewport.zoom()));
+        if (border > 0) {
+            use(card.border());
+            round.rounded(outer, radius, Math.max(border, Math.ceil(radius / 2)));
+            use(card.ink());
+        }
+        round.rounded(outer.grown(-border), radius - border, Double.MAX_VALUE);
     }
 
     private void use(Ink wanted) {
@@ -164,8 +180,9 @@ public final class ShapePainter {
         }
     }
 
+    /// Rounds halves up despite rounding errors, so that a shape gets the same pixels in every viewport of one zoom.
     private double snap(double screen) {
-        return Math.round(screen * scale) / scale;
+        return Math.round(screen * scale + 1e-6) / scale;
     }
 
     private double left(Rect rect) {

@@ -27,10 +27,16 @@ import org.quorate.model.edit.Edit;
 /// The state of one canvas. Gestures and commands change it, the view paints it. Belongs to the JavaFX thread, needs no toolkit.
 public final class CanvasModel {
 
+    /// of a fitted drawing, in pixels
+    private static final double LEAST_ABOVE = 16;
+    private static final double MOST_RAISED = 50;
+
     private final DesignSession session;
     private final Selection selection;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final Past past = new Past();
+    /// Without the moves of a what-if.
+    private Picture normal;
     private Picture picture;
     private Picture seenPicture;
     private View seenView = View.at(1);
@@ -43,9 +49,6 @@ public final class CanvasModel {
     private boolean connecting;
     private boolean grid = true;
     private double covered;
-    /// the zoom up to which the whole is fitted
-    private double largest = 2;
-    private Viewport fitted = viewport;
     private final LinkPick links = new LinkPick(this);
     private Set<ElementId> sought = Set.of();
     private final Set<Overlay> unexplained = EnumSet.of(Overlay.NONE);
@@ -58,6 +61,7 @@ public final class CanvasModel {
         this.session = session;
         this.selection = selection;
         this.picture = Picture.of(session.design(), session.facts());
+        this.normal = picture;
         this.seenPicture = picture;
         this.seen = picture.seen(seenView);
         past.add(picture.shown());
@@ -129,31 +133,17 @@ public final class CanvasModel {
         }
     }
 
-    /// Shows another picture. Where the whole was in view it still is.
+    /// Shows another picture. The view stays as it is.
     public void show(Picture next) {
-        boolean whole = viewport.equals(fitted) && showsAll();
-        picture = next;
+        normal = next;
+        picture = probed();
         past.add(next.shown());
         hovered = hovered.filter(id -> next.boundsOf(id).isPresent());
-        if (whole && !showsAll()) {
-            keepWhole();
-        }
         tell();
     }
 
-    /// The view moves no further than it must, since the next thing is dropped where the eye has left the last one.
-    private void keepWhole() {
-        Rect all = picture.arrangement().bounds();
-        if (covered == 0 && fitting(all).zoom() >= viewport.zoom()) {
-            look(viewport.revealing(all));
-            fitted = viewport;
-        } else {
-            refit();
-        }
-    }
-
-    private boolean showsAll() {
-        return shows(picture.arrangement().bounds());
+    private Picture probed() {
+        return probe.flatMap(Probe::step).filter(_ -> normal.design().topology() == session.design().topology()).map(normal::at).orElse(normal);
     }
 
     /// Makes the picture that of the present design, before something is done by it.
@@ -289,6 +279,7 @@ public final class CanvasModel {
 
     public void probe(Optional<Probe> next) {
         probe = next;
+        picture = probed();
         view = view.withSpare(next.isPresent());
         feedback = Feedback.NONE;
         tell();
@@ -311,35 +302,35 @@ public final class CanvasModel {
 
     /// Shows everything, small designs at up to twice their size.
     public void fit() {
-        largest = 2;
-        refit();
+        fit(2);
     }
 
     /// Shows everything at its own size at most: a drawing that has just been begun needs ground around it. What was put
     /// somewhere by hand stays there.
     public void fitWithRoom() {
-        largest = 1;
-        if (picture.design().diagram().spots().isEmpty()) {
-            refit();
+        Rect all = picture.arrangement().bounds();
+        if (picture.design().diagram().spots().isEmpty() || viewport.fitting(all, 1, covered).zoom() < viewport.zoom()) {
+            fit(1);
         } else {
-            keepWhole();
+            reveal(all);
         }
     }
 
-    private void refit() {
+    private void fit(double largest) {
         Rect all = picture.arrangement().bounds();
-        look(all.width() > 0 ? fitting(all) : viewport.zoomedTo(1));
-        fitted = viewport;
-    }
-
-    /// Above what covers the foot of the screen.
-    private Viewport fitting(Rect area) {
-        return viewport.fitting(area, largest, covered);
+        Viewport centred = viewport.fitting(all, largest, covered);
+        // spare room goes to the foot first, where legends and the timeline open
+        look(all.width() > 0 ? centred.panned(0, -Math.clamp(centred.screenY(all.y()) - LEAST_ABOVE, 0, MOST_RAISED)) : viewport.zoomedTo(1));
     }
 
     /// Whether all of an area is in view, and under nothing.
     public boolean shows(Rect area) {
         return viewport.above(covered).contains(area);
+    }
+
+    /// By how many pixels the screen is too low for an area; negative if there is room.
+    public double missingHeight(Rect area) {
+        return (area.height() - viewport.above(covered).height()) * viewport.zoom() + LEAST_ABOVE;
     }
 
     /// Moves just as far as is needed to show an area.
@@ -353,13 +344,9 @@ public final class CanvasModel {
         picture.boundsOf(ids).filter(area -> !shows(area)).ifPresent(this::reveal);
     }
 
-    /// Tells the size of the screen. What was shown whole stays so, else the middle stays where it is.
+    /// Tells the size of the screen. The drawing keeps its zoom and its place.
     public void resize(double width, double height) {
-        boolean whole = viewport.equals(fitted);
         look(viewport.resized(width, height));
-        if (whole && !viewport.equals(fitted)) {
-            refit();
-        }
     }
 
     /// How much at the foot of the screen lies under something else.
@@ -367,14 +354,9 @@ public final class CanvasModel {
         return covered;
     }
 
-    /// Tells how much at the foot of the screen lies under something else. What was shown whole stays so.
+    /// Tells how much at the foot of the screen lies under something else.
     public void cover(double pixels) {
-        if (pixels != covered) {
-            covered = pixels;
-            if (viewport.equals(fitted)) {
-                refit();
-            }
-        }
+        covered = pixels;
     }
 
     public void fitSelection() {

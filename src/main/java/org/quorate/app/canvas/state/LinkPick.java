@@ -183,7 +183,7 @@ public final class LinkPick {
 
     /// Lets the selected link find its way again; empty where it does already.
     public Optional<Edit> release() {
-        return selected().flatMap(link -> laid("Let line find its way", link, LinkCourse.NONE));
+        return selected().flatMap(link -> laid("Reset line route", link, LinkCourse.NONE));
     }
 
     /// Gives the selected link a bend at a point of the screen, or takes away the one that was added there. Other corners stay.
@@ -243,15 +243,16 @@ public final class LinkPick {
         /// What comes of putting the end on an element.
         public Verdict on(Design design, Facts facts, ElementId to) {
             if (to.equals(stays)) {
-                return new Verdict.Refusal("A link has two different ends");
+                return new Verdict.Refusal("A line must connect two different objects");
             }
             return switch (link.states()) {
                 case Statement.Whole(ElementId id) -> Relinking.end(design, facts, id, from, to);
                 case Statement.Supply(ElementId machine, int number) when stays.equals(machine) ->
                         Relinking.supply(design, machine, number, to);
                 case Statement.Controller(ElementId machine) when stays.equals(machine) -> Relinking.controller(design, machine, to);
-                case Statement.Supply _, Statement.Controller _ -> new Verdict.Refusal("This end belongs to its machine");
-                case Statement.Consequence _ -> new Verdict.Refusal("This link follows from what the fence device says of its targets");
+                case Statement.Supply _, Statement.Controller _ -> new Verdict.Refusal("This end of the line is fixed to the host");
+                case Statement.Consequence _ ->
+                        new Verdict.Refusal("This line shows a target of the fence device. Edit the targets in the inspector");
             };
         }
     }
@@ -293,10 +294,10 @@ public final class LinkPick {
     /// What removes a link; it changes nothing where the link follows from something else.
     public static Edit removal(Link link) {
         return switch (link.states()) {
-            case Statement.Whole(ElementId id) -> Edit.remove("Remove link", List.of(id));
+            case Statement.Whole(ElementId id) -> Edit.remove("Delete diagram line", List.of(id));
             case Statement.Supply(ElementId machine, int number) -> Relinking.unplugged(machine, number);
             case Statement.Controller(ElementId machine) -> Relinking.disconnected(machine);
-            case Statement.Consequence _ -> Edit.of("Remove link", design -> design);
+            case Statement.Consequence _ -> Edit.of("Delete diagram line", design -> design);
         };
     }
 }

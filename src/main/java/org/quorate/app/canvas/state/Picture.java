@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.drawing.InstanceBoxes;
 import org.quorate.drawing.View;
 import org.quorate.drawing.ZoomedArrangement;
 import org.quorate.layout.Arrangement;
@@ -22,6 +23,7 @@ import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.whatif.Snapshot;
 
 /// A design with its facts and where everything stands: what can be pointed at. Immutable.
 public final class Picture {
@@ -55,6 +57,12 @@ public final class Picture {
     /// The picture of a design that has come out of this one: what did not change stays where it is.
     public Picture next(Design changed, Facts changedFacts) {
         return arranged(changed, changedFacts, seats);
+    }
+
+    /// The same with each resource on the node that it has at a what-if step.
+    Picture at(Snapshot step) {
+        Arrangement relocated = InstanceBoxes.relocated(arrangement, step);
+        return relocated == arrangement ? this : new Picture(design, facts, relocated, seats);
     }
 
     /// The picture of a design that was shown before, as it was.

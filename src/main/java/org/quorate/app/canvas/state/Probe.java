@@ -3,6 +3,7 @@ package org.quorate.app.canvas.state;
 import java.util.Optional;
 import org.quorate.drawing.Prospect;
 import org.quorate.model.ElementId;
+import org.quorate.simulate.whatif.Snapshot;
 
 /// Takes the pointer on the canvas in the place of editing, and says how everything stands.
 public interface Probe {
@@ -23,4 +24,9 @@ public interface Probe {
 
     /// How everything stands in a picture, and would stand after what a click does.
     Prospect prospect(Picture picture);
+
+    /// The what-if step, for views and pictures that read it themselves.
+    default Optional<Snapshot> step() {
+        return Optional.empty();
+    }
 }

@@ -96,9 +96,9 @@ public record Viewport(double zoom, double left, double top, double width, doubl
         return new Viewport(next, area.centerX() - width / 2 / next, area.centerY() - (height - covered) / 2 / next, width, height);
     }
 
-    /// Another size of the screen; the world point in the middle stays there.
+    /// Another size of the screen; the drawing stays where it is, seen from the upper left corner.
     public Viewport resized(double newWidth, double newHeight) {
-        return new Viewport(zoom, left + (width - newWidth) / 2 / zoom, top + (height - newHeight) / 2 / zoom, newWidth, newHeight);
+        return new Viewport(zoom, left, top, newWidth, newHeight);
     }
 
     /// Moves just as far as is needed to have an area in view; centres it when it does not fit.

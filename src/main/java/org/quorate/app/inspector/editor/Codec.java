@@ -16,7 +16,7 @@ public record Codec<T>(Function<String, T> read, Function<T, String> write, Stri
     public static Codec<String> required(String what) {
         return new Codec<>(text -> {
             if (text.isBlank()) {
-                throw new IllegalArgumentException(what + " is needed.");
+                throw new IllegalArgumentException(what + " is required.");
             }
             return text.strip();
         }, Function.identity(), "");
@@ -33,7 +33,7 @@ public record Codec<T>(Function<String, T> read, Function<T, String> write, Stri
             } catch (NumberFormatException notANumber) {
                 // said below
             }
-            throw new IllegalArgumentException("A number from %d to %d is expected.".formatted(least, most));
+            throw new IllegalArgumentException("Enter a number from %d to %d.".formatted(least, most));
         }, number -> Integer.toString(number), unit);
     }
 
@@ -48,7 +48,7 @@ public record Codec<T>(Function<String, T> read, Function<T, String> write, Stri
             } catch (NumberFormatException notANumber) {
                 // said below
             }
-            throw new IllegalArgumentException("A number is expected, for instance 1.5.");
+            throw new IllegalArgumentException("Enter a number, such as 1.5.");
         }, number -> number == Math.rint(number) ? Long.toString(number.longValue()) : Double.toString(number), unit);
     }
 

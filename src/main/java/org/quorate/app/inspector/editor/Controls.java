@@ -40,7 +40,7 @@ public final class Controls {
             return editor(box, value -> {
                 box.setIndeterminate(false);
                 box.setSelected(value);
-            }, () -> box.setIndeterminate(true));
+            }, _ -> box.setIndeterminate(true));
         };
     }
 
@@ -54,35 +54,38 @@ public final class Controls {
                     changed.accept(box.getValue());
                 }
             });
-            return editor(box, value -> quietly(box, value), () -> quietly(box, null));
+            return editor(box, value -> quietly(box, value), hint -> showHint(box, hint));
         };
     }
 
     /// Yes, no, or not stated.
     public static EditorType<Optional<Boolean>> answer() {
         return choice(List.of(Optional.empty(), Optional.of(true), Optional.of(false)),
-                value -> value.map(yes -> yes ? "yes" : "no").orElse("not stated"));
+                value -> value.map(yes -> yes ? "yes" : "no").orElse("not set"));
     }
 
     /// Another element, or none. Typing searches the list, which is long in a large design.
     @SafeVarargs
     public static EditorType<Optional<ElementId>> reference(String none, Class<? extends Element>... types) {
-        return reference(none, List.of(types), Optional.empty());
+        return reference(none, true, List.of(types), Optional.empty());
     }
 
     /// The power feed that something draws from. The list ends with one that is not there yet.
     public static EditorType<Optional<ElementId>> feed(String none) {
-        return reference(none, List.of(PowerFeed.class), Optional.of("New feed"));
+        return reference(none, true, List.of(PowerFeed.class), Optional.of("New feed"));
     }
 
     /// @param fresh what an entry is called that makes a new element
-    private static EditorType<Optional<ElementId>> reference(String none, List<Class<? extends Element>> types, Optional<String> fresh) {
+    private static EditorType<Optional<ElementId>> reference(String none, boolean optional, List<Class<? extends Element>> types,
+            Optional<String> fresh) {
         return (context, changed) -> {
             ComboBox<Optional<ElementId>> box = box(new SearchableComboBox<>(),
                     id -> id.map(present -> present.equals(FRESH) ? fresh.orElseThrow() : name(context, present)).orElse(none));
             box.setOnShowing(event -> {
                 List<Optional<ElementId>> ids = new ArrayList<>();
-                ids.add(Optional.empty());
+                if (optional) {
+                    ids.add(Optional.empty());
+                }
                 context.candidates(types).forEach(element -> ids.add(Optional.of(element.id())));
                 fresh.ifPresent(_ -> ids.add(Optional.of(FRESH)));
                 var handler = box.getOnAction();
@@ -102,7 +105,7 @@ public final class Controls {
                     changed.accept(chosen);
                 }
             });
-            Button go = Buttons.icon("go", "mdi2a-arrow-right", "Go to it",
+            Button go = Buttons.icon("go", "mdi2a-arrow-right", "Go to this object",
                     () -> Optional.ofNullable(box.getValue()).flatMap(id -> id).ifPresent(context.go()));
             go.getStyleClass().add("small");
             HBox.setHgrow(box, Priority.ALWAYS);
@@ -118,9 +121,9 @@ public final class Controls {
                 }
                 quietly(box, value);
                 go.setVisible(value.isPresent());
-            }, () -> {
+            }, hint -> {
                 shown.set(null);
-                quietly(box, null);
+                showHint(box, hint);
             });
         };
     }
@@ -128,7 +131,8 @@ public final class Controls {
     /// Another element.
     @SafeVarargs
     public static EditorType<ElementId> required(Class<? extends Element>... types) {
-        return reference("choose", types).as(id -> id.orElseThrow(() -> new IllegalArgumentException("One is needed.")), Optional::of);
+        return reference("choose", false, List.of(types), Optional.empty())
+                .as(id -> id.orElseThrow(() -> new IllegalArgumentException("Select an object.")), Optional::of);
     }
 
     /// Text that is shown and not edited.
@@ -137,7 +141,7 @@ public final class Controls {
             Label label = new Label();
             label.getStyleClass().addAll("mono", "raw");
             label.setWrapText(true);
-            return editor(label, value -> label.setText(text.apply(value)), () -> label.setText(""));
+            return editor(label, value -> label.setText(text.apply(value)), label::setText);
         };
     }
 
@@ -156,6 +160,11 @@ public final class Controls {
         return box;
     }
 
+    private static <T> void showHint(ComboBox<T> box, String hint) {
+        box.setPromptText(hint);
+        quietly(box, null);
+    }
+
     /// without telling the handler, which is for the user's choices
     private static <T> void quietly(ComboBox<T> box, @Nullable T value) {
         var handler = box.getOnAction();
@@ -164,7 +173,7 @@ public final class Controls {
         box.setOnAction(handler);
     }
 
-    private static <T> Editor<T> editor(Region node, Consumer<T> show, Runnable nothing) {
+    private static <T> Editor<T> editor(Region node, Consumer<T> show, Consumer<String> nothing) {
         return new Editor<>() {
             @Override
             public Region node() {
@@ -178,7 +187,7 @@ public final class Controls {
 
             @Override
             public void showNothing(String hint) {
-                nothing.run();
+                nothing.accept(hint);
             }
         };
     }

@@ -10,6 +10,9 @@ import javafx.scene.layout.Region;
 /// value stays where it was typed, with the reason below it, and changes nothing.
 public interface Editor<T> {
 
+    /// Shown in place of values that differ between the selected objects.
+    String MIXED = "Mixed";
+
     Region node();
 
     /// Tells the records that the value is a part of, before it is shown; for editors to which the rest matters.
@@ -25,7 +28,7 @@ public interface Editor<T> {
         if (values.stream().distinct().count() == 1) {
             show(values.getFirst());
         } else {
-            showNothing("mixed");
+            showNothing(MIXED);
         }
     }
 

@@ -89,15 +89,11 @@ public final class Editors {
         });
     }
 
-    public static EditorType<ElementId> identity() {
-        return Controls.readOnly(ElementId::value);
-    }
-
     private static Map<String, String> map(List<Option> options) {
         Map<String, String> map = new LinkedHashMap<>();
         for (Option option : options) {
             if (map.put(option.name(), option.value()) != null) {
-                throw new IllegalArgumentException(option.name() + " is there twice.");
+                throw new IllegalArgumentException(option.name() + " is listed twice.");
             }
         }
         return map;

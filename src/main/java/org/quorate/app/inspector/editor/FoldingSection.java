@@ -1,5 +1,9 @@
 package org.quorate.app.inspector.editor;
 
+import java.util.Objects;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -13,6 +17,7 @@ public final class FoldingSection extends VBox {
 
     private final Region body;
     private final Button heading = new Button();
+    private final Label words = new Label();
 
     public FoldingSection(String title, Region body) {
         this(title, "", body);
@@ -32,12 +37,10 @@ public final class FoldingSection extends VBox {
         HBox.setHgrow(line, Priority.ALWAYS);
         HBox head = new HBox(heading, line);
         head.getStyleClass().add("section-head");
-        if (!note.isEmpty()) {
-            Label words = new Label(note);
-            words.getStyleClass().add("muted");
-            words.setMinWidth(USE_PREF_SIZE);
-            head.getChildren().add(words);
-        }
+        words.getStyleClass().addAll("muted", "section-note");
+        words.setMinWidth(USE_PREF_SIZE);
+        head.getChildren().add(words);
+        note(note);
         getChildren().addAll(head, body);
         fold(false);
     }
@@ -47,7 +50,32 @@ public final class FoldingSection extends VBox {
         return this;
     }
 
-    private void fold(boolean folded) {
+    /// Unfolds the sections that contain a node.
+    public static void reveal(Node node) {
+        Stream.iterate(node.getParent(), Objects::nonNull, Parent::getParent).filter(FoldingSection.class::isInstance)
+                .forEach(section -> ((FoldingSection) section).fold(false));
+    }
+
+    public String title() {
+        return heading.getText();
+    }
+
+    /// Changes the title to one that may contain a long name, and is shortened if it does not fit.
+    public void title(String title) {
+        heading.setText(title);
+        heading.setMinWidth(0);
+    }
+
+    public boolean isFolded() {
+        return !body.isManaged();
+    }
+
+    void note(String note) {
+        words.setText(note);
+        words.setManaged(!note.isEmpty());
+    }
+
+    public void fold(boolean folded) {
         body.setVisible(!folded);
         body.setManaged(!folded);
         heading.setGraphic(Icons.of(folded ? "mdi2c-chevron-right" : "mdi2c-chevron-down"));

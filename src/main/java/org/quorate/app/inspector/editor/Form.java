@@ -1,8 +1,12 @@
 package org.quorate.app.inspector.editor;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The fields of a record type, in sections.
@@ -28,22 +32,27 @@ public record Form<R extends Record>(Class<R> type, List<Section> sections, Func
     /// @param title    empty: no heading
     /// @param applies  whether the section says something of a record
     /// @param isFolded whether it is folded at first
-    public record Section(String title, List<Field> fields, Predicate<Record> applies, boolean isFolded) {
+    /// @param count    the number of a record's entries, for the heading; 0 is not shown
+    public record Section(String title, List<Field> fields, Predicate<Record> applies, boolean isFolded, ToIntFunction<Record> count) {
 
         public Section {
             fields = List.copyOf(fields);
         }
 
         Section(String title, List<Field> fields) {
-            this(title, fields, _ -> true, false);
+            this(title, fields, _ -> true, false, _ -> 0);
         }
 
         public Section when(Predicate<Record> newApplies) {
-            return new Section(title, fields, newApplies, isFolded);
+            return new Section(title, fields, newApplies, isFolded, count);
         }
 
         public Section folded() {
-            return new Section(title, fields, applies, true);
+            return new Section(title, fields, applies, true, count);
+        }
+
+        public Section counting(ToIntFunction<Record> newCount) {
+            return new Section(title, fields, applies, isFolded, newCount);
         }
     }
 
@@ -53,6 +62,29 @@ public record Form<R extends Record>(Class<R> type, List<Section> sections, Func
 
     public static Section section(String title, Field... fields) {
         return new Section(title, List.of(fields));
+    }
+
+    /// The form of an object that is shown below another one. Only the first object has a "General" section with a name; this object's name
+    /// moves to "Advanced".
+    public Form<R> asPart() {
+        List<Field> rare = new ArrayList<>();
+        List<Section> rest = new ArrayList<>();
+        for (Section section : sections) {
+            if (section.title().equals("General")) {
+                Map<Boolean, List<Field>> fields = section.fields().stream()
+                        .collect(Collectors.partitioningBy(field -> field.component().equals("name")));
+                fields.get(true).stream().filter(field -> !rare.contains(field)).forEach(rare::add);
+                if (!fields.get(false).isEmpty()) {
+                    rest.add(new Section("", fields.get(false)).when(section.applies()));
+                }
+            } else if (section.title().equals("Advanced")) {
+                rare.addAll(section.fields());
+            } else {
+                rest.add(section);
+            }
+        }
+        rest.add(new Section("Advanced", rare).folded());
+        return new Form<>(type, rest, words);
     }
 
     public Stream<Field> fields() {

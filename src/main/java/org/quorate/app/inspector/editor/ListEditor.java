@@ -121,15 +121,22 @@ public final class ListEditor<T> implements Editor<List<T>> {
             return;
         }
         Editor<T> editor = items.row().create(context, new Changes<>() {
+            /// what has been entered so far, for an item that needs several fields
+            private Optional<T> partial = blank;
+
             @Override
             public void make(UnaryOperator<T> change) {
-                accept(change.apply(blank.orElseThrow()));
+                T item = change.apply(partial.orElseThrow());
+                partial = Optional.of(item);
+                if (items.complete().test(item)) {
+                    accept(item);
+                }
             }
 
             @Override
             public void accept(T item) {
                 if (!items.complete().test(item)) {
-                    throw new IllegalArgumentException("More is needed.");
+                    throw new IllegalArgumentException("Fill in the required fields.");
                 }
                 boolean typing = rows.getScene() != null
                         && Stream.iterate(rows.getScene().getFocusOwner(), Objects::nonNull, Node::getParent).anyMatch(rows::equals);
@@ -198,7 +205,7 @@ public final class ListEditor<T> implements Editor<List<T>> {
 
     private ContextMenu menu(Editor<T> editor, int index) {
         ContextMenu menu = new ContextMenu();
-        editor.more().ifPresent(more -> menu.getItems().add(item("All fields", true, more)));
+        editor.more().ifPresent(more -> menu.getItems().add(item("Show all fields", true, more)));
         menu.getItems().addAll(item("Move up", index > 0, () -> move(index, -1)), item("Move down", index < value.size() - 1, () -> move(index, 1)),
                 item("Remove", true, () -> remove(index)));
         return menu;

@@ -11,7 +11,7 @@ public final class Patterns {
             Pattern.compile(text.startsWith("!") ? text.substring(1) : text);
             return text;
         } catch (PatternSyntaxException notAPattern) {
-            throw new IllegalArgumentException("No regular expression: " + notAPattern.getDescription() + ".");
+            throw new IllegalArgumentException("Invalid regular expression: " + notAPattern.getDescription() + ".");
         }
     }, text -> text, "");
 

@@ -14,17 +14,17 @@ public final class Quantities {
 
     /// Memory in MiB, shown in GiB where it comes out even.
     public static final Codec<Integer> MEMORY = new Codec<>(
-            text -> read(text, Quantities::mebibytes, "A size is expected, for instance 64 GiB or 512 MiB."),
+            text -> read(text, Quantities::mebibytes, "Enter a size, such as 64 GiB or 512 MiB."),
             mib -> mib % GIB == 0 ? mib / GIB + " GiB" : mib + " MiB", "");
 
     /// Storage in GiB, shown in TiB where it comes out even.
     public static final Codec<Integer> STORAGE = new Codec<>(
-            text -> read(text, Quantities::gibibytes, "A size is expected, for instance 500 GiB or 2 TiB."),
+            text -> read(text, Quantities::gibibytes, "Enter a size, such as 500 GiB or 2 TiB."),
             gib -> gib % GIB == 0 && gib > 0 ? gib / GIB + " TiB" : gib + " GiB", "");
 
     /// Time in seconds.
     public static final Codec<Integer> SECONDS = new Codec<>(
-            text -> read(text, Quantities::seconds, "A time is expected, for instance 90s or 2min."),
+            text -> read(text, Quantities::seconds, "Enter a duration, such as 90s or 2min."),
             seconds -> seconds % 60 == 0 && seconds > 0 ? seconds / 60 + " min" : seconds + " s", "");
 
     private Quantities() {

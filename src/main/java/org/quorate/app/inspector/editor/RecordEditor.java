@@ -20,7 +20,7 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
     private final List<Bound<?>> bound = new ArrayList<>();
     private final List<Part> parts = new ArrayList<>();
 
-    private record Part(Form.Section section, Region region) {
+    private record Part(Form.Section section, Region region, List<Bound<?>> fields) {
     }
 
     private record Bound<T>(String component, Editor<T> editor) {
@@ -91,7 +91,9 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
 
     @Override
     public void showAll(List<R> values) {
-        bound.forEach(each -> each.show(values));
+        List<Bound<?>> hidden = parts.stream().filter(part -> !values.stream().allMatch(part.section().applies()))
+                .flatMap(part -> part.fields().stream()).toList();
+        bound.stream().filter(each -> !hidden.contains(each)).forEach(each -> each.show(values));
         if (!parts.isEmpty()) {
             showParts(values);
         }
@@ -104,14 +106,22 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
 
     private void add(Form.Section section, FormContext context) {
         FormRows rows = new FormRows();
+        int first = bound.size();
         section.fields().forEach(field -> rows.add(field.label(), field.help(), bind(field, context)));
         FoldingSection folding = new FoldingSection(section.title(), rows);
-        parts.add(new Part(section, section.title().isEmpty() ? rows : section.isFolded() ? folding.folded() : folding));
+        parts.add(new Part(section, section.title().isEmpty() ? rows : section.isFolded() ? folding.folded() : folding,
+                List.copyOf(bound.subList(first, bound.size()))));
         node.getChildren().setAll(parts.stream().map(Part::region).toList());
     }
 
     /// Leaves out sections that say nothing of these records.
     private void showParts(List<R> records) {
+        for (Part part : parts) {
+            if (part.region() instanceof FoldingSection folding) {
+                List<Integer> counts = records.stream().map(part.section().count()::applyAsInt).distinct().toList();
+                folding.note(counts.size() > 1 ? MIXED : counts.stream().filter(count -> count > 0).map(String::valueOf).findFirst().orElse(""));
+            }
+        }
         List<Region> shown = parts.stream().filter(part -> records.stream().allMatch(part.section().applies())).map(Part::region).toList();
         if (!node.getChildren().equals(shown)) {
             node.getChildren().setAll(shown);

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -44,8 +45,13 @@ public final class RowEditor<R extends Record> implements WideEditor<R> {
     /// @return these fields
     public static Optional<Node> unfoldWith(Node form, String option) {
         return form.lookupAll(".row-words").stream().map(label -> (RowEditor<?>) label.getUserData())
-                .filter(row -> row.isSplit && row.words.getText().contains(", " + option + " "))
+                .filter(row -> row.isSplit && row.has(option))
                 .min(Comparator.comparingDouble(row -> row.node.localToScene(0, 0).getY())).map(row -> row.showing(option));
+    }
+
+    private boolean has(String option) {
+        return (", " + words.getText()).contains(", " + option + " ")
+                || (chief.node().lookup("#option-" + option + " .text-field") instanceof TextInputControl field && field.getLength() > 0);
     }
 
     private Node showing(String option) {

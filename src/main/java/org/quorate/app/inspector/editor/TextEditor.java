@@ -25,6 +25,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
+import org.quorate.app.control.Completion;
 import org.quorate.app.control.Typing;
 import org.quorate.app.control.ValueField;
 import org.quorate.model.Topology;
@@ -192,7 +193,7 @@ public final class TextEditor<T> implements Editor<T> {
         } else {
             present(texts.stream().filter(text -> !text.isEmpty()).toList());
             List<String> named = texts.stream().map(text -> text.isEmpty() ? "not set" : text).toList();
-            showNothing(texts.size() > NAMED ? texts.size() + " different" : "mixed: " + String.join(", ", named));
+            showNothing(texts.size() > NAMED ? "%s (%d values)".formatted(MIXED, texts.size()) : MIXED + ": " + String.join(", ", named));
         }
     }
 
@@ -279,25 +280,33 @@ public final class TextEditor<T> implements Editor<T> {
 
     private void miss() {
         if (needed && value != null && field.getText().isEmpty()) {
-            say("It does not work without this.");
+            say("This value is required.");
         }
     }
 
+    /// While the user types, only the colour changes: a line that comes or goes would move the fields below.
     private void judge() {
-        if (field.getText().equals(shown)) {
-            say(null);
-            return;
-        }
+        String refusal = null;
         try {
-            codec.read().apply(field.getText());
-            say(null);
+            if (!field.getText().equals(shown)) {
+                codec.read().apply(field.getText());
+            }
         } catch (IllegalArgumentException refused) {
-            say(refused.getMessage());
+            refusal = refused.getMessage();
+        }
+        if (field.isFocused()) {
+            field.pseudoClassStateChanged(REFUSED, refusal != null);
+            reason.setVisible(refusal != null);
+        } else {
+            say(refusal);
         }
     }
 
     private void take() {
         if (field.getText().equals(shown)) {
+            if (!reason.isVisible()) {
+                say(null);
+            }
             return;
         }
         try {
@@ -320,6 +329,7 @@ public final class TextEditor<T> implements Editor<T> {
         node.getChildren().remove(reason);
         if (text != null) {
             reason.setText(text);
+            reason.setVisible(true);
             node.getChildren().add(reason);
         }
     }

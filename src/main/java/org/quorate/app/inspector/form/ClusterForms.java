@@ -24,8 +24,8 @@ import org.quorate.app.inspector.parameter.KnownParameters;
 import org.quorate.app.inspector.parameter.ValueText;
 import org.quorate.app.words.XmlMask;
 import org.quorate.model.Clone;
-import org.quorate.model.Components;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.Components;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Foreign;
 import org.quorate.model.Group;
@@ -51,12 +51,11 @@ final class ClusterForms {
         "priority", "multiple-active", "allow-migrate", "remote-node", "remote-addr", "remote-port", "remote-connect-timeout", "critical"};
     private static final String[] FENCE = {"ip", "username", "password", "plug", "lanplus", "pcmk_host_list", "pcmk_host_map", "pcmk_host_check",
         "pcmk_delay_base", "pcmk_delay_max", "pcmk_reboot_action", "pcmk_reboot_timeout", "pcmk_action_limit"};
-    static final String DESCRIPTION = "for people; Pacemaker does not read it";
-    static final Field NAME = Field.of("name", "Name", Editors.required("A name")).help("as the cluster knows it; what speaks of it is renamed along");
+    static final String DESCRIPTION = "Free text that describes this object. Pacemaker ignores it.";
+    static final Field NAME = Field.of("name", "Name", Editors.required("A name")).help("Name in the cluster configuration. Renaming also updates all references.");
     private static final Field AGENT =
-            Field.of("agent", "Agent", AgentEditor.type()).help("the program that starts, stops and watches it: class:provider:type");
-    static final Field ID = Field.of("id", "Id", Editors.identity()).help("permanent; a rename does not change it");
-    static final Form.Section RAW = section("Raw", Field.of("foreign", "", Editors.foreign())).when(record -> !Components.get(record, "foreign").equals(Foreign.NONE));
+            Field.of("agent", "Agent", AgentEditor.type()).help("Agent that starts, stops and monitors the resource, as class:provider:type");
+    static final Form.Section RAW = section("Preserved XML", Field.of("foreign", "", Editors.foreign())).when(record -> !Components.get(record, "foreign").equals(Foreign.NONE));
 
     private ClusterForms() {
     }
@@ -68,56 +67,65 @@ final class ClusterForms {
 
     private static Form<ClusterNode> node() {
         return new Form<>(ClusterNode.class, List.of(
-                section("Identity", NAME,
-                        Field.of("nodeId", "Node ID", Editors.optionalText("given by the export")).help("corosync's number of the node; it never changes while the node lives"),
-                        Field.of("machine", "Runs on", Controls.reference("not known", Host.class, VirtualMachine.class)).help("the host or virtual machine that is this node"),
-                        Field.of("platform", "Platform", Editors.optionalText("not known")).help("architecture, system and Pacemaker; written alike where nodes have the same"), ID),
-                section("Corosync",
-                        Field.of("addresses", "Address on each link", Editors.texts("address")).help("in the order of corosync's links; address or name"),
-                        Field.of("deviations", "Differences in its corosync.conf", Editors.texts("difference")).help("options that an import has found otherwise in this node's corosync.conf"),
-                        Field.of("votes", "Votes", Editors.optional(Codec.number(0, 255, ""), "1 (default)")).help("how much the node counts for quorum"),
-                        Field.of("corosync", "Other options", CorosyncOptions.of("nodelist.node")).help("of the node's entry in corosync.conf")),
-                section("Cluster attributes", Field.of("attributes", "", SetForms.sets("standby", "maintenance"))),
-                section("Capacity for placement", Field.of("utilization", "", SetForms.sets("cpu", "memory", "hv_memory"))),
+                section("General", NAME,
+                        Field.of("addresses", "Corosync addresses", Editors.texts("address")).help("One IP address or host name per Corosync link, in link order")),
+                sets("Node attributes", "attributes", SetForms.sets("standby", "maintenance")),
+                sets("Capacity (utilization)", "utilization", SetForms.sets("cpu", "memory", "hv_memory")),
+                section("Advanced",
+                        Field.of("machine", "Host or VM", Controls.reference("unknown", Host.class, VirtualMachine.class)).help("Host or virtual machine on which this node runs"),
+                        Field.of("nodeId", "Node ID", Editors.optionalText("assigned on export")).help("Corosync nodeid. It must not change while the node is in the cluster."),
+                        Field.of("votes", "Quorum votes", Editors.optional(Codec.number(0, 255, ""), "1 (default)")).help("Number of quorum votes of this node"),
+                        Field.of("platform", "Platform", Editors.optionalText("unknown")).help("Architecture, operating system and Pacemaker version. Use identical text for identical nodes."),
+                        Field.of("corosync", "Other options", CorosyncOptions.of("nodelist.node")).help("Other options in this node's nodelist entry in corosync.conf"),
+                        Field.of("deviations", "corosync.conf differences", Editors.texts("differing option")).help("Imported options whose value differs in this node's corosync.conf")).folded(),
                 RAW));
     }
 
     private static Form<RemoteNodeEntry> entry() {
         return new Form<>(RemoteNodeEntry.class, List.of(
-                section("Identity", NAME, ID),
-                section("Cluster attributes", Field.of("attributes", "", SetForms.sets("standby", "maintenance"))),
-                section("Capacity for placement", Field.of("utilization", "", SetForms.sets("cpu", "memory"))),
+                section("General", NAME),
+                section("Node attributes", Field.of("attributes", "", SetForms.sets("standby", "maintenance"))),
+                section("Capacity (utilization)", Field.of("utilization", "", SetForms.sets("cpu", "memory"))),
                 RAW));
     }
 
     private static Form<QuorumDevice> quorumDevice() {
         return new Form<>(QuorumDevice.class, List.of(
-                section("Identity", NAME,
-                        Field.of("place", "Stands in", Controls.reference("not known", Site.class, Rack.class, Machine.class)).help("where its server runs"),
-                        Field.of("model", "Model", Editors.suggesting(Codec.required("A model"), "net", "net")).help("corosync knows net, which asks a qnetd server"), ID),
+                section("General", NAME,
+                        Field.of("place", "Location", Controls.reference("unknown", Site.class, Rack.class, Machine.class)).help("Location of the qnetd host"),
+                        Field.of("model", "Model", Editors.suggesting(Codec.required("A model"), "net", "net")).help("Corosync supports only net, which connects to a qnetd host")),
                 section("qnetd", Field.of("net", "", CorosyncOptions.of("quorum.device.net"))),
-                section("Device", Field.of("options", "", CorosyncOptions.of("quorum.device"))),
+                section("corosync-qdevice options", Field.of("options", "", CorosyncOptions.of("quorum.device"))),
                 section("Heuristics", Field.of("heuristics", "", CorosyncOptions.of("quorum.device.heuristics")))));
     }
 
     private static Form<Primitive> primitive() {
+        EditorType<List<NvSet>> parameters = KnownParameters.headed("parameter", KnownOptions::parameters, SetForms.sets(FENCE));
         return new Form<>(Primitive.class, List.of(
-                section("Identity", NAME, AGENT).when(record -> !isFenceDevice(record)),
-                section("", Field.of("instanceAttributes", "", KnownParameters.headed("parameter", KnownOptions::parameters, SetForms.sets(FENCE)))),
-                section("Its own power and network", Field.of("wiring", "", OptionalEditor.of(RecordEditor.of(wiring()), "wiring",
+                section("General", NAME, AGENT).when(record -> !isFenceDevice(record)),
+                sets("Parameters", "instanceAttributes", parameters).when(record -> !isFenceDevice(record)),
+                sets("", "instanceAttributes", parameters).when(ClusterForms::isFenceDevice),
+                section("Device power and network", Field.of("wiring", "", OptionalEditor.of(RecordEditor.of(wiring()), "power and network data",
                         context -> Optional.of(new Primitive.Wiring(Optional.empty(), Optional.empty(), Optional.empty()))))).when(ClusterForms::isFenceDevice),
-                section("Name and agent", NAME, AGENT).when(ClusterForms::isFenceDevice),
-                section("Operations", Field.of("operationSet", "", SetForms.operations())),
-                section("Meta attributes", Field.of("metaAttributes", "", KnownParameters.of("meta attribute", KnownOptions::meta, SetForms.sets(META)))),
-                section("Takes up", Field.of("utilization", "", SetForms.sets("cpu", "memory", "hv_memory"))).when(record -> !isFenceDevice(record)),
-                section("Everything as text", Field.of("instanceAttributes", "", Controls.readOnly(ClusterForms::text))),
-                section("More",
+                section("General", NAME, AGENT).when(ClusterForms::isFenceDevice),
+                section("Operations", Field.of("operationSet", "", SetForms.operations()))
+                        .counting(record -> ((Primitive) record).operations().size()).folded(),
+                sets("Meta attributes", "metaAttributes", KnownParameters.of("meta attribute", KnownOptions::meta, SetForms.sets(META))).folded(),
+                sets("Utilization", "utilization", SetForms.sets("cpu", "memory", "hv_memory")).when(record -> !isFenceDevice(record)).folded(),
+                section("Advanced",
                         Field.of("template", "Template", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::templates))
-                                .help("its configuration counts where this resource says nothing of its own; the agent is the template's then"),
+                                .help("The resource inherits the template's agent, and every setting that the resource does not override"),
                         Field.of("description", "Description", Editors.optionalText("none")).help(DESCRIPTION),
-                        Field.of("machine", "Stands for", Controls.reference("no machine", VirtualMachine.class, Host.class))
-                                .help("the virtual machine that it starts, or the machine that it connects to"), ID).folded(),
+                        Field.of("machine", "Host or VM", Controls.reference("none", VirtualMachine.class, Host.class))
+                                .help("The VM that this resource starts, or the host or VM that it connects to"),
+                        Field.of("instanceAttributes", "Parameters as text", Controls.readOnly(ClusterForms::text)).help("Passwords are hidden")).folded(),
                 RAW));
+    }
+
+    /// A section for sets of name/value pairs. Its heading counts the pairs.
+    private static Form.Section sets(String title, String component, EditorType<List<NvSet>> editor) {
+        return section(title, Field.of(component, "", editor))
+                .counting(record -> ((List<?>) Components.get(record, component)).stream().mapToInt(set -> ((NvSet) set).pairs().size()).sum());
     }
 
     private static boolean isFenceDevice(Record record) {
@@ -129,7 +137,7 @@ final class ClusterForms {
         String text = sets.stream().flatMap(set -> set.pairs().stream()).map(pair -> pair.name() + "=" + switch (pair.value()) {
             case Value.Text(String plain) -> SecretParameters.isSecret(pair.name()) ? ValueText.MASK : plain;
             case Value.Secret(String secret) -> "{secret: " + secret + "}";
-            case Value.Shared(String other) -> "{as " + other + "}";
+            case Value.Shared(String other) -> "{same as " + other + "}";
             case Value.Absent _ -> "";
         }).collect(Collectors.joining("\n"));
         return text.isEmpty() ? "no parameters" : text;
@@ -137,52 +145,54 @@ final class ClusterForms {
 
     private static Form<Primitive.Wiring> wiring() {
         return Form.of(Primitive.Wiring.class,
-                Field.of("unit", "Device", Controls.reference("the target's controller", Pdu.class, Machine.class)).help("the device behind the agent"),
-                Field.of("power", "Powered by", Controls.reference("as the device", Pdu.class, PowerFeed.class)).help("without this power it cannot fence"),
-                Field.of("port", "Network port", PhysicalForms.optionalPort()).help("without this network it cannot be reached"));
+                Field.of("unit", "Controlled hardware", Controls.reference("BMC of the target", Pdu.class, Machine.class)).help("Hardware that the fence agent controls"),
+                Field.of("power", "Power source", Controls.reference("same as the device", Pdu.class, PowerFeed.class)).help("Fencing fails if this power source is down"),
+                Field.of("port", "Network connection", PhysicalForms.optionalPort()).help("Network and switch through which the nodes reach the fence device. Fencing fails if either is down."));
     }
 
     private static Form<Template> template() {
         return new Form<>(Template.class, List.of(
-                section("Identity", NAME,
-                        Field.of("agent", "Agent", AgentEditor.type()).help("that of every primitive made from the template"),
-                        Field.of("description", "Description", Editors.optionalText("none")).help(DESCRIPTION), ID),
+                section("General", NAME,
+                        Field.of("agent", "Agent", AgentEditor.type()).help("Agent of every primitive that uses this template"),
+                        Field.of("description", "Description", Editors.optionalText("none")).help(DESCRIPTION)),
                 section("Parameters", Field.of("instanceAttributes", "", KnownParameters.of("parameter", KnownOptions::parameters, SetForms.sets()))),
                 section("Meta attributes", Field.of("metaAttributes", "", KnownParameters.of("meta attribute", KnownOptions::meta, SetForms.sets(META)))),
                 section("Operations", Field.of("operationSet", "", SetForms.operations())),
-                section("Takes up", Field.of("utilization", "", SetForms.sets("cpu", "memory", "hv_memory"))),
+                section("Utilization", Field.of("utilization", "", SetForms.sets("cpu", "memory", "hv_memory"))),
                 RAW));
     }
 
     private static Form<Group> group() {
         return new Form<>(Group.class, List.of(
-                section("Identity", NAME, Field.of("description", "Description", Editors.optionalText("none")).help(DESCRIPTION), ID),
-                section("Members, in the order of their start", Field.of("members", "", Editors.names("member", Suggestions::primitives))),
-                section("Meta attributes", Field.of("metaAttributes", "", KnownParameters.of("meta attribute",
-                        (owner, catalogue) -> OptionCatalogue.GROUP_META.all(), SetForms.sets(META)))),
-                section("Parameters", Field.of("instanceAttributes", "", SetForms.sets())),
+                section("General", NAME),
+                section("Members (in start order)", Field.of("members", "", Editors.names("member", Suggestions::primitives))),
+                sets("Meta attributes", "metaAttributes", KnownParameters.of("meta attribute",
+                        (owner, catalogue) -> OptionCatalogue.GROUP_META.all(), SetForms.sets(META))).folded(),
+                section("Advanced", Field.of("description", "Description", Editors.optionalText("none")).help(DESCRIPTION),
+                        Field.of("instanceAttributes", "Group parameters", SetForms.sets()).help("Parameters that the members inherit")).folded(),
                 RAW));
     }
 
     private static Form<Clone> copies() {
         return new Form<>(Clone.class, List.of(
-                section("Identity", NAME,
-                        Field.of("child", "Of", Editors.naming(Codec.required("A resource"), "", Suggestions::clonable)).help("the primitive or group that runs in several copies"),
-                        Field.of("master", "", Controls.flag("Written in the old form <master>")).help("promotable; Pacemaker 3.0 no longer reads this form"),
-                        Field.of("description", "Description", Editors.optionalText("none")).help(DESCRIPTION), ID),
-                section("Meta attributes", Field.of("metaAttributes", "", KnownParameters.of("meta attribute",
-                        (owner, catalogue) -> OptionCatalogue.CLONE_META.all(), SetForms.sets()))),
-                section("Parameters", Field.of("instanceAttributes", "", SetForms.sets())),
+                section("General", NAME),
+                sets("Clone meta attributes", "metaAttributes", KnownParameters.of("meta attribute",
+                        (owner, catalogue) -> OptionCatalogue.CLONE_META.all(), SetForms.sets())).folded(),
+                section("Advanced",
+                        Field.of("child", "Resource", Editors.naming(Codec.required("A resource"), "", Suggestions::clonable)).help("Primitive or group to clone"),
+                        Field.of("master", "", Controls.flag("Legacy <master> syntax")).help("Old syntax for a promotable clone. Pacemaker 3.0 does not support it."),
+                        Field.of("description", "Description", Editors.optionalText("none")).help(DESCRIPTION),
+                        Field.of("instanceAttributes", "Clone parameters", SetForms.sets()).help("Parameters that the cloned resource inherits")).folded(),
                 RAW));
     }
 
     private static Form<FencingLevel> level() {
         return new Form<>(FencingLevel.class, List.of(
-                section("Identity", NAME, ID),
-                section("Level",
-                        Field.of("target", "For", target()).help("the nodes that are fenced so"),
-                        Field.of("index", "Level", Editors.suggesting(Codec.required("A level"), "1", "1", "2", "3")).help("levels are tried in this order until one succeeds"),
-                        Field.of("devices", "Devices, all of which must succeed", Editors.names("device", Suggestions::fenceDevices)).help("one after the other; the level fails when one of them does")),
+                section("General", NAME),
+                section("Fencing level",
+                        Field.of("target", "Target", target()).help("Nodes that this fencing level applies to"),
+                        Field.of("index", "Level", Editors.suggesting(Codec.required("A level"), "1", "1", "2", "3")).help("Pacemaker tries the levels in ascending order until one succeeds"),
+                        Field.of("devices", "Fence devices (all must succeed)", Editors.names("device", Suggestions::fenceDevices)).help("Pacemaker runs the devices in order. The level fails if any device fails.")),
                 RAW));
     }
 
@@ -197,22 +207,22 @@ final class ClusterForms {
     }
 
     private static Form<FencingLevel.NodeTarget> nodeTarget() {
-        return Form.of(FencingLevel.NodeTarget.class, Field.of("node", "Node", Editors.naming(Codec.required("A node"), "", Suggestions::nodes)).help("by its name"));
+        return Form.of(FencingLevel.NodeTarget.class, Field.of("node", "Node", Editors.naming(Codec.required("A node"), "", Suggestions::nodes)).help("Name of the node"));
     }
 
     private static Form<FencingLevel.PatternTarget> patternTarget() {
-        return Form.of(FencingLevel.PatternTarget.class, Field.of("regex", "Pattern", Editors.line(Patterns.REGEX, "")).help("a regular expression over node names"));
+        return Form.of(FencingLevel.PatternTarget.class, Field.of("regex", "Node name pattern", Editors.line(Patterns.REGEX, "")).help("Regular expression that matches node names"));
     }
 
     private static Form<FencingLevel.AttributeTarget> attributeTarget() {
         return Form.of(FencingLevel.AttributeTarget.class,
-                Field.of("attribute", "Attribute", Editors.required("An attribute")).help("a node attribute"),
-                Field.of("value", "Value", Editors.text("")).help("those nodes that have this value"));
+                Field.of("attribute", "Attribute", Editors.required("An attribute")).help("Name of a node attribute"),
+                Field.of("value", "Value", Editors.text("")).help("The level applies to nodes where the attribute has this value"));
     }
 
     private static Form<Unmodelled> unmodelled() {
-        return new Form<>(Unmodelled.class, List.of(section("Kept as it came", NAME,
-                Field.of("section", "Section", Controls.<String>readOnly(text -> text)).help("where in the CIB it stands"),
-                Field.of("xml", "XML", Controls.<String>readOnly(XmlMask::of)).help("what Quorate has no fields for; it is kept and written back; passwords are not shown"), ID)));
+        return new Form<>(Unmodelled.class, List.of(section("Preserved XML", NAME,
+                Field.of("section", "Section", Controls.<String>readOnly(text -> text)).help("CIB section that contains this XML"),
+                Field.of("xml", "XML", Controls.<String>readOnly(XmlMask::of)).help("XML that Quorate cannot edit. It is exported unchanged. Passwords are hidden here."))));
     }
 }

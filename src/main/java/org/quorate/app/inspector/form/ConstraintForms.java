@@ -30,15 +30,15 @@ final class ConstraintForms {
     private static final Codec<Score> SCORE = new Codec<>(text -> {
         Score score = new Score(text.strip());
         if (score.value().isEmpty()) {
-            throw new IllegalArgumentException("A number, INFINITY or -INFINITY is expected.");
+            throw new IllegalArgumentException("Enter a number, INFINITY or -INFINITY.");
         }
         return score;
     }, Score::text, "");
     private static final String[] ROLES = {"Started", "Promoted", "Unpromoted", "Stopped"};
     private static final String[] ACTIONS = {"start", "stop", "promote", "demote"};
 
-    private static final String ROLE = "the constraint is about the resource in this role only";
-    private static final String SCORE_HELP = "INFINITY: must; -INFINITY: must not; a number: should, or should not, weighed against others";
+    private static final String ROLE = "The constraint applies only when the resource has this role";
+    private static final String SCORE_HELP = "INFINITY: mandatory. -INFINITY: forbidden. Other numbers are preferences, added to the other scores.";
 
     private ConstraintForms() {
     }
@@ -50,12 +50,12 @@ final class ConstraintForms {
 
     private static Form<LocationConstraint> location() {
         return new Form<>(LocationConstraint.class, List.of(
-                section("Identity", ClusterForms.NAME, ClusterForms.ID),
-                section("What", Field.of("subject", "", subject()),
+                section("General", ClusterForms.NAME),
+                section("Resource", Field.of("subject", "", subject()),
                         Field.of("role", "Role", Editors.suggesting(Codec.TEXT.optional(), "any", ROLES)).help(ROLE)),
-                section("Where", Field.of("place", "", place()),
-                        Field.of("discovery", "Discovery", Editors.suggesting(Codec.TEXT.optional(), "always (default)", "always", "never", "exclusive"))
-                                .help("resource-discovery: whether the node is probed for the resource; exclusive: only this node is")),
+                section("Placement", Field.of("place", "", place()),
+                        Field.of("discovery", "Resource discovery", Editors.suggesting(Codec.TEXT.optional(), "always (default)", "always", "never", "exclusive"))
+                                .help("resource-discovery: whether Pacemaker probes the resource on this node. exclusive: probe only nodes marked exclusive.")),
                 ClusterForms.RAW));
     }
 
@@ -65,7 +65,7 @@ final class ConstraintForms {
                         context -> new LocationConstraint.Named(Suggestions.resources(context.topology().get()).stream().findFirst().orElse("resource"))),
                 new VariantEditor.Variant<>("resources by pattern", LocationConstraint.Pattern.class, RecordEditor.of(pattern()),
                         context -> new LocationConstraint.Pattern("^guest")),
-                new VariantEditor.Variant<>("sets of resources", LocationConstraint.Sets.class, RecordEditor.of(ofSets()),
+                new VariantEditor.Variant<>("resource sets", LocationConstraint.Sets.class, RecordEditor.of(ofSets()),
                         context -> new LocationConstraint.Sets(firstSet(context)))));
     }
 
@@ -75,7 +75,7 @@ final class ConstraintForms {
 
     private static Field resource(String component, String label) {
         return Field.of(component, label, Editors.naming(Codec.required("A resource"), "", Suggestions::placeable))
-                .help("a resource; a tag stands for all that it marks, a template for all that are made from it");
+                .help("Resource name. A tag or template means all resources that use it.");
     }
 
     private static Form<LocationConstraint.Named> named() {
@@ -83,8 +83,8 @@ final class ConstraintForms {
     }
 
     private static Form<LocationConstraint.Pattern> pattern() {
-        return Form.of(LocationConstraint.Pattern.class, Field.of("regex", "Pattern", Editors.line(Patterns.REGEX, ""))
-                .help("a regular expression over the names of resources; a ! before it takes those that it does not find"));
+        return Form.of(LocationConstraint.Pattern.class, Field.of("regex", "Resource name pattern", Editors.line(Patterns.REGEX, ""))
+                .help("Regular expression that matches resource names. A leading ! inverts the match."));
     }
 
     private static Form<LocationConstraint.Sets> ofSets() {
@@ -101,7 +101,7 @@ final class ConstraintForms {
 
     private static Form<LocationConstraint.OnNode> onNode() {
         return Form.of(LocationConstraint.OnNode.class,
-                Field.of("node", "Node", Editors.naming(Codec.required("A node"), "", Suggestions::nodes)).help("by its name"),
+                Field.of("node", "Node", Editors.naming(Codec.required("A node"), "", Suggestions::nodes)).help("Name of the node"),
                 Field.of("score", "Score", Editors.suggesting(SCORE, "", "INFINITY", "100", "-INFINITY")).help(SCORE_HELP));
     }
 
@@ -112,15 +112,15 @@ final class ConstraintForms {
 
     private static Form<ColocationConstraint> colocation() {
         return new Form<>(ColocationConstraint.class, List.of(
-                section("Identity", ClusterForms.NAME, ClusterForms.ID),
-                section("Together",
+                section("General", ClusterForms.NAME),
+                section("Colocation",
                         resource("resource", "Resource"),
-                        Field.of("role", "in role", Editors.suggesting(Codec.TEXT.optional(), "any", ROLES)).help(ROLE),
+                        Field.of("role", "Role", Editors.suggesting(Codec.TEXT.optional(), "any", ROLES)).help(ROLE),
                         resource("with", "with"),
-                        Field.of("withRole", "in role", Editors.suggesting(Codec.TEXT.optional(), "any", ROLES)).help("where the other one has this role"),
+                        Field.of("withRole", "Role of the primary", Editors.suggesting(Codec.TEXT.optional(), "any", ROLES)).help("Colocate with the instance of the other resource that has this role"),
                         colocationScore(),
-                        Field.of("nodeAttribute", "Same", Editors.optionalText("node (default)"))
-                                .help("what must be equal instead of the node, for instance an attribute rack"),
+                        Field.of("nodeAttribute", "Node attribute", Editors.optionalText("node (default)"))
+                                .help("Colocate on nodes that share the value of this attribute, such as rack, instead of on one node"),
                         influence()),
                 ClusterForms.RAW));
     }
@@ -130,58 +130,59 @@ final class ConstraintForms {
     }
 
     private static Field influence() {
-        return Field.of("influence", "Influence", Editors.suggesting(Codec.TEXT.optional(), "by critical (default)", "true", "false"))
-                .help("whether the dependent resource may move the one that it depends on");
+        return Field.of("influence", "Influence", Editors.suggesting(Codec.TEXT.optional(), "value of critical (default)", "true", "false"))
+                .help("Whether the dependent resource affects the placement of the primary resource");
     }
 
     private static Form<ColocationSetConstraint> colocationSets() {
         return new Form<>(ColocationSetConstraint.class, List.of(
-                section("Identity", ClusterForms.NAME, ClusterForms.ID),
-                section("Together", colocationScore(), influence(),
+                section("General", ClusterForms.NAME),
+                section("Colocation", colocationScore(), influence(),
                         Field.of("sets", "Sets", ResourceSetForms.ofColocation())
-                                .help("a set is placed with the one that follows it; within a sequential set each member with the one before it")),
+                                .help("Each set is colocated with the next set. In a sequential set, each member is colocated with the previous member.")),
                 ClusterForms.RAW));
     }
 
     private static Form<OrderConstraint> order() {
         return new Form<>(OrderConstraint.class, List.of(
-                section("Identity", ClusterForms.NAME, ClusterForms.ID),
-                section("Order",
-                        Field.of("firstAction", "First", Editors.suggesting(Codec.TEXT.optional(), "start (default)", ACTIONS)).help("what the first resource does"),
-                        resource("first", "Resource"),
-                        Field.of("thenAction", "Then", Editors.suggesting(Codec.TEXT.optional(), "the same (default)", ACTIONS)).help("what may happen only afterwards"),
-                        resource("then", "Resource"),
+                section("General", ClusterForms.NAME),
+                section("Ordering",
+                        Field.of("firstAction", "First action", Editors.suggesting(Codec.TEXT.optional(), "start (default)", ACTIONS)).help("Action of the first resource that must complete first"),
+                        resource("first", "First resource"),
+                        Field.of("thenAction", "Then action", Editors.suggesting(Codec.TEXT.optional(), "first action (default)", ACTIONS)).help("Action that waits for the first action"),
+                        resource("then", "Then resource"),
                         kind(), symmetrical()),
                 ClusterForms.RAW));
     }
 
     private static Field kind() {
-        return Field.of("kind", "Kind", Editors.suggesting(Codec.TEXT.optional(), "Mandatory (default)", "Mandatory", "Optional", "Serialize"))
-                .help("Mandatory: always; Optional: only when both happen at once; Serialize: never both at once, in any order");
+        return Field.of("kind", "Ordering kind", Editors.suggesting(Codec.TEXT.optional(), "Mandatory (default)", "Mandatory", "Optional", "Serialize"))
+                .help("Mandatory: always enforced. Optional: only if both actions are in one transition. Serialize: any order, never concurrent.");
     }
 
     private static Field symmetrical() {
         return Field.of("symmetrical", "Symmetrical", Editors.suggesting(Codec.TEXT.optional(), "true (default)", "true", "false"))
-                .help("whether they stop in the opposite order");
+                .help("Whether the resources stop in reverse order");
     }
 
     private static Form<OrderSetConstraint> orderSets() {
         return new Form<>(OrderSetConstraint.class, List.of(
-                section("Identity", ClusterForms.NAME, ClusterForms.ID),
-                section("Order", kind(), symmetrical(),
-                        Field.of("sets", "Sets, one after the other", ResourceSetForms.ofOrder()).help("members of a sequential set act one after the other as well")),
+                section("General", ClusterForms.NAME),
+                section("Ordering", kind(), symmetrical(),
+                        Field.of("sets", "Sets (in order)", ResourceSetForms.ofOrder())
+                                .help("Sets start one after another. So do the members of a sequential set.")),
                 ClusterForms.RAW));
     }
 
     private static Form<TicketConstraint> ticket() {
         return new Form<>(TicketConstraint.class, List.of(
-                section("Identity", ClusterForms.NAME, ClusterForms.ID),
+                section("General", ClusterForms.NAME),
                 section("Ticket",
                         Field.of("ticket", "Ticket", Editors.naming(Codec.required("A ticket"), "", Suggestions::tickets))
-                                .help("what the site must hold for this to run; a ticket manager grants and revokes it"),
-                        Field.of("lossPolicy", "When lost", Editors.suggesting(Codec.TEXT.optional(), "stop (default)", "stop", "demote", "fence", "freeze"))
-                                .help("stop the resources, demote them, fence their nodes, or leave all as it is")),
-                section("Needed by", Field.of("subject", "", ticketSubject())),
+                                .help("The resource runs only while the site holds this ticket. A ticket manager, such as Booth, grants and revokes it."),
+                        Field.of("lossPolicy", "Loss policy", Editors.suggesting(Codec.TEXT.optional(), "stop (default)", "stop", "demote", "fence", "freeze"))
+                                .help("Action when the ticket is revoked: stop or demote the resources, fence their nodes, or freeze them")),
+                section("Dependent resources", Field.of("subject", "", ticketSubject())),
                 ClusterForms.RAW));
     }
 
@@ -189,13 +190,13 @@ final class ConstraintForms {
         return VariantEditor.of(List.of(
                 new VariantEditor.Variant<>("a resource", TicketConstraint.Named.class, RecordEditor.of(ticketNamed()), context -> new TicketConstraint.Named(
                         Suggestions.resources(context.topology().get()).stream().findFirst().orElse("resource"), Optional.empty())),
-                new VariantEditor.Variant<>("sets of resources", TicketConstraint.Sets.class, RecordEditor.of(ticketSets()),
+                new VariantEditor.Variant<>("resource sets", TicketConstraint.Sets.class, RecordEditor.of(ticketSets()),
                         context -> new TicketConstraint.Sets(firstSet(context)))));
     }
 
     private static Form<TicketConstraint.Named> ticketNamed() {
         return Form.of(TicketConstraint.Named.class, resource("resource", "Resource"),
-                Field.of("role", "in role", Editors.suggesting(Codec.TEXT.optional(), "any", ROLES)).help("needed for this role only, for instance to be promoted"));
+                Field.of("role", "Role", Editors.suggesting(Codec.TEXT.optional(), "any", ROLES)).help("Require the ticket only for this role, such as Promoted"));
     }
 
     private static Form<TicketConstraint.Sets> ticketSets() {

@@ -41,7 +41,7 @@ final class DesignForms {
         try {
             return LocalDate.parse(text.strip());
         } catch (DateTimeParseException noDay) {
-            throw new IllegalArgumentException("A day is expected, for instance 2030-03-01.", noDay);
+            throw new IllegalArgumentException("Enter a date, such as 2030-03-01.", noDay);
         }
     }, LocalDate::toString, "");
 
@@ -65,8 +65,8 @@ final class DesignForms {
                 Field.of("title", "Title", TextEditor.words("none")),
                 Field.of("author", "Author", TextEditor.words("none")),
                 Field.of("revision", "Revision", TextEditor.words("none")),
-                Field.of("pacemaker", "For Pacemaker", Editors.suggesting(Codec.TEXT.optional(), "2.1 (default)", "2.0", "2.1", "3.0")),
-                Field.of("pcs", "For pcs", Editors.suggesting(Codec.TEXT.optional(), "0.11 (default)", "0.10", "0.11", "0.12")),
+                Field.of("pacemaker", "Pacemaker version", Editors.suggesting(Codec.TEXT.optional(), "2.1 (default)", "2.0", "2.1", "3.0")),
+                Field.of("pcs", "pcs", Editors.suggesting(Codec.TEXT.optional(), "0.11 (default)", "0.10", "0.11", "0.12")),
                 Field.of("notes", "Notes", TextEditor.area("")))));
     }
 
@@ -77,11 +77,13 @@ final class DesignForms {
     }
 
     private static Form<Intentions> intentions() {
-        return new Form<>(Intentions.class, List.of(section("What is asked of it",
-                Field.of("survive", "Nodes that may fail", Editors.optional(Codec.number(0, 1000, ""), "not stated")),
-                Field.of("failOver", "Fails over in", Editors.optional(Quantities.SECONDS, "not stated")),
-                Field.of("liveMigration", "", Controls.flag("Machines move without stopping")),
-                Field.of("siteFailOver", "", Controls.flag("Survives the loss of a site unattended")))));
+        return new Form<>(Intentions.class, List.of(section("Availability goals",
+                Field.of("survive", "Node failures allowed", Editors.optional(Codec.number(0, 1000, ""), "not set"))
+                        .help("Number of cluster nodes that can fail at the same time without stopping the cluster"),
+                Field.of("failOver", "Failover time (any failure)", Editors.optional(Quantities.SECONDS, "not set"))
+                        .help("Longest allowed downtime of a service after any failure, also of a rack or site. What-if compares each failover with this goal"),
+                Field.of("liveMigration", "", Controls.flag("Live migration of VMs")),
+                Field.of("siteFailOver", "", Controls.flag("Automatic site failover")))));
     }
 
     private static Form<Cluster> cluster() {
@@ -89,21 +91,21 @@ final class DesignForms {
                 section("Cluster", Field.of("name", "Name", Editors.text("none"))),
                 section("Cluster properties", Field.of("properties", "", KnownParameters.of("property", KnownOptions::ofCluster,
                         SetForms.sets(names(OptionCatalogue.CLUSTER_PROPERTIES))))),
-                section("Defaults of resources", Field.of("resourceDefaults", "", KnownParameters.of("default",
+                section("Resource defaults", Field.of("resourceDefaults", "", KnownParameters.of("default",
                         KnownOptions::ofAllResources, SetForms.sets(names(OptionCatalogue.PRIMITIVE_META))))),
-                section("Defaults of operations", Field.of("operationDefaults", "", KnownParameters.of("default",
+                section("Operation defaults", Field.of("operationDefaults", "", KnownParameters.of("default",
                         KnownOptions::ofOperations, SetForms.sets(names(OptionCatalogue.OPERATION))))),
                 section("Corosync", Field.of("corosync", "", RecordEditor.of(corosync()))),
                 section("SBD", Field.of("sbd", "", OptionalEditor.of(RecordEditor.of(sbd()), "SBD",
                         context -> Optional.of(new Sbd(List.of(), Map.of(), Map.of()))))),
                 section("CIB",
-                        Field.of("validateWith", "Schema", Editors.optionalText("that of the target")).help("the version of the CIB's format (validate-with)"),
-                        Field.of("cibAttributes", "Attributes", Editors.options()).help("of the <cib> element, for instance its epoch"),
-                        Field.of("unknown", "Not known", Controls.<List<ClusterPart>>readOnly(
+                        Field.of("validateWith", "CIB schema", Editors.optionalText("from the Pacemaker version")).help("CIB schema version (validate-with)"),
+                        Field.of("cibAttributes", "CIB attributes", Editors.options()).help("Attributes of the <cib> XML element, such as epoch"),
+                        Field.of("unknown", "Not imported", Controls.<List<ClusterPart>>readOnly(
                                 parts -> parts.isEmpty() ? "nothing" : String.join(", ", parts.stream().map(ClusterPart::words).toList())))
-                                .help("what the imported files did not say; import it into this design"),
-                        Field.of("sections", "Sections", Controls.<List<String>>readOnly(names -> names.isEmpty() ? "the usual ones" : String.join(", ", names)))
-                                .help("those of the imported configuration, where they are not the usual ones in their order"))));
+                                .help("Configuration that was missing from the imported files. Add it with File > Import into this design."),
+                        Field.of("sections", "CIB sections", Controls.<List<String>>readOnly(names -> names.isEmpty() ? "default" : String.join(", ", names)))
+                                .help("Sections of the imported CIB, if they differ from the default sections or order"))));
     }
 
     private static String[] names(OptionCatalogue catalogue) {
@@ -113,17 +115,17 @@ final class DesignForms {
     private static Form<Corosync> corosync() {
         return Form.of(Corosync.class,
                 Field.of("transport", "Transport", Editors.suggesting(Codec.TEXT.optional(), "knet (default)", "knet", "udp", "udpu")),
-                Field.of("links", "Links", ListEditor.ofRecords("link", link(),
+                Field.of("links", "Corosync links", ListEditor.ofRecords("Corosync link", link(),
                         context -> Optional.of(new Corosync.Link(0, Optional.empty(), Map.of())), link -> true)),
-                Field.of("totem", "Totem", CorosyncOptions.of("totem")),
-                Field.of("quorum", "Quorum", CorosyncOptions.of("quorum")),
-                Field.of("logging", "Logging", CorosyncOptions.of("logging")),
+                Field.of("totem", "Totem options", CorosyncOptions.of("totem")),
+                Field.of("quorum", "Quorum options", CorosyncOptions.of("quorum")),
+                Field.of("logging", "Logging options", CorosyncOptions.of("logging")),
                 Field.of("subsystems", "Logging by subsystem", ListEditor.ofRecords("subsystem", subsystem(),
                         context -> Optional.of(new Corosync.Subsystem("", Map.of())), subsystem -> !subsystem.name().isBlank())),
                 Field.of("sections", "Other sections", ListEditor.ofRecords("section", otherSection(),
                         context -> Optional.of(new Corosync.Section("system", Map.of())), section -> !section.path().isBlank())),
-                Field.of("layout", "Lines of the imported file", TextEditor.area("as pcs lays it out"))
-                        .help("with {} where the value stands in another field; comments and what no field is for can be changed here"));
+                Field.of("layout", "Layout of the imported file", TextEditor.area("default pcs layout"))
+                        .help("Text of the imported corosync.conf; {} marks a value from another field. Edit comments, and options that have no field, here."));
     }
 
     private static Form<Corosync.Subsystem> subsystem() {
@@ -140,32 +142,32 @@ final class DesignForms {
 
     private static Form<Corosync.Link> link() {
         return Form.of(Corosync.Link.class,
-                Field.inRow("number", "Number", Editors.line(Codec.number(0, 7, ""), "0")),
-                Field.inRow("network", "Network", Controls.reference("not known", Network.class)),
+                Field.inRow("number", "Link number", Editors.line(Codec.number(0, 7, ""), "0")),
+                Field.inRow("network", "Network", Controls.reference("unknown", Network.class)),
                 Field.of("options", "Options", CorosyncOptions.of("totem.interface")));
     }
 
     private static Form<Sbd> sbd() {
         return Form.of(Sbd.class,
-                Field.of("disks", "Disks (none: watchdog only)", Editors.texts("disk")),
-                Field.of("options", "Options", Editors.options("SBD_WATCHDOG_TIMEOUT", "SBD_WATCHDOG_DEV", "SBD_DELAY_START", "SBD_STARTMODE", "SBD_TIMEOUT_ACTION")),
-                Field.of("header", "Written to the disks, in seconds", Editors.numbers("watchdog", "allocate", "loop", "msgwait")));
+                Field.of("disks", "SBD disks (optional)", Editors.texts("SBD disk")).help("Shared block devices for SBD. With none, SBD uses only the watchdog."),
+                Field.of("options", "SBD options", Editors.options("SBD_WATCHDOG_TIMEOUT", "SBD_WATCHDOG_DEV", "SBD_DELAY_START", "SBD_STARTMODE", "SBD_TIMEOUT_ACTION")),
+                Field.of("header", "On-disk timeouts (seconds)", Editors.numbers("watchdog", "allocate", "loop", "msgwait")));
     }
 
     private static Form<Settings> settings() {
-        return new Form<>(Settings.class, List.of(section("How it is judged",
-                Field.of("waivers", "Accepted findings", ListEditor.ofRecords("waiver", waiver(),
+        return new Form<>(Settings.class, List.of(section("Accepted findings and rule severities",
+                Field.of("waivers", "Accepted findings", ListEditor.ofRecords("accepted finding", waiver(),
                         context -> Optional.of(new Settings.Waiver("", Optional.empty(), "")), waiver -> !waiver.rule().isBlank() && !waiver.reason().isBlank())),
-                Field.of("severities", "Severity by rule (error, warning, info, off)", Editors.options()),
-                Field.of("profile", "File with house rules", Editors.optionalText("the user's own, if there is one")))));
+                Field.of("severities", "Severity overrides (error, warning, info, off)", Editors.options()),
+                Field.of("profile", "Custom rules file", Editors.optionalText("your default profile, if any")))));
     }
 
     private static Form<Settings.Waiver> waiver() {
         return Form.of(Settings.Waiver.class,
                 Field.inRow("rule", "Rule", Editors.line(Codec.TEXT, "rule")),
                 Field.inRow("reason", "Reason", Editors.line(Codec.TEXT, "reason")),
-                Field.of("object", "Only for", Controls.reference("all of the rule's findings", Element.class)),
-                Field.of("by", "Accepted by", Editors.line(Codec.TEXT, "nobody named")),
-                Field.of("until", "Comes back on", Editors.optional(DAY, "never")));
+                Field.of("object", "Object", Controls.reference("all objects", Element.class)),
+                Field.of("by", "Accepted by", Editors.line(Codec.TEXT, "not set")),
+                Field.of("until", "Expiry date", Editors.optional(DAY, "never")));
     }
 }

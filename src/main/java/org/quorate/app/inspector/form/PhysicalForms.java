@@ -38,7 +38,6 @@ final class PhysicalForms {
 
     private static final Pattern SUBNET = Pattern.compile("[0-9A-Fa-f.:]{2,}/\\d{1,3}");
     private static final Field NAME = Field.of("name", "Name", Editors.required("A name"));
-    private static final Field ID = Field.of("id", "Id", Editors.identity()).help("permanent; a rename does not change it");
 
     private PhysicalForms() {
     }
@@ -49,99 +48,100 @@ final class PhysicalForms {
     }
 
     private static Form<Site> site() {
-        return new Form<>(Site.class, List.of(section("Identity", NAME, ID)));
+        return new Form<>(Site.class, List.of(section("General", NAME)));
     }
 
     private static Form<SiteLink> siteLink() {
-        return new Form<>(SiteLink.class, List.of(section("Identity", NAME, ID),
+        return new Form<>(SiteLink.class, List.of(section("General", NAME),
                 section("Connection",
-                        Field.of("from", "From", Controls.required(Site.class)),
-                        Field.of("to", "To", Controls.required(Site.class)),
-                        Field.of("roundTrip", "Round-trip time", Editors.optional(Codec.decimal("ms"), "not known")))));
+                        Field.of("from", "First site", Controls.required(Site.class)),
+                        Field.of("to", "Second site", Controls.required(Site.class)),
+                        Field.of("roundTrip", "Round-trip time", Editors.optional(Codec.decimal("ms"), "unknown")))));
     }
 
     private static Form<Rack> rack() {
-        return new Form<>(Rack.class, List.of(section("Identity", NAME, ID),
-                section("Place", Field.of("site", "Site", Controls.reference("not known", Site.class)))));
+        return new Form<>(Rack.class, List.of(section("General", NAME),
+                section("Location", Field.of("site", "Site", Controls.reference("unknown", Site.class)))));
     }
 
     private static Form<PowerFeed> feed() {
-        return new Form<>(PowerFeed.class, List.of(section("Identity", NAME, ID),
+        return new Form<>(PowerFeed.class, List.of(section("General", NAME),
                 section("Power",
-                        Field.of("site", "Site", Controls.reference("not known", Site.class)),
-                        Field.of("letter", "Letter", Editors.optionalText("none")).help("the short sign that stands for it in drawings"),
-                        Field.of("amperes", "Carries", Editors.optional(Codec.number(1, 100_000, "A"), "not known")),
-                        Field.of("ups", "", Controls.flag("An uninterruptible supply stands behind it")))));
+                        Field.of("site", "Site", Controls.reference("unknown", Site.class)),
+                        Field.of("letter", "Feed letter", Editors.optionalText("none")).help("Short label of this power feed in diagrams"),
+                        Field.of("amperes", "Rated current", Editors.optional(Codec.number(1, 100_000, "A"), "unknown")),
+                        Field.of("ups", "", Controls.flag("Backed by a UPS")))));
     }
 
     private static Form<Pdu> pdu() {
-        return new Form<>(Pdu.class, List.of(section("Identity", NAME, ID),
+        return new Form<>(Pdu.class, List.of(section("General", NAME),
                 section("Power",
-                        Field.of("rack", "Rack", Controls.reference("not known", Rack.class)),
-                        Field.of("feed", "Draws from", Controls.feed("not known")),
-                        Field.of("outlets", "Outlets", Editors.optional(Codec.number(1, 1000, ""), "not known")),
-                        Field.of("amperes", "Carries", Editors.optional(Codec.number(1, 100_000, "A"), "not known"))),
-                section("Management",
-                        Field.of("address", "Address", Editors.optionalText("not known")),
-                        Field.of("port", "Network port", optionalPort()))));
+                        Field.of("rack", "Rack", Controls.reference("unknown", Rack.class)),
+                        Field.of("feed", "Power feed", Controls.feed("unknown")),
+                        Field.of("outlets", "Number of outlets", Editors.optional(Codec.number(1, 1000, ""), "unknown")),
+                        Field.of("amperes", "Rated current", Editors.optional(Codec.number(1, 100_000, "A"), "unknown"))),
+                section("Management interface",
+                        Field.of("address", "Address", Editors.optionalText("unknown")),
+                        Field.of("port", "Network connection", optionalPort()).help("Network, IP address and switch of the management interface"))));
     }
 
     private static Form<Network> network() {
         Codec<String> subnet = new Codec<>(text -> {
             if (!SUBNET.matcher(text.strip()).matches()) {
-                throw new IllegalArgumentException("A subnet is expected, for instance 10.0.0.0/24.");
+                throw new IllegalArgumentException("Enter a subnet, such as 10.0.0.0/24.");
             }
             return text.strip();
         }, text -> text, "");
-        return new Form<>(Network.class, List.of(section("Identity", NAME, ID),
+        return new Form<>(Network.class, List.of(section("General", NAME),
                 section("Network",
-                        Field.of("purpose", "Purpose", Controls.choice(List.of(Network.Purpose.values()), purpose -> purpose.name().toLowerCase(java.util.Locale.ROOT))),
-                        Field.of("subnet", "Subnet", Editors.optional(subnet, "not known")),
-                        Field.of("bonded", "", Controls.flag("Reached over bonded interfaces")),
-                        Field.of("openPorts", "Open ports", Editors.texts("port")).help("what firewalls let through: 5405/udp, high-availability"))));
+                        Field.of("purpose", "Network purpose", Controls.choice(List.of(Network.Purpose.values()), purpose -> purpose.name().toLowerCase(java.util.Locale.ROOT))),
+                        Field.of("subnet", "Subnet", Editors.optional(subnet, "unknown")),
+                        Field.of("bonded", "", Controls.flag("Bonded interfaces")),
+                        Field.of("openPorts", "Open firewall ports", Editors.texts("port")).help("Ports or services that the firewall allows, such as 5405/udp or high-availability"))));
     }
 
     private static Form<Switch> networkSwitch() {
-        return new Form<>(Switch.class, List.of(section("Identity", NAME, ID),
-                section("Place", Field.of("place", "Stands in", Controls.reference("not known", Rack.class, Site.class))),
+        return new Form<>(Switch.class, List.of(section("General", NAME),
+                section("Location", Field.of("place", "Location", Controls.reference("unknown", Rack.class, Site.class))),
                 section("Networks", Field.of("networks", "", Editors.references("network", Network.class))),
                 section("Power", Field.of("supplies", "", supplies()))));
     }
 
     private static Form<Host> host() {
-        return new Form<>(Host.class, List.of(section("Identity", NAME, ID),
-                section("Place", Field.of("place", "Stands in", Controls.reference("not known", Rack.class, Site.class))),
+        return new Form<>(Host.class, List.of(section("General", NAME),
+                section("Location", Field.of("place", "Location", Controls.reference("unknown", Rack.class, Site.class))),
                 section("Power", Field.of("supplies", "", supplies())),
                 section("Network", Field.of("ports", "", ports())),
-                section("Management controller",
-                        Field.of("controller", "", OptionalEditor.of(RecordEditor.of(controller()), "management controller",
+                section("BMC",
+                        Field.of("controller", "", OptionalEditor.of(RecordEditor.of(controller()), "BMC",
                                 context -> Optional.of(new ManagementController(Optional.empty(), Optional.empty(), Optional.empty())))),
                         Field.of("watchdog", "Watchdog", Editors.suggesting(Codec.TEXT.optional(), "none", "/dev/watchdog", "softdog"))),
                 section("Capacity",
-                        Field.of("cores", "Cores", Editors.optional(Codec.number(1, 100_000, ""), "not known")),
-                        Field.of("memory", "Memory", Editors.optional(Quantities.MEMORY, "not known")),
-                        Field.of("hypervisor", "Hypervisor", Editors.suggesting(Codec.TEXT.optional(), "runs no VMs", "KVM", "Xen", "VMware", "Hyper-V")))));
+                        Field.of("cores", "CPU cores", Editors.optional(Codec.number(1, 100_000, ""), "unknown")),
+                        Field.of("memory", "Memory", Editors.optional(Quantities.MEMORY, "unknown")),
+                        Field.of("hypervisor", "Hypervisor", Editors.suggesting(Codec.TEXT.optional(), "not specified", "KVM", "Xen", "VMware", "Hyper-V")))));
     }
 
     private static Form<VirtualMachine> virtualMachine() {
-        return new Form<>(VirtualMachine.class, List.of(section("Identity", NAME, ID),
-                section("Place",
-                        Field.of("host", "Runs on", Controls.reference("where the cluster starts it", Host.class))
-                                .help("for machines that the cluster does not manage"),
-                        Field.of("drifting", "", Controls.flag("The hypervisor may migrate it"))),
+        return new Form<>(VirtualMachine.class, List.of(section("General", NAME),
+                section("Location",
+                        Field.of("host", "Host", Controls.reference("chosen by the cluster", Host.class))
+                                .help("Host that runs this VM. Set it only if the cluster does not manage the VM."),
+                        Field.of("drifting", "", Controls.flag("Hypervisor can migrate this VM"))),
                 section("Network", Field.of("ports", "", ports())),
                 section("Capacity",
-                        Field.of("cores", "Cores", Editors.optional(Codec.number(1, 100_000, ""), "not known")),
-                        Field.of("memory", "Memory", Editors.optional(Quantities.MEMORY, "not known")),
-                        Field.of("reserved", "Reserved", Controls.answer())),
-                section("Storage", Field.of("storage", "", Editors.references("storage", SharedStorage.class)))));
+                        Field.of("cores", "CPU cores", Editors.optional(Codec.number(1, 100_000, ""), "unknown")),
+                        Field.of("memory", "Memory", Editors.optional(Quantities.MEMORY, "unknown")),
+                        Field.of("reserved", "Dedicated CPU and memory", Controls.answer())),
+                section("Storage", Field.of("storage", "", Editors.references("storage", SharedStorage.class)),
+                        Field.of("disks", "Disks", Editors.texts("disk")).help("Paths of image files and block devices on the host"))));
     }
 
     private static Form<SharedStorage> storage() {
-        return new Form<>(SharedStorage.class, List.of(section("Identity", NAME, ID),
+        return new Form<>(SharedStorage.class, List.of(section("General", NAME),
                 section("Storage",
-                        Field.of("place", "Stands in", Controls.reference("not known", Rack.class, Site.class)),
-                        Field.of("protocol", "Protocol", Editors.suggesting(Codec.TEXT.optional(), "not known", "iSCSI", "FC", "NFS", "SAS"))),
+                        Field.of("place", "Location", Controls.reference("unknown", Rack.class, Site.class)),
+                        Field.of("protocol", "Protocol", Editors.suggesting(Codec.TEXT.optional(), "unknown", "iSCSI", "FC", "NFS", "SAS"))),
                 section("Volumes", Field.of("luns", "", ListEditor.ofRecords("volume", lun(),
                         context -> Optional.of(new SharedStorage.Lun("", Optional.empty(), Optional.empty(), List.of())), lun -> !lun.name().isBlank()))),
                 section("Power", Field.of("supplies", "", supplies())),
@@ -149,20 +149,20 @@ final class PhysicalForms {
     }
 
     private static Form<Note> note() {
-        return new Form<>(Note.class, List.of(section("Note", NAME, Field.of("text", "Text", TextEditor.area("")), ID)));
+        return new Form<>(Note.class, List.of(section("Note", NAME, Field.of("text", "Text", TextEditor.area("")))));
     }
 
     private static Form<SharedStorage.Lun> lun() {
         return Form.of(SharedStorage.Lun.class,
                 Field.inRow("name", "Name", Editors.line(Codec.required("A name"), "name")),
                 Field.inRow("size", "Size", Editors.optional(Quantities.STORAGE, "size")),
-                Field.of("device", "Device", Editors.optionalText("not known")),
-                Field.of("users", "Seen by (nobody named: all)", Editors.references("machine", Machine.class)));
+                Field.inRow("device", "Device path", Editors.optionalText("unknown")),
+                Field.of("users", "Visible to (empty: all nodes)", Editors.references("host or VM", Machine.class)));
     }
 
     private static Form<PowerSupply> supply() {
         return Form.of(PowerSupply.class,
-                Field.inRow("source", "Fed by", Controls.reference("not known", Pdu.class, PowerFeed.class)),
+                Field.inRow("source", "Power source", Controls.reference("unknown", Pdu.class, PowerFeed.class)),
                 Field.inRow("outlet", "Outlet", Editors.optionalText("outlet")));
     }
 
@@ -172,9 +172,9 @@ final class PhysicalForms {
 
     static Form<Port> port() {
         return Form.of(Port.class,
-                Field.inRow("network", "Network", Controls.required(Network.class)).help("the network that the port is on"),
-                Field.inRow("address", "Address", Editors.optionalText("address")).help("its address in that network, or dhcp"),
-                Field.of("through", "Plugged into", Controls.reference("not known", Switch.class)).help("the switch at the other end of its cable"));
+                Field.inRow("network", "Network", Controls.required(Network.class)).help("Network that this port is connected to"),
+                Field.inRow("address", "Address", Editors.optionalText("address")).help("IP address of this port, or dhcp"),
+                Field.of("through", "Switch", Controls.reference("unknown", Switch.class)).help("Switch that this port is connected to"));
     }
 
     private static EditorType<List<Port>> ports() {
@@ -192,8 +192,8 @@ final class PhysicalForms {
 
     private static Form<ManagementController> controller() {
         return Form.of(ManagementController.class,
-                Field.of("address", "Address", Editors.optionalText("not known")),
-                Field.of("power", "Powered by", Controls.reference("the host's supplies", Pdu.class, PowerFeed.class)),
-                Field.of("port", "Network port", optionalPort()));
+                Field.of("address", "Address", Editors.optionalText("unknown")),
+                Field.of("power", "Power source", Controls.reference("same as the host", Pdu.class, PowerFeed.class)),
+                Field.of("port", "Network connection", optionalPort()).help("Network, IP address and switch of the management interface"));
     }
 }

@@ -22,9 +22,9 @@ import org.quorate.model.ResourceSet;
 final class ResourceSetForms {
 
     private static final Known SEQUENTIAL = Known.of("sequential", "Sequential", "true (default)",
-            "whether the members depend on each other, each on the one before it; false: they do not, and the set counts as one", "true", "false");
-    private static final Known ROLE = Known.of("role", "Role", "any", "the constraint is about the members in this role", "Started", "Promoted", "Unpromoted", "Stopped");
-    private static final Known ORDERING = Known.of("ordering", "Ordering", "as listed", "an old word for what sequential says; Pacemaker 3.0 ignores it", "group", "listed");
+            "true: each member depends on the previous member. false: the members are independent of each other.", "true", "false");
+    private static final Known ROLE = Known.of("role", "Role", "any", "The constraint applies only to members in this role", "Started", "Promoted", "Unpromoted", "Stopped");
+    private static final Known ORDERING = Known.of("ordering", "Ordering", "as listed", "Deprecated; use Sequential. Pacemaker 3.0 ignores this option.", "group", "listed");
 
     private ResourceSetForms() {
     }
@@ -34,20 +34,20 @@ final class ResourceSetForms {
     }
 
     static EditorType<List<ResourceSet>> ofLocation() {
-        return list(ROLE, Known.of("score", "Score", "that of the constraint", "for the members of this set", "INFINITY", "100", "-INFINITY"), ORDERING);
+        return list(ROLE, Known.of("score", "Score", "from the constraint", "Score for the members of this set", "INFINITY", "100", "-INFINITY"), ORDERING);
     }
 
     static EditorType<List<ResourceSet>> ofColocation() {
-        return list(SEQUENTIAL, ROLE, Known.of("score", "Score", "that of the constraint", "for the members of this set among each other", "INFINITY", "100", "-INFINITY"),
+        return list(SEQUENTIAL, ROLE, Known.of("score", "Score", "from the constraint", "Colocation score between the members of this set", "INFINITY", "100", "-INFINITY"),
                 ORDERING);
     }
 
     static EditorType<List<ResourceSet>> ofOrder() {
         return list(SEQUENTIAL,
-                Known.of("require-all", "Require all", "true (default)", "false: the next set goes on as soon as one member is active", "true", "false"),
-                Known.of("action", "Action", "start", "what the members do before the next set may", "start", "stop", "promote", "demote"),
+                Known.of("require-all", "Require all", "true (default)", "false: the next resource set can start as soon as one member of this set is active", "true", "false"),
+                Known.of("action", "Action", "start", "Action that the members must complete before the next set", "start", "stop", "promote", "demote"),
                 ROLE,
-                Known.of("kind", "Kind", "that of the constraint", "how strictly the order within the set is kept", "Mandatory", "Optional", "Serialize"), ORDERING);
+                Known.of("kind", "Kind", "from the constraint", "How strictly Pacemaker enforces the order within the set", "Mandatory", "Optional", "Serialize"), ORDERING);
     }
 
     static EditorType<List<ResourceSet>> ofTicket() {
@@ -61,11 +61,11 @@ final class ResourceSetForms {
 
     private static Form<ResourceSet> form(Known... options) {
         return Form.of(ResourceSet.class,
-                Field.of("resources", "Members, in their order", Editors.names("member", Suggestions::placeable))
-                        .help("resources; a tag stands for all that it marks, a template for all that are made from it"),
+                Field.of("resources", "Members (in order)", Editors.names("member", Suggestions::placeable))
+                        .help("Resource names. A tag or template means all resources that use it."),
                 Field.of("options", "", OptionsEditor.of(options)),
-                Field.of("reference", "Same as", Editors.naming(Codec.TEXT.optional(), "a set of its own", Suggestions::resourceSets))
-                        .help("the CIB id of the set that this one stands for; it has nothing of its own then"),
-                Field.of("id", "CIB id", Editors.optionalText("made by the export")).help(SetForms.ID_HELP));
+                Field.of("reference", "Reference (id-ref)", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::resourceSets))
+                        .help("CIB ID of another resource set to reuse instead of defining this one"),
+                Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(SetForms.ID_HELP));
     }
 }

@@ -47,18 +47,18 @@ final class RuleForms {
     private static Form<CibRule> rule() {
         return Form.of(CibRule.class,
                 Field.of("expressions", "Conditions", ListEditor.of(new ListEditor.Items<>(condition(), "condition",
-                        context -> Optional.of(CibRule.NodeExpression.of("#kind", "eq", "cluster")), expression -> true))).help("what must hold"),
-                Field.of("booleanOp", "Joined by", Editors.suggesting(Codec.TEXT.optional(), "and (default)", "and", "or"))
-                        .help("and: all conditions must hold; or: one suffices"),
+                        context -> Optional.of(CibRule.NodeExpression.of("#kind", "eq", "cluster")), expression -> true))).help("Conditions under which the rule applies"),
+                Field.of("booleanOp", "Operator", Editors.suggesting(Codec.TEXT.optional(), "and (default)", "and", "or"))
+                        .help("and: all conditions must be true. or: at least one must be true."),
                 Field.of("score", "Score", Editors.suggesting(Codec.TEXT.optional(), "none", "INFINITY", "-INFINITY", "100"))
-                        .help("of a location constraint: what a node gets where the conditions hold"),
-                Field.of("scoreAttribute", "Score from", Editors.optionalText("a node attribute"))
-                        .help("of a location constraint: the node attribute whose value is the score, instead of a score"),
+                        .help("Location constraints only: score for each node that matches the conditions"),
+                Field.of("scoreAttribute", "Score attribute", Editors.optionalText("none"))
+                        .help("Location constraints only: node attribute whose value is used as the score"),
                 Field.of("role", "Role", Editors.suggesting(Codec.TEXT.optional(), "any", "Started", "Promoted", "Unpromoted"))
-                        .help("of a location constraint: the rule counts for a resource in this role only"),
-                Field.of("reference", "Same as", Editors.naming(Codec.TEXT.optional(), "a rule of its own", Suggestions::rules))
-                        .help("the CIB id of the rule that this one stands for; it has nothing of its own then"),
-                Field.of("id", "CIB id", Editors.optionalText("made by the export")).help(SetForms.ID_HELP));
+                        .help("Location constraints only: the rule applies only when the resource has this role"),
+                Field.of("reference", "Reference (id-ref)", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::rules))
+                        .help("CIB ID of another rule to reuse instead of defining this one"),
+                Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(SetForms.ID_HELP));
     }
 
     private static EditorType<CibRule.Expression> condition() {
@@ -70,12 +70,12 @@ final class RuleForms {
                 new VariantEditor.Variant<>("node attribute", CibRule.NodeExpression.class, RecordEditor.of(nodeExpression()),
                         context -> CibRule.NodeExpression.of("#kind", "eq", "cluster")),
                 new VariantEditor.Variant<>("date", CibRule.DateExpression.class, RecordEditor.of(dateExpression()), context -> workingHours()),
-                new VariantEditor.Variant<>("agent of the resource", CibRule.ResourceExpression.class, RecordEditor.of(resourceExpression()),
+                new VariantEditor.Variant<>("resource agent", CibRule.ResourceExpression.class, RecordEditor.of(resourceExpression()),
                         context -> new CibRule.ResourceExpression(Optional.empty(),
                                 new CibRule.AgentPattern(Optional.of("ocf"), Optional.of("heartbeat"), Optional.of("IPaddr2")))),
                 new VariantEditor.Variant<>("operation", CibRule.OperationExpression.class, RecordEditor.of(operationExpression()),
                         context -> new CibRule.OperationExpression(Optional.empty(), "monitor", Optional.empty())),
-                new VariantEditor.Variant<>("rule within the rule", CibRule.NestedRule.class, RecordEditor.of(nestedRule()),
+                new VariantEditor.Variant<>("nested rule", CibRule.NestedRule.class, RecordEditor.of(nestedRule()),
                         context -> new CibRule.NestedRule(blank())),
                 new VariantEditor.Variant<>("other condition (XML)", CibRule.ForeignExpression.class, RecordEditor.of(foreignExpression()),
                         context -> new CibRule.ForeignExpression("<expression/>"))));
@@ -92,55 +92,55 @@ final class RuleForms {
     private static Form<CibRule.NodeExpression> nodeExpression() {
         return Form.of(CibRule.NodeExpression.class,
                 Field.of("attribute", "Attribute", Editors.suggesting(Codec.required("An attribute"), "", "#kind", "#uname"))
-                        .help("a node attribute; #uname is the node's name, #kind is cluster, remote or container"),
-                Field.of("operation", "Is", Editors.suggesting(Codec.required("A comparison"), "", "eq", "ne", "lt", "lte", "gt", "gte", "defined", "not_defined"))
-                        .help("how it is compared: equal, not equal, less, at most, more, at least; or whether it has a value at all"),
-                Field.of("value", "Value", Editors.optionalText("")).help("what it is compared with; none for defined and not_defined"),
-                Field.of("type", "As", Editors.suggesting(Codec.TEXT.optional(), "string (default)", "string", "integer", "number", "version"))
-                        .help("how the two are compared: as text, as numbers, as versions"),
-                Field.of("valueSource", "Value from", Editors.suggesting(Codec.TEXT.optional(), "literal (default)", "literal", "param", "meta"))
-                        .help("param, meta: the value is the name of a parameter or meta attribute of the resource"),
-                Field.of("id", "CIB id", Editors.optionalText("made by the export")).help(SetForms.ID_HELP));
+                        .help("Node attribute to test. #uname is the node name; #kind is cluster, remote or container"),
+                Field.of("operation", "Comparison", Editors.suggesting(Codec.required("A comparison"), "", "eq", "ne", "lt", "lte", "gt", "gte", "defined", "not_defined"))
+                        .help("eq: equal. ne: not equal. lt, lte: less than, at most. gt, gte: greater than, at least. defined: the attribute is set."),
+                Field.of("value", "Value", Editors.optionalText("")).help("Value to compare with. Leave empty for defined and not_defined."),
+                Field.of("type", "Type", Editors.suggesting(Codec.TEXT.optional(), "string (default)", "string", "integer", "number", "version"))
+                        .help("Compare the values as text, numbers or versions"),
+                Field.of("valueSource", "Value source", Editors.suggesting(Codec.TEXT.optional(), "literal (default)", "literal", "param", "meta"))
+                        .help("With param or meta, Value is the name of a parameter or meta attribute of the resource"),
+                Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(SetForms.ID_HELP));
     }
 
     private static Form<CibRule.DateExpression> dateExpression() {
         return Form.of(CibRule.DateExpression.class,
-                Field.of("operation", "The date is", Editors.suggesting(Codec.required("A comparison"), "", "in_range", "date_spec", "gt", "lt"))
-                        .help("in_range: between start and end; date_spec: of the parts below; gt: after the start; lt: before the end"),
-                Field.of("start", "Start", Editors.optionalText("none")).help("ISO 8601, for instance 2026-12-24 or 2026-12-24 18:00:00Z"),
-                Field.of("end", "End", Editors.optionalText("none")).help("ISO 8601; with in_range a length can stand instead"),
-                Field.of("spec", "Parts of the date", OptionalEditor.of(RecordEditor.of(time()), "parts of the date",
-                        context -> workingHours().spec())).help("with date_spec: what each part must be, a number or a range like 1-5"),
-                Field.of("duration", "Length", OptionalEditor.of(RecordEditor.of(duration()), "length",
-                        context -> Optional.of(new CibRule.TimeParts(Optional.empty(), Map.of("hours", "1"))))).help("with in_range: how long after the start"),
-                Field.of("id", "CIB id", Editors.optionalText("made by the export")).help(SetForms.ID_HELP));
+                Field.of("operation", "Comparison", Editors.suggesting(Codec.required("A comparison"), "", "in_range", "date_spec", "gt", "lt"))
+                        .help("in_range: between Start and End. date_spec: matches the date specification. gt: after Start. lt: before End."),
+                Field.of("start", "Start", Editors.optionalText("none")).help("ISO 8601 date, such as 2026-12-24 or 2026-12-24 18:00:00Z"),
+                Field.of("end", "End", Editors.optionalText("none")).help("ISO 8601 date. With in_range, you can set a duration instead."),
+                Field.of("spec", "Date specification", OptionalEditor.of(RecordEditor.of(time()), "date specification",
+                        context -> workingHours().spec())).help("For date_spec: a number or a range, such as 1-5, for each field"),
+                Field.of("duration", "Duration", OptionalEditor.of(RecordEditor.of(duration()), "duration",
+                        context -> Optional.of(new CibRule.TimeParts(Optional.empty(), Map.of("hours", "1"))))).help("For in_range: length of the period after Start"),
+                Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(SetForms.ID_HELP));
     }
 
     private static Form<CibRule.TimeParts> time() {
         return Form.of(CibRule.TimeParts.class,
                 Field.of("parts", "", OptionsEditor.of(
                         known("weekdays", "Weekdays", "1 is Monday, 7 Sunday", "1-5", "6-7"),
-                        known("hours", "Hours", "from 0 to 23; 9-16 is from 9:00 until just before 17:00", "9-16", "0-5"),
-                        known("minutes", "Minutes", "from 0 to 59"),
-                        known("seconds", "Seconds", "from 0 to 59"),
-                        known("monthdays", "Days of the month", "from 1 to 31", "1"),
-                        known("months", "Months", "from 1 to 12", "1-3"),
-                        known("years", "Years", "of the calendar"),
-                        known("yeardays", "Days of the year", "from 1 to 366"),
-                        known("weeks", "Weeks", "of the year by ISO 8601, from 1 to 53"),
-                        known("weekyears", "Years of weeks", "by ISO 8601; differ from the calendar around New Year"),
-                        known("moon", "Moon", "0 is new, 4 full; no longer supported by Pacemaker 3.0"))),
-                Field.of("id", "CIB id", Editors.optionalText("made by the export")).help(SetForms.ID_HELP));
+                        known("hours", "Hours", "From 0 to 23; 9-16 is from 9:00 until just before 17:00", "9-16", "0-5"),
+                        known("minutes", "Minutes", "Matching values, from 0 to 59"),
+                        known("seconds", "Seconds", "Matching values, from 0 to 59"),
+                        known("monthdays", "Days of the month", "Matching days, from 1 to 31", "1"),
+                        known("months", "Months", "Matching months, from 1 to 12", "1-3"),
+                        known("years", "Years", "Calendar years"),
+                        known("yeardays", "Days of the year", "Matching days, from 1 to 366"),
+                        known("weeks", "Weeks", "ISO 8601 week numbers, from 1 to 53"),
+                        known("weekyears", "Week years", "ISO 8601 week years, which can differ from calendar years around 1 January"),
+                        known("moon", "Moon", "Moon phase: 0 is new, 4 is full. Pacemaker 3.0 does not support it."))),
+                Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(SetForms.ID_HELP));
     }
 
     private static Form<CibRule.TimeParts> duration() {
         return Form.of(CibRule.TimeParts.class,
                 Field.of("parts", "", OptionsEditor.of(
-                        known("years", "Years", "added to the start"), known("months", "Months", "added to the start"),
-                        known("weeks", "Weeks", "added to the start"), known("days", "Days", "added to the start"),
-                        known("hours", "Hours", "added to the start", "1", "12"), known("minutes", "Minutes", "added to the start", "30"),
-                        known("seconds", "Seconds", "added to the start"))),
-                Field.of("id", "CIB id", Editors.optionalText("made by the export")).help(SetForms.ID_HELP));
+                        known("years", "Years", "Part of the duration, counted from Start"), known("months", "Months", "Part of the duration, counted from Start"),
+                        known("weeks", "Weeks", "Part of the duration, counted from Start"), known("days", "Days", "Part of the duration, counted from Start"),
+                        known("hours", "Hours", "Part of the duration, counted from Start", "1", "12"), known("minutes", "Minutes", "Part of the duration, counted from Start", "30"),
+                        known("seconds", "Seconds", "Part of the duration, counted from Start"))),
+                Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(SetForms.ID_HELP));
     }
 
     private static OptionsEditor.Known known(String key, String label, String help, String... usual) {
@@ -150,23 +150,23 @@ final class RuleForms {
     private static Form<CibRule.ResourceExpression> resourceExpression() {
         return Form.of(CibRule.ResourceExpression.class,
                 Field.of("agent", "", RecordEditor.of(agent())),
-                Field.of("id", "CIB id", Editors.optionalText("made by the export")).help(SetForms.ID_HELP));
+                Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(SetForms.ID_HELP));
     }
 
     private static Form<CibRule.AgentPattern> agent() {
         return Form.of(CibRule.AgentPattern.class,
                 Field.of("standard", "Class", Editors.suggesting(Codec.TEXT.optional(), "any", "ocf", "systemd", "stonith", "lsb", "service"))
-                        .help("the standard of the agent"),
-                Field.of("provider", "Provider", Editors.suggesting(Codec.TEXT.optional(), "any", "heartbeat", "pacemaker")).help("who wrote an ocf agent"),
-                Field.of("type", "Type", Editors.optionalText("any")).help("the agent's own name, for instance IPaddr2"));
+                        .help("Resource agent standard"),
+                Field.of("provider", "Provider", Editors.suggesting(Codec.TEXT.optional(), "any", "heartbeat", "pacemaker")).help("Provider of an OCF agent"),
+                Field.of("type", "Type", Editors.optionalText("any")).help("Agent name, such as IPaddr2"));
     }
 
     private static Form<CibRule.OperationExpression> operationExpression() {
         return Form.of(CibRule.OperationExpression.class,
                 Field.of("name", "Operation", Editors.suggesting(Codec.required("An operation"), "", "monitor", "start", "stop", "promote", "demote"))
-                        .help("the default is for operations of this name"),
-                Field.of("interval", "Interval", Editors.optionalText("any")).help("and of this interval only, for instance 10s"),
-                Field.of("id", "CIB id", Editors.optionalText("made by the export")).help(SetForms.ID_HELP));
+                        .help("The defaults apply to operations with this name"),
+                Field.of("interval", "Interval", Editors.optionalText("any")).help("The defaults apply only to operations with this interval, such as 10s"),
+                Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(SetForms.ID_HELP));
     }
 
     private static Form<CibRule.NestedRule> nestedRule() {
@@ -175,6 +175,6 @@ final class RuleForms {
 
     private static Form<CibRule.ForeignExpression> foreignExpression() {
         return Form.of(CibRule.ForeignExpression.class, Field.of("xml", "XML", TextEditor.area("<expression .../>"))
-                .help("a condition of a kind that Pacemaker itself would not know, as it came"));
+                .help("Imported condition of a type that Pacemaker does not recognise. It is exported unchanged."));
     }
 }

@@ -38,19 +38,19 @@ final class ScenarioForms {
                 Field.inRow("name", "Name", Editors.line(Codec.required("A name"), "scenario")),
                 Field.of("description", "Description", Editors.text("none")),
                 Field.of("steps", "Events", ListEditor.ofPlain("step", Editors.line(STEP, "fail:rack-a, standby:node1"), step -> !step.isEmpty()))
-                        .help("one step after the other; the events of one step happen at one instant"),
-                Field.of("expected", "Expected", RecordEditor.of(expectation())));
+                        .help("Steps run in order. The events of one step happen simultaneously."),
+                Field.of("expected", "Expected result", RecordEditor.of(expectation())));
     }
 
     private static Form<Scenario.Expectation> expectation() {
         return Form.of(Scenario.Expectation.class,
-                Field.of("quorate", "Quorum", Controls.answer()).help("whether a partition with quorum is left"),
-                Field.of("runs", "Runs", Editors.options()).help("resource instances that run, each with its node; \"any\" where it does not matter which"),
-                Field.of("stopped", "Stopped", Editors.texts("resource")).help("resource instances that run nowhere"),
-                Field.of("fenced", "Fenced", Editors.texts("node")).help("nodes that are fenced in the last step"),
-                Field.of("unfenceable", "Cannot be fenced", Editors.texts("node")).help("nodes that ought to be fenced in the last step and cannot be"),
-                Field.of("nobodyFenced", "Nobody is fenced", Controls.flag("in the last step")),
-                Field.of("within", "Done within", Editors.optional(Codec.number(0, 1_000_000, "s"), "any time"))
-                        .help("when the last step has settled, by typical times"));
+                Field.of("quorate", "Quorum is kept", Controls.answer()).help("Whether a partition is expected to keep quorum"),
+                Field.of("runs", "Running resources", Editors.options()).help("Resource instances expected to run, each with its node. Use \"any\" for any node."),
+                Field.of("stopped", "Stopped resources", Editors.texts("resource")).help("Resource instances expected to be stopped"),
+                Field.of("fenced", "Fenced nodes", Editors.texts("node")).help("Nodes expected to be fenced in the last step"),
+                Field.of("unfenceable", "Cannot be fenced", Editors.texts("node")).help("Nodes whose fencing is expected to fail in the last step"),
+                Field.of("nobodyFenced", "No node is fenced", Controls.flag("in the last step")),
+                Field.of("within", "Recovery time limit", Editors.optional(Codec.number(0, 1_000_000, "s"), "none"))
+                        .help("Maximum time until the cluster is stable after the last step, based on typical timings"));
     }
 }

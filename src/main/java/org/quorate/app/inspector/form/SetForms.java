@@ -1,6 +1,8 @@
 package org.quorate.app.inspector.form;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.quorate.agents.OptionCatalogue;
 import org.quorate.agents.Parameter;
@@ -28,29 +30,29 @@ import org.quorate.model.Value;
 /// Forms of the parts that many objects of a CIB have: sets of name/value pairs, rules, operations.
 final class SetForms {
 
-    static final String ID_HELP = "by which other parts of the configuration can refer to it; without one the export makes it from the names around";
+    static final String ID_HELP = "ID that other parts of the CIB can refer to. If empty, the export generates one.";
 
     private SetForms() {
     }
 
     static Form<Nv> pair(String... usual) {
         return Form.of(Nv.class,
-                Field.inRow("name", "Name", Editors.suggesting(Codec.TEXT, "name", usual)).help("what is set; empty for a pair that takes name and value from another one"),
-                Field.inRow("value", "Value", ValueForms.line()).help("a secret is written QUORATE-SECRET(name)"),
-                Field.of("value", "Value is", ValueForms.kinds()).help("a text, a secret that is kept elsewhere, the value of another pair, or nothing"),
-                Field.of("id", "CIB id", Editors.optionalText("made by the export")).help(ID_HELP));
+                Field.inRow("name", "Name", Editors.suggesting(Codec.TEXT, "name", usual)).help("Attribute name. Leave empty to reuse another attribute's name and value."),
+                Field.inRow("value", "Value", ValueForms.line()).help("For a secret, enter QUORATE-SECRET(name)"),
+                Field.of("value", "Value type", ValueForms.kinds()).help("Text, a secret stored outside the design, a reference to another name/value pair, or no value"),
+                Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(ID_HELP));
     }
 
     static Form<NvSet> set(String... usual) {
         return Form.of(NvSet.class,
                 Field.inRow("pairs", "", pairs(usual)),
-                Field.of("rule", "", OptionalEditor.of(RuleForms.whenever(), "rule for when it applies", context -> Optional.of(RuleForms.blank()))),
+                Field.of("rule", "", OptionalEditor.of(RuleForms.whenever(), "rule", context -> Optional.of(RuleForms.blank()))),
                 Field.of("score", "Score", Editors.suggesting(Codec.TEXT.optional(), "0 (default)", "INFINITY", "100", "-INFINITY"))
-                        .help("of several sets that apply and have the same name, the one with the highest score counts"),
-                Field.of("reference", "Same as", Editors.naming(Codec.TEXT.optional(), "a set of its own", Suggestions::sets))
-                        .help("the CIB id of the set that this one stands for; it has no values of its own then"),
-                Field.of("id", "CIB id", Editors.optionalText("made by the export")).help(ID_HELP),
-                Field.of("foreign", "Raw", Editors.foreign()).help("what Quorate has no field for; it is kept and written back"))
+                        .help("If several sets define the same attribute, the set with the highest score takes precedence"),
+                Field.of("reference", "Reference (id-ref)", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::sets))
+                        .help("CIB ID of another attribute set to reuse instead of defining this one"),
+                Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(ID_HELP),
+                Field.of("foreign", "Preserved XML", Editors.foreign()).help("XML that Quorate cannot edit. It is exported unchanged."))
                 .saying(Summary::of);
     }
 
@@ -63,31 +65,33 @@ final class SetForms {
     ///
     /// @param usual names that are offered
     static EditorType<List<NvSet>> sets(String... usual) {
-        return ListEditor.ofRecords("set", set(usual), context -> Optional.of(NvSet.of()), set -> !set.pairs().isEmpty() || set.reference().isPresent());
+        return ListEditor.ofRecords("attribute set", set(usual), context -> Optional.of(NvSet.of()), set -> !set.pairs().isEmpty() || set.reference().isPresent());
     }
 
     static Form<Operation> operation() {
         Known timeout = known("timeout", "Timeout");
         return Form.of(Operation.class,
                 Field.inRow("name", "Operation", Editors.suggesting(Codec.required("A name"), "operation", "monitor", "start", "stop", "promote", "demote",
-                        "migrate_to", "migrate_from", "notify", "reload-agent", "validate-all")).help("what the agent is called with"),
-                Field.inRow("interval", "Interval", Editors.line(ParameterEditor.INTERVAL, "10s")).help("how often it is repeated; 0s: not at all"),
-                Field.inRow("options", "Timeout", OptionsEditor.alone(timeout)).help("after which it counts as failed"),
+                        "migrate_to", "migrate_from", "notify", "reload-agent", "validate-all")).help("Agent action to run"),
+                Field.inRow("interval", "Interval", Editors.line(ParameterEditor.INTERVAL, "10s")).help("Time between runs. 0s: the operation does not recur."),
+                Field.inRow("options", "Timeout", OptionsEditor.alone(timeout)).help("The operation fails if it takes longer than this"),
                 Field.of("options", "", OptionsEditor.besides(timeout,
                         Known.of(operationOption("on-fail"), "On failure", "restart; fence for stop"),
-                        Known.of(operationOption("role"), "In role", "any"), known("start-delay", "Delay"), known("enabled", "Enabled"),
-                        Known.of(operationOption("interval-origin"), "Counted from", "the start"), known("record-pending", "Record pending"),
+                        Known.of(operationOption("role"), "Role", "any"), known("start-delay", "Start delay"), known("enabled", "Enabled"),
+                        Known.of(operationOption("interval-origin"), "Interval origin", "resource start"), known("record-pending", "Record pending"),
                         known("description", "Description"))),
-                Field.of("attributes", "Parameters", sets("OCF_CHECK_LEVEL")).help("given to the agent for this operation only"),
-                Field.of("meta", "Meta attributes", KnownParameters.of("meta attribute", KnownOptions::ofOperations, sets())).help("what the cluster is told of this operation"),
-                Field.of("id", "CIB id", Editors.optionalText("made by the export")).help(ID_HELP),
-                Field.of("foreign", "Raw", Editors.foreign()).help("what Quorate has no field for; it is kept and written back"))
+                Field.of("attributes", "Parameters", sets("OCF_CHECK_LEVEL")).help("Passed to the agent for this operation only"),
+                Field.of("meta", "Meta attributes", KnownParameters.of("meta attribute", KnownOptions::ofOperations, sets())).help("Options that control how Pacemaker runs this operation"),
+                Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(ID_HELP),
+                Field.of("foreign", "Preserved XML", Editors.foreign()).help("XML that Quorate cannot edit. It is exported unchanged."))
                 .saying(SetForms::words);
     }
 
+    /// The options that have no field in the row.
     private static String words(Operation operation) {
-        String options = Summary.of(operation.options());
-        return "%s: interval %s%s".formatted(operation.name(), operation.interval(), options.isEmpty() ? "" : ", " + options);
+        Map<String, String> options = new LinkedHashMap<>(operation.options());
+        options.remove("timeout");
+        return options.isEmpty() ? "" : Summary.of(options) + ":";
     }
 
     private static Known known(String name, String label) {
@@ -105,9 +109,9 @@ final class SetForms {
     static Form<Operations> operationSet() {
         return new Form<>(Operations.class, List.of(Form.section("", Field.of("list", "", operationList())),
                 Form.section("Shared with other resources",
-                        Field.of("reference", "Same as", Editors.naming(Codec.TEXT.optional(), "operations of its own", Suggestions::operations))
-                                .help("the CIB id of the operations that these stand for; there are none of its own then"),
-                        Field.of("id", "CIB id", Editors.optionalText("none")).help("by which others can take over these operations")).folded()));
+                        Field.of("reference", "Reference (id-ref)", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::operations))
+                                .help("CIB ID of another resource's operations, to reuse instead of defining them here"),
+                        Field.of("id", "CIB ID", Editors.optionalText("none")).help("ID that other resources can refer to, to reuse these operations")).folded()));
     }
 
     private static EditorType<List<Operation>> operationList() {

@@ -42,7 +42,7 @@ final class ValueForms {
                 public void show(Value value) {
                     switch (value) {
                         case Value.Text _, Value.Secret _ -> field.show(value);
-                        case Value.Shared(String pair) -> field.showNothing("as " + pair);
+                        case Value.Shared(String pair) -> field.showNothing("same as " + pair);
                         case Value.Absent _ -> field.showNothing("no value");
                     }
                 }
@@ -57,25 +57,25 @@ final class ValueForms {
 
     static EditorType<Value> kinds() {
         return VariantEditor.of(List.of(
-                new VariantEditor.Variant<>("a text", Value.Text.class, RecordEditor.of(text()), context -> new Value.Text("")),
-                new VariantEditor.Variant<>("a secret", Value.Secret.class, RecordEditor.of(secret()), context -> new Value.Secret("secret")),
-                new VariantEditor.Variant<>("that of another pair", Value.Shared.class, RecordEditor.of(shared()),
+                new VariantEditor.Variant<>("text", Value.Text.class, RecordEditor.of(text()), context -> new Value.Text("")),
+                new VariantEditor.Variant<>("secret", Value.Secret.class, RecordEditor.of(secret()), context -> new Value.Secret("secret")),
+                new VariantEditor.Variant<>("reference to another pair", Value.Shared.class, RecordEditor.of(shared()),
                         context -> new Value.Shared(Suggestions.pairs(context.topology().get()).stream().findFirst().orElse("id"))),
                 new VariantEditor.Variant<>("nothing", Value.Absent.class, RecordEditor.of(absent()), context -> new Value.Absent())));
     }
 
     private static Form<Value.Text> text() {
-        return Form.of(Value.Text.class, Field.of("text", "Text", Editors.text("empty")).help("written as it stands here"));
+        return Form.of(Value.Text.class, Field.of("text", "Text", Editors.text("empty")).help("Exported exactly as entered"));
     }
 
     private static Form<Value.Secret> secret() {
         return Form.of(Value.Secret.class, Field.of("name", "Secret", Editors.required("A name"))
-                .help("the name by which a script asks for it; the secret itself is never in a design"));
+                .help("Name that the exported script uses to ask for the secret. The design never stores the secret itself."));
     }
 
     private static Form<Value.Shared> shared() {
-        return Form.of(Value.Shared.class, Field.of("pair", "Pair", Editors.naming(Codec.required("A CIB id"), "", Suggestions::pairs))
-                .help("the CIB id of the pair whose value this is"));
+        return Form.of(Value.Shared.class, Field.of("pair", "Pair", Editors.naming(Codec.required("A CIB ID"), "", Suggestions::pairs))
+                .help("CIB ID of the name/value pair to reuse"));
     }
 
     private static Form<Value.Absent> absent() {

@@ -63,7 +63,7 @@ public final class AgentEditor implements Editor<AgentName> {
         }
         List<AgentName> called = catalogue.entries().stream().map(AgentCatalogue.Entry::name).filter(name -> name.type().equalsIgnoreCase(text.strip())).toList();
         return called.stream().filter(name -> name.provider().equals(Optional.of("heartbeat"))).findFirst().or(() -> called.stream().findFirst())
-                .orElseThrow(() -> new IllegalArgumentException("No agent is known as " + text.strip() + ". The magnifier finds one by what it does."));
+                .orElseThrow(() -> new IllegalArgumentException("Unknown agent " + text.strip() + ". Click the search button to find an agent."));
     }
 
     @Override
@@ -79,7 +79,7 @@ public final class AgentEditor implements Editor<AgentName> {
     @Override
     public void show(AgentName value) {
         if (value.equals(AgentName.OF_TEMPLATE)) {
-            line.showNothing("that of the template");
+            line.showNothing("from the template");
         } else {
             line.show(value);
         }
@@ -96,7 +96,7 @@ public final class AgentEditor implements Editor<AgentName> {
         popup.setAutoHide(true);
         TextField search = new TextField();
         search.setId("agent-search");
-        search.setPromptText("Search by name or by what it does");
+        search.setPromptText("Search by name or description");
         ListView<AgentCatalogue.Entry> list = new ListView<>();
         list.setId("agent-list");
         list.setPrefSize(460, 320);
@@ -125,7 +125,9 @@ public final class AgentEditor implements Editor<AgentName> {
                     return;
                 }
             }
-            list.scrollTo(Math.max(0, list.getSelectionModel().getSelectedIndex() - ABOVE));
+            if (popup.isShowing()) {
+                list.scrollTo(Math.max(0, list.getSelectionModel().getSelectedIndex() - ABOVE));
+            }
             // else the key goes on to the button that has opened the list
             event.consume();
         });
@@ -151,7 +153,7 @@ public final class AgentEditor implements Editor<AgentName> {
                     setGraphic(null);
                     return;
                 }
-                Label name = new Label(entry.name() + (catalogue.isInstalled(entry.name()) ? "   installed here" : ""));
+                Label name = new Label(entry.name() + (catalogue.isInstalled(entry.name()) ? "   installed locally" : ""));
                 name.getStyleClass().add("mono");
                 Label text = new Label(entry.text());
                 text.getStyleClass().add("muted");

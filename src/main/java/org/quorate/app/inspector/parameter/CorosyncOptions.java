@@ -25,7 +25,7 @@ import org.quorate.agents.CorosyncOption;
 /// offered; others may be typed.
 public final class CorosyncOptions implements Editor<Option> {
 
-    private static final String UNKNOWN = "corosync is not known to have this option.";
+    private static final String UNKNOWN = "Unknown Corosync option. Check the spelling.";
 
     private final List<String> sections;
     private final Editor<String> name;

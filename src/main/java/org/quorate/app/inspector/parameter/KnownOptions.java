@@ -41,8 +41,16 @@ public final class KnownOptions {
             all.addAll(OptionCatalogue.FENCE_DEVICE.all());
             all.replaceAll(parameter -> isNeeded(primitive, parameter.name()) ? parameter.asRequired() : parameter);
         }
+        List<Parameter> declared = List.copyOf(all);
+        all.replaceAll(parameter -> hasOtherName(owner, parameter, declared) ? parameter.asOptional() : parameter);
         all.sort(Comparator.comparing(Parameter::required).reversed().thenComparing(Parameter::name));
         return all;
+    }
+
+    /// Of two names for one parameter, only the present one is required, and only while the former one is not set.
+    private static boolean hasOtherName(Record owner, Parameter parameter, List<Parameter> all) {
+        return all.stream().anyMatch(other -> other.obsoletes().equals(Optional.of(parameter.name()))) || (owner instanceof Primitive primitive
+                && parameter.obsoletes().filter(former -> NvSet.names(primitive.instanceAttributes(), former)).isPresent());
     }
 
     /// What a fence device cannot do without, unless another parameter says it.

@@ -67,9 +67,9 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
         this.context = context;
         this.changes = changes;
         sets = setsType.create(context, changes);
-        Button unfold = RowButtons.of("As sets", "mdi2c-code-braces", this::unfoldSets);
+        Button unfold = RowButtons.of("Edit attribute sets", "mdi2c-code-braces", this::unfoldSets);
         unfold.setMinWidth(Region.USE_PREF_SIZE);
-        unfold.setTooltip(new Tooltip("ids, rules, scores, further sets"));
+        unfold.setTooltip(new Tooltip("Edit the attribute sets with their IDs, rules and scores"));
         rows.getStyleClass().add("form");
         search = new ParameterSearch(word, unfold, this::addable, this::add);
         node = new VBox(rows, search.node());
@@ -130,13 +130,13 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
         for (String title : titles.titles()) {
             List<Parameter> here = shown.stream().filter(parameter -> titles.of().apply(parameter).equals(title)).toList();
             FormRows fields = new FormRows();
-            here.forEach(parameter -> fields.add(ParameterWords.of(parameter.name()) + (parameter.isSecret() ? ": the name of its secret" : ""),
+            here.forEach(parameter -> fields.add(ParameterWords.of(parameter.name()) + (parameter.isSecret() ? " (secret name)" : ""),
                     parameter.name() + "\n" + ParameterEditor.meaning(parameter),
                     editor(parameter, kept), isShort(parameter) ? FormRows.Size.SHORT : FormRows.Size.USUAL));
             if (title.isEmpty()) {
                 sections.add(fields);
             } else if (!here.isEmpty() || title.equals(titles.titles().getLast())) {
-                sections.add(new FoldingSection(title, here.stream().anyMatch(Parameter::required) ? "needed" : "", fields));
+                sections.add(new FoldingSection(title, here.stream().anyMatch(Parameter::required) ? "required" : "", fields));
             }
         }
         rows.getChildren().setAll(sections);

@@ -151,7 +151,7 @@ public final class OptionsEditor implements Editor<Map<String, String>> {
         changes.make(options -> {
             Map<String, String> rest = change.apply(rest(options));
             rest.keySet().stream().filter(this::isKnown).findFirst().ifPresent(key -> {
-                throw new IllegalArgumentException(key + " has a field of its own above.");
+                throw new IllegalArgumentException("Set " + key + " in its own field above.");
             });
             Map<String, String> next = new LinkedHashMap<>(options);
             next.keySet().removeIf(key -> !rest.containsKey(key) && !isKnown(key));

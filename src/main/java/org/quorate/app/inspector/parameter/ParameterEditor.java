@@ -23,7 +23,7 @@ public final class ParameterEditor {
 
     /// Source: Pacemaker lib/common/strings.c (crm_get_msec), iso8601.c
     private static final Predicate<String> TIME = Pattern.compile("-?[0-9]+ *(us|usec|ms|msec|s|sec|m|min|h|hr|d)?|P[0-9A-Z.,]+").asMatchPredicate();
-    private static final String TIME_EXPECTED = "A time is expected, for instance 30s or 5min.";
+    private static final String TIME_EXPECTED = "Enter a duration, such as 30s or 5min.";
     private static final Predicate<String> WHOLE = Pattern.compile("[+-]?[0-9]+").asMatchPredicate();
     private static final Predicate<String> SCORE = Pattern.compile("[+-]?([0-9]+|INFINITY)").asMatchPredicate();
     private static final Predicate<String> PERCENTAGE = Pattern.compile("[0-9]+%?").asMatchPredicate();
@@ -49,21 +49,21 @@ public final class ParameterEditor {
     }
 
     public static String prompt(Parameter parameter) {
-        return parameter.preset().map(preset -> preset + " (default)").orElse(parameter.required() ? "needed" : "not set");
+        return parameter.preset().map(preset -> preset + " (default)").orElse(parameter.required() ? "required" : "not set");
     }
 
     /// @param prompt what is so when it is not set
     public static EditorType<Optional<Value>> of(Parameter parameter, String prompt) {
         if (parameter.isSecret()) {
-            return Editors.line(SECRET, "name of the secret");
+            return Editors.line(SECRET, "secret name");
         }
         return switch (parameter.type()) {
             case BOOLEAN -> choice(List.of("true", "false"), prompt);
             case SELECT -> choice(parameter.choices(), prompt);
-            case INTEGER -> Editors.line(codec(WHOLE, "A whole number is expected."), prompt);
+            case INTEGER -> Editors.line(codec(WHOLE, "Enter a whole number."), prompt);
             case TIME -> Editors.line(codec(TIME, TIME_EXPECTED), prompt);
-            case PERCENTAGE -> Editors.line(codec(PERCENTAGE, "A percentage is expected, for instance 80%."), prompt);
-            case SCORE -> Editors.line(codec(SCORE, "A score is expected: a whole number, INFINITY or -INFINITY."), prompt);
+            case PERCENTAGE -> Editors.line(codec(PERCENTAGE, "Enter a percentage, such as 80%."), prompt);
+            case SCORE -> Editors.line(codec(SCORE, "Enter a score: a whole number, INFINITY or -INFINITY."), prompt);
             case STRING -> parameter.name().equals("pcmk_host_list") ? Editors.naming(codec(_ -> true, ""), prompt, ParameterEditor::nodes)
                     : parameter.required() ? TextEditor.needed(codec(_ -> true, ""), prompt) : Editors.line(codec(_ -> true, ""), prompt);
         };
@@ -72,7 +72,7 @@ public final class ParameterEditor {
     /// What it means and what is to be known of it, for a tooltip.
     static String meaning(Parameter parameter) {
         List<String> lines = new ArrayList<>();
-        lines.add(parameter.text().isEmpty() ? parameter.name() + ": nothing is known of it." : parameter.text());
+        lines.add(parameter.text().isEmpty() ? parameter.name() + ": no description available." : parameter.text());
         lines.add(Stream.of(Optional.of(parameter.type().word()), parameter.required() ? Optional.of(parameter.releases().optional()
                         .map(version -> "required before %s %s".formatted(parameter.releases().product(), version)).orElse("required")) : Optional.<String>empty(),
                 parameter.unique() ? Optional.of("unique") : Optional.<String>empty(), parameter.preset().map(preset -> "default " + preset),

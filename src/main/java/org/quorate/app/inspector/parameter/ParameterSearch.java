@@ -36,7 +36,7 @@ final class ParameterSearch {
     private final HBox closed;
     private final Button open;
     private final TextField field = new TextField();
-    private final Label hint = Labels.of("Enter adds it and goes to its field", "muted");
+    private final Label hint = Labels.of("Press Enter to add the selected entry", "muted");
     private final Label count = new Label();
     private final VBox results = new VBox();
     private final VBox box = new VBox();
@@ -54,7 +54,7 @@ final class ParameterSearch {
         open.setId("find-" + word.replace(' ', '-'));
         open.setMinWidth(Region.USE_PREF_SIZE);
         field.setId(open.getId() + "-by");
-        field.setPromptText("A part of its name or effect");
+        field.setPromptText("Search by name or description");
         field.getStyleClass().add("parameter-search");
         field.textProperty().subscribe(this::search);
         field.addEventFilter(KeyEvent.KEY_PRESSED, this::key);

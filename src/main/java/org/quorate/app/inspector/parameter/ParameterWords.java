@@ -1,25 +1,17 @@
 package org.quorate.app.inspector.parameter;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.agents.Parameter;
+import org.quorate.agents.ParameterLabels;
 import org.quorate.agents.ParameterType;
 import org.quorate.model.Primitive;
 
 /// What people call the usual parameters, and where a form has them.
 public final class ParameterWords {
 
-    private static final Map<String, String> WORDS = Map.ofEntries(Map.entry("ip", "Address"), Map.entry("username", "User"),
-            Map.entry("password", "Password"), Map.entry("lanplus", "IPMI 2.0"), Map.entry("ipport", "Port"),
-            Map.entry("community", "Community"), Map.entry("method", "Method"), Map.entry("plug", "Plug"),
-            Map.entry("pcmk_host_list", "Targets"), Map.entry("pcmk_host_map", "Plug of each"), Map.entry("pcmk_delay_base", "Delay"),
-            Map.entry("pcmk_delay_max", "Random delay"), Map.entry("pcmk_reboot_timeout", "Give up after"),
-            Map.entry("cidr_netmask", "Netmask bits"), Map.entry("nic", "Interface"), Map.entry("device", "Device"),
-            Map.entry("directory", "Mounted at"), Map.entry("fstype", "File system"), Map.entry("config", "Configuration"),
-            Map.entry("hypervisor", "Hypervisor"), Map.entry("server", "Address"), Map.entry("reconnect_interval", "Reconnect after"));
     /// what has a field from the start, in its order, with what is usually needed
     private static final List<String> FIRST =
             List.of("pcmk_host_list", "ip", "username", "password", "lanplus", "method", "pcmk_delay_base",
@@ -27,9 +19,9 @@ public final class ParameterWords {
     private static final Set<String> ACCESS = Set.of("ip", "ipaddr", "ipport", "username", "login", "password", "passwd", "lanplus",
             "community", "identity_file", "ssl", "ssl_insecure", "snmp_version", "secure", "ssh");
     private static final Set<String> TARGET = Set.of("plug", "port");
-    private static final String TARGETS = "Whom it fences";
-    private static final String REACHED = "How it is reached";
-    private static final String WORKS = "How it works";
+    private static final String TARGETS = "Targets";
+    private static final String REACHED = "Connection";
+    private static final String WORKS = "Behaviour";
 
     private ParameterWords() {
     }
@@ -46,7 +38,7 @@ public final class ParameterWords {
     public static Headings headings(Record owner) {
         return owner instanceof Primitive primitive && primitive.isFenceDevice()
                 ? new Headings(List.of(TARGETS, REACHED, WORKS), parameter -> ofFenceDevice(parameter.name()))
-                : new Headings(List.of("Parameters"), _ -> "Parameters");
+                : new Headings(List.of(""), _ -> "");
     }
 
     private static String ofFenceDevice(String name) {
@@ -55,7 +47,7 @@ public final class ParameterWords {
 
     /// What stands before its field: a word, or the name itself where there is none.
     public static String of(String parameter) {
-        return WORDS.getOrDefault(parameter, parameter);
+        return ParameterLabels.of(parameter);
     }
 
     /// Whether so many set it that it has a field from the start.
@@ -72,7 +64,7 @@ public final class ParameterWords {
     static String group(Parameter parameter) {
         String name = parameter.name();
         if (parameter.type() == ParameterType.TIME || Stream.of("timeout", "wait", "delay", "interval").anyMatch(name::contains)) {
-            return "Times";
+            return "Timing";
         }
         if (name.startsWith("pcmk_host_") || TARGET.contains(name)) {
             return "Targets";

@@ -66,9 +66,9 @@ public final class Advisor {
         advice = Optional.empty();
         List<Outcome> outcomes = playthrough.outcomes();
         if (!outcomes.isEmpty() && !silent && !playthrough.isFromNow()) {
-            Design design = session.design();
+            Design design = session.design().withTopology(session.design().topology().withOwnAgents(session.meaning().ownAgents()));
             Facts facts = session.facts();
-            task = tasks.run("Looking for what would prevent this", progress -> Prevention.of(design, facts).against(instants, outcomes, progress::isCancelled),
+            task = tasks.run("Searching for design improvements", progress -> Prevention.of(design, facts).against(instants, outcomes, progress::isCancelled),
                     found -> tell(hints(found)), failed -> tell(List.of(new Hint(String.valueOf(failed.getMessage()), Optional.empty()))));
         }
     }

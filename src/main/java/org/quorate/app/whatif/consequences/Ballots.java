@@ -27,52 +27,52 @@ final class Ballots {
     static List<Verdict> of(Snapshot snapshot) {
         List<Tally> tallies = Tally.of(snapshot.votes());
         if (!snapshot.isCounted()) {
-            return List.of(new Verdict(Sign.WAITING, snapshot.isNoticed() ? "Votes are not counted yet" : "Nothing is noticed yet", List.of(snapshot.isNoticed()
-                    ? "Until then they are those of before." : "The cluster notices at %s; until then the votes are those of before.".formatted(StandingsReading.clock(snapshot.since() + snapshot.noticed()))),
+            return List.of(new Verdict(Sign.WAITING, snapshot.isNoticed() ? "Quorum is being recalculated" : "The failure is not detected yet", List.of(snapshot.isNoticed()
+                    ? "The previous votes still apply." : "The cluster detects the failure at %s. Until then, the previous votes apply.".formatted(StandingsReading.clock(snapshot.since() + snapshot.noticed()))),
                     tallies.stream().findFirst()));
         }
         boolean quorate = snapshot.outcome().isQuorate();
         Sign sign = quorate ? Sign.OK : Sign.ERROR;
         if (tallies.isEmpty()) {
-            return List.of(new Verdict(sign, "Quorum is lost", List.of("No cluster node is left.")));
+            return List.of(new Verdict(sign, "Quorum is lost", List.of("All cluster nodes are down.")));
         }
         if (tallies.size() == 1) {
             Tally only = tallies.getFirst();
-            String text = !quorate ? "Quorum is lost" : only.down().isEmpty() && only.lacked() == 0 ? "Quorum is kept" : "The rest keeps quorum";
+            String text = !quorate ? "Quorum is lost" : only.down().isEmpty() && only.lacked() == 0 ? "Quorum is kept" : "The remaining nodes keep quorum";
             return List.of(new Verdict(sign, text, lines(snapshot, only), Optional.of(only)));
         }
         List<Verdict> rows = new ArrayList<>();
-        rows.add(new Verdict(sign, quorate ? "The membership has parted, one part keeps quorum" : "The membership has parted, and quorum is lost", List.of()));
+        rows.add(new Verdict(sign, quorate ? "The cluster is split; one partition keeps quorum" : "The cluster is split; no partition has quorum", List.of()));
         tallies.forEach(tally -> rows.add(new Verdict(acts(snapshot, tally) ? Sign.OK : Sign.ERROR, nodes(tally), lines(snapshot, tally), Optional.of(tally))));
         return rows;
     }
 
     private static List<String> lines(Snapshot snapshot, Tally tally) {
         List<String> lines = new ArrayList<>();
-        String votes = "%s, quorum %d".formatted(Count.of(tally.votes().votes(), "vote"), tally.votes().quorum());
+        String votes = "%s, %d required".formatted(Count.of(tally.votes().votes(), "vote"), tally.votes().quorum());
         OptionalInt margin = Margin.of(snapshot.votes(), tally.votes().nodes().getFirst());
         boolean parted = snapshot.votes().partitions().size() > 1;
         lines.add("%s%s.%s".formatted(parted ? "" : nodes(tally) + ": ", votes, margin.isPresent() ? " " + may(margin.getAsInt()) : ""));
         if (tally.device() > 0) {
-            lines.add("The quorum device gives %d of these votes.".formatted(tally.device()));
+            lines.add("The quorum device provides %d of these votes.".formatted(tally.device()));
         }
         Reason reason = tally.votes().reason();
         if (reason.key() != Reason.Key.MAJORITY && reason.key() != Reason.Key.TOO_FEW) {
             lines.add(reason.text());
         }
         if (!tally.votes().quorate() && acts(snapshot, tally)) {
-            lines.add("It goes on without quorum, as no-quorum-policy says.");
+            lines.add("This partition continues without quorum (no-quorum-policy=ignore).");
         } else if (!acts(snapshot, tally)) {
-            lines.add("It does not go on.");
+            lines.add("This partition cannot start resources.");
         }
         return lines;
     }
 
     private static String may(int margin) {
         return switch (margin) {
-            case 0 -> "No further node may fail.";
-            case 1 -> "One more node may fail.";
-            default -> "Another %d nodes may fail.".formatted(margin);
+            case 0 -> "Another node failure would lose quorum.";
+            case 1 -> "Quorum tolerates 1 more node failure.";
+            default -> "Quorum tolerates %d more node failures.".formatted(margin);
         };
     }
 

@@ -57,14 +57,14 @@ final class Casualties {
             lines.add("%s failed".formatted(Names.listed(alone, NAMED)));
         }
         List<Part> causes = deaths.stream().map(Death::part).filter(part -> !took(part).isEmpty()).toList();
-        causes.stream().limit(MOST).forEach(part -> lines.add("%s took along %s".formatted(name(part), Names.listed(took(part), NAMED))));
+        causes.stream().limit(MOST).forEach(part -> lines.add("Down because of %s: %s".formatted(name(part), Names.listed(took(part), NAMED))));
         if (causes.size() > MOST) {
-            lines.add("%d more took others along".formatted(causes.size() - MOST));
+            lines.add("and " + Count.of(causes.size() - MOST, "more cause"));
         }
         if (!wholes.isEmpty() && !parts.isEmpty()) {
-            lines.add("Dead with them: " + counted(parts));
+            lines.add("Components also down: " + counted(parts));
         }
-        return new Row.Verdict(Sign.DEAD, "Dead: " + counted(wholes.isEmpty() ? parts : wholes), lines);
+        return new Row.Verdict(Sign.DEAD, "Down: " + counted(wholes.isEmpty() ? parts : wholes), lines);
     }
 
     /// the whole elements of which a part is the cause
@@ -97,11 +97,11 @@ final class Casualties {
     private Word word(Part part) {
         return switch (part.aspect()) {
             case WHOLE -> facts.topology().find(part.element()).map(Casualties::term).map(Word::of).orElse(new Word("object"));
-            case CONTROLLER -> new Word("management controller");
+            case CONTROLLER -> new Word("BMC");
             case SUPPLY -> new Word("power supply", "power supplies");
             case PORT -> new Word("network port");
-            case LINK -> new Word("corosync link");
-            case POWER -> new Word("power");
+            case LINK -> new Word("Corosync link");
+            case POWER -> new Word("host power input");
             case SWITCHES -> Word.of(Term.SWITCH);
         };
     }

@@ -6,28 +6,30 @@ import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.app.whatif.consequences.Row.Sign;
 import org.quorate.app.whatif.consequences.Row.Verdict;
+import org.quorate.app.whatif.play.ImpactSummary;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Snapshot;
 import org.quorate.simulate.whatif.Warning;
 
 /// What follows, at the moment that is looked at, row by row.
 ///
+/// @param summary    of the outcome; empty: a lesson hides it
 /// @param opinion    what crm_simulate says; empty: it was not asked
 /// @param prevention empty: nothing is to be said, or not yet
 /// @param unfolded   whether what stays where it is is listed
-record Consequences(Snapshot snapshot, Optional<Verdict> opinion, Optional<Row.Prevention> prevention, boolean unfolded) {
+record Consequences(Snapshot snapshot, Optional<ImpactSummary> summary, Optional<Verdict> opinion, Optional<Row.Prevention> prevention, boolean unfolded) {
 
     List<Row> rows() {
         Facts facts = snapshot.facts();
         Outcome outcome = snapshot.outcome();
         List<Row> rows = new ArrayList<>();
-        Conclusion.of(snapshot).ifPresent(rows::add);
+        summary.ifPresent(known -> rows.add(Conclusion.of(known, snapshot)));
         Casualties.of(facts, outcome.dead()).ifPresent(rows::add);
         rows.addAll(Ballots.of(snapshot));
         rows.addAll(Fences.of(snapshot));
         if (snapshot.isCounted() && snapshot.targets().isEmpty()) {
-            rows.add(outcome.isQuorate() ? new Verdict(Sign.OK, "Nothing has to be fenced", List.of())
-                    : new Verdict(Sign.WARNING, "Nothing is fenced", List.of("Without quorum nobody may fence.")));
+            rows.add(outcome.isQuorate() ? new Verdict(Sign.OK, "No node needs fencing", List.of())
+                    : new Verdict(Sign.WARNING, "No node is fenced", List.of("A partition without quorum cannot fence.")));
         }
         outcome.warnings().forEach(warning -> rows.add(verdict(warning)));
         opinion.ifPresent(rows::add);
@@ -38,11 +40,11 @@ record Consequences(Snapshot snapshot, Optional<Verdict> opinion, Optional<Row.P
 
     private static Verdict verdict(Warning warning) {
         return switch (warning.danger()) {
-            case TWICE -> new Verdict(Sign.ERROR, "Data is in danger", List.of(warning.text()));
-            case CHANCE -> new Verdict(Sign.WARNING, "What happens is a matter of chance", List.of(warning.text()));
+            case TWICE -> new Verdict(Sign.ERROR, "Risk of data corruption", List.of(warning.text()));
+            case CHANCE -> new Verdict(Sign.WARNING, "The outcome is unpredictable", List.of(warning.text()));
             case HANG -> new Verdict(Sign.WARNING, "Services hang", List.of(warning.text()));
-            case LUCK -> new Verdict(Sign.WARNING, "It goes well by luck", List.of(warning.text()));
-            case RACE -> new Verdict(Sign.WARNING, "Several partitions go on", List.of(warning.text()));
+            case LUCK -> new Verdict(Sign.WARNING, "Recovery depends on favourable conditions", List.of(warning.text()));
+            case RACE -> new Verdict(Sign.WARNING, "Several partitions stay active", List.of(warning.text()));
         };
     }
 }

@@ -51,7 +51,7 @@ public final class ConsequencesPanel implements Panel {
                 event.consume();
             }
         });
-        rows.setPlaceholder(Labels.of("Click something on the canvas to fail it, and what follows is told here.", "empty-state", "muted"));
+        rows.setPlaceholder(Labels.of("Click an object on the canvas to simulate its failure. The results appear here.", "empty-state", "muted"));
         VBox.setVgrow(rows, Priority.ALWAYS);
         Button keep = Buttons.of("Save as scenario", "mdi2c-content-save-outline", save);
         keep.setId("save-consequences");
@@ -81,7 +81,7 @@ public final class ConsequencesPanel implements Panel {
         foot.setDisable(playthrough.outcomes().isEmpty());
         assumptions.show(playthrough.outcomes().isEmpty() ? List.of() : playthrough.gaps());
         rows.getItems().setAll(playthrough.snapshot().map(snapshot -> Stream.concat(playthrough.update().map(update -> Updating.of(update, snapshot)).stream(),
-                new Consequences(snapshot, second.verdict(), playthrough.isAtEnd() ? advisor.advice() : Optional.empty(), unfolded).rows().stream()).toList()).orElse(List.of()));
+                new Consequences(snapshot, playthrough.summary(), second.verdict(), playthrough.isAtEnd() ? advisor.advice() : Optional.empty(), unfolded).rows().stream()).toList()).orElse(List.of()));
         if (!opinion.equals(second.verdict())) {
             opinion = second.verdict();
             opinion.ifPresent(rows::scrollTo);

@@ -19,7 +19,7 @@ final class Fences {
 
     static List<Verdict> of(Snapshot snapshot) {
         return snapshot.targets().stream().map(target -> target.progress() == Progress.UNNOTICED
-                ? new Verdict(Sign.WAITING, target.fencing().node() + " is lost, and not noticed yet", List.of()) : verdict(target, StandingsReading.clock(snapshot.since() + target.at()))).toList();
+                ? new Verdict(Sign.WAITING, target.fencing().node() + " is lost; not detected yet", List.of()) : verdict(target, StandingsReading.clock(snapshot.since() + target.at()))).toList();
     }
 
     private static Verdict verdict(Target target, String at) {
@@ -41,11 +41,11 @@ final class Fences {
 
     /// With a capital letter where it begins with one of our own words: a name stays as it is written.
     private static String sentence(String clause) {
-        return clause.startsWith("level ") || clause.startsWith("it ") ? clause.substring(0, 1).toUpperCase(Locale.ROOT) + clause.substring(1) : clause;
+        return clause.startsWith("level ") || clause.startsWith("the ") ? clause.substring(0, 1).toUpperCase(Locale.ROOT) + clause.substring(1) : clause;
     }
 
     private static String how(Fencing fencing) {
         return "By %s%s%s".formatted(fencing.doer(), fencing.level().map(level -> ", level " + level).orElse(""),
-                fencing.by().isEmpty() ? ": the others wait until it would have reset a living host" : fencing.devices().isEmpty() ? "" : ": " + String.join(" + ", fencing.devices()));
+                fencing.by().isEmpty() ? ": the node is assumed fenced when the timeout expires" : fencing.devices().isEmpty() ? "" : ": " + String.join(" + ", fencing.devices()));
     }
 }

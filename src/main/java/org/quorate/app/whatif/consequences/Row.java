@@ -88,7 +88,7 @@ sealed interface Row {
     record Fold(int count, boolean open) implements Row {
 
         String text() {
-            return Count.of(count, "other stays where it is", "others stay where they are");
+            return Count.of(count, "unaffected resource", "unaffected resources");
         }
 
         @Override
@@ -100,7 +100,7 @@ sealed interface Row {
     /// What would prevent this.
     record Prevention(List<Hint> hints) implements Row {
 
-        static final String TITLE = "What would prevent this";
+        static final String TITLE = "How to prevent this";
 
         public Prevention {
             hints = List.copyOf(hints);

@@ -2,6 +2,7 @@ package org.quorate.app.whatif.consequences;
 
 import atlantafx.base.controls.Spacer;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
@@ -21,6 +22,9 @@ import org.quorate.model.ElementId;
 
 /// How a row looks.
 final class RowView {
+
+    /// A line must not break between a number and its unit.
+    private static final Pattern BEFORE_SECONDS = Pattern.compile("(?<=\\d) (?=s\\b)");
 
     /// shares of the width: instance, from, arrow, to, turn
     private static final double[] COLUMNS = {34, 19, 6, 18, 23};
@@ -43,7 +47,7 @@ final class RowView {
     }
 
     private static Region verdict(Row.Verdict verdict) {
-        VBox words = new VBox(Labels.wrapped(verdict.text(), "consequence"));
+        VBox words = new VBox(Labels.wrapped(BEFORE_SECONDS.matcher(verdict.text()).replaceAll("\u00a0"), "consequence"));
         words.getStyleClass().add("consequence-words");
         verdict.lines().forEach(line -> words.getChildren().add(Labels.wrapped(line, "consequence-line")));
         verdict.votes().ifPresent(tally -> words.getChildren().add(VoteBlocks.of(tally)));
@@ -90,8 +94,8 @@ final class RowView {
         for (Row.Prevention.Hint hint : prevention.hints()) {
             words.getChildren().add(Labels.wrapped(hint.sentence(), "hint"));
             hint.element().ifPresent(element -> {
-                Hyperlink link = new Hyperlink("Show in the inspector");
-                link.setAccessibleText("Show in the inspector what to change: " + hint.sentence());
+                Hyperlink link = new Hyperlink("Show in inspector");
+                link.setAccessibleText("Show in inspector: " + hint.sentence());
                 link.setOnAction(_ -> inspect.accept(element));
                 words.getChildren().add(link);
             });

@@ -14,6 +14,7 @@ import org.quorate.app.whatif.consequences.Row.Instance;
 import org.quorate.app.whatif.consequences.Row.Sign;
 import org.quorate.drawing.StandingsReading;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.schedule.BundleReplica;
 import org.quorate.simulate.whatif.Outcome.Fate;
 import org.quorate.simulate.whatif.Outcome.Turn;
 import org.quorate.simulate.whatif.Snapshot.Run;
@@ -24,7 +25,7 @@ import org.quorate.text.Names;
 /// anywhere, are left out.
 final class Runs {
 
-    private static final String NOWHERE = "nowhere";
+    private static final String NOWHERE = "stopped";
     private static final int NAMED = 6;
 
     private final Facts facts;
@@ -45,16 +46,16 @@ final class Runs {
 
     private List<Row> rows(boolean unfolded) {
         Set<String> devices = facts.topology().fenceDevices().map(Primitive::name).collect(Collectors.toSet());
-        List<Run> runs = snapshot.runs().stream().filter(run -> !devices.contains(run.fate().resource())).toList();
+        List<Run> runs = snapshot.runs().stream().filter(run -> run.fate().isListed() && !devices.contains(run.fate().resource())).toList();
         List<Run> changing = runs.stream().filter(run -> run.fate().turn() != Turn.KEPT).sorted(Comparator.comparing(Runs::rank)).toList();
         List<Run> staying = runs.stream().filter(run -> run.fate().turn() == Turn.KEPT && origin(run.fate()).isEmpty()).toList();
         List<Row> rows = new ArrayList<>();
         if (!runs.isEmpty()) {
-            rows.add(new Row.Heading("Where everything runs", snapshot.isSettled() ? "before → after" : "before → at " + StandingsReading.clock(snapshot.since() + snapshot.millis())));
+            rows.add(new Row.Heading("Resource placement", snapshot.isSettled() ? "before → after" : "before → at " + StandingsReading.clock(snapshot.since() + snapshot.millis())));
         }
         changing.forEach(run -> rows.add(instance(run)));
         runs.stream().map(Run::fate).filter(fate -> fate.turn() == Turn.KEPT).forEach(fate -> origin(fate)
-                .ifPresent(from -> rows.add(row(fate, from, fate.to().orElse(NOWHERE), Sign.MOVED, "moved earlier", "by an event before this one"))));
+                .ifPresent(from -> rows.add(row(fate, from, fate.to().orElse(NOWHERE), Sign.MOVED, "moved earlier", "moved by an earlier event"))));
         if (!staying.isEmpty()) {
             rows.add(new Row.Fold(staying.size(), unfolded));
         }
@@ -85,10 +86,10 @@ final class Runs {
         Fate fate = run.fate();
         String from = fate.from().orElse(NOWHERE);
         return switch (run.progress()) {
-            case UNTOUCHED -> row(fate, from, from, Sign.STAYS, "as before", "");
-            case UNNOTICED -> row(fate, from, "down", Sign.DEAD, "down", "not noticed yet");
-            case WAITING -> row(fate, from, fate.from().isPresent() ? "down" : NOWHERE, Sign.WAITING, "waits",
-                    run.waits().isEmpty() ? snapshot.isPlanned() ? "for " + fate.to().orElse("its turn") : "for the plan" : "for fencing of " + Names.listed(run.waits(), NAMED));
+            case UNTOUCHED -> row(fate, from, from, Sign.STAYS, "unchanged", "");
+            case UNNOTICED -> row(fate, from, "down", Sign.DEAD, "down", "not detected yet");
+            case WAITING -> row(fate, from, fate.from().isPresent() ? "down" : NOWHERE, Sign.WAITING, "waiting",
+                    run.waits().isEmpty() ? snapshot.isPlanned() ? fate.to().map("to start on "::concat).orElse("for earlier actions") : "for the scheduler" : "for fencing of " + Names.listed(run.waits(), NAMED));
             case STARTING -> row(fate, from, fate.to().orElse(NOWHERE), Sign.STARTING, fate.turn() == Turn.PROMOTED ? "promoting" : "starting", fate.why());
             case SETTLED -> settled(fate, from);
         };
@@ -97,7 +98,7 @@ final class Runs {
     private Instance settled(Fate fate, String from) {
         String to = fate.to().orElse(NOWHERE);
         return switch (fate.turn()) {
-            case KEPT, IDLE -> row(fate, from, to, Sign.STAYS, "stays", fate.why());
+            case KEPT, IDLE -> row(fate, from, to, Sign.STAYS, "unchanged", fate.why());
             case PROMOTED -> row(fate, from, to, Sign.PROMOTED, "promoted", fate.why());
             case DEMOTED -> row(fate, from, to, Sign.DEMOTED, "demoted", fate.why());
             case MOVED -> row(fate, from, to, Sign.MOVED, "moved" + promoted(fate), fate.why());
@@ -105,8 +106,8 @@ final class Runs {
             case RESTARTED -> row(fate, from, to, Sign.RESTARTED, "restarted" + promoted(fate), fate.why());
             case STARTED -> row(fate, from, to, Sign.STARTED, "started" + promoted(fate), fate.why());
             case BLOCKED -> row(fate, from, to, Sign.ERROR, "blocked", fate.why());
-            case ENDED -> row(fate, from, to, Sign.STAYS, "ended", fate.why());
-            case LOST -> row(fate, from, to, Sign.LOST, "lost", fate.why());
+            case ENDED -> row(fate, from, to, Sign.STAYS, "not needed", fate.why());
+            case LOST -> row(fate, from, to, Sign.LOST, "stopped", fate.why());
         };
     }
 
@@ -115,7 +116,8 @@ final class Runs {
     }
 
     private Instance row(Fate fate, String from, String to, Sign sign, String turn, String why) {
-        Kind kind = facts.resources().find(fate.resource()).map(resource -> Kinds.of(resource, facts)).orElse(Kind.SERVICE);
-        return new Instance(kind, fate.instance(), from, to, sign != Sign.STAYS, sign, turn, why);
+        Kind kind = facts.resources().find(fate.replica().map(BundleReplica::bundle).orElseGet(fate::resource))
+                .map(resource -> Kinds.of(resource, facts)).orElse(Kind.SERVICE);
+        return new Instance(kind, fate.label(), from, to, sign != Sign.STAYS, sign, turn, why);
     }
 }

@@ -20,7 +20,7 @@ import org.quorate.simulate.whatif.WhatIf;
 /// What Pacemaker's own scheduler says of the places that the built-in one gave, once it is asked. Belongs to the JavaFX thread.
 public final class SecondOpinion {
 
-    private static final Verdict ASKING = new Verdict(Sign.WAITING, "Asking crm_simulate", List.of());
+    private static final Verdict ASKING = new Verdict(Sign.WAITING, "Running crm_simulate", List.of());
     /// how long one answer may take
     private static final long PATIENCE_SECONDS = 60;
     private static final int MOST = 20;
@@ -77,17 +77,17 @@ public final class SecondOpinion {
     static Verdict of(Function<Engine, WhatIf> whatIf, List<List<Event>> instants, List<Outcome> ours) {
         Optional<CrmSimulate> tool = CrmSimulate.find(PATIENCE_SECONDS);
         if (tool.isEmpty()) {
-            return new Verdict(Sign.INFO, "crm_simulate is not installed here", List.of("Debian: apt install pacemaker-cli-utils"));
+            return new Verdict(Sign.INFO, "crm_simulate is not installed", List.of("Debian: apt install pacemaker-cli-utils"));
         }
         try {
             return compared(ours.getLast(), whatIf.apply(Engine.crmSimulate(tool.get())).play(instants).getLast());
         } catch (UncheckedIOException silent) {
-            return new Verdict(Sign.WARNING, "crm_simulate did not answer", List.of(String.valueOf((silent.getCause() == null ? silent : silent.getCause()).getMessage())));
+            return new Verdict(Sign.WARNING, "crm_simulate failed", List.of(String.valueOf((silent.getCause() == null ? silent : silent.getCause()).getMessage())));
         }
     }
 
     private static String place(Optional<Outcome.Fate> fate) {
-        return fate.flatMap(Outcome.Fate::to).map(node -> node + (fate.get().role().after() ? " (promoted)" : "")).orElse("nowhere");
+        return fate.flatMap(Outcome.Fate::to).map(node -> node + (fate.get().role().after() ? " (promoted)" : "")).orElse("stopped");
     }
 
     private static Verdict compared(Outcome ours, Outcome theirs) {
@@ -97,16 +97,16 @@ public final class SecondOpinion {
             String here = place(Optional.of(fate));
             String there = place(theirs.fate(fate.instance()));
             if (!there.equals(here)) {
-                different.add("%s: %s here, %s there".formatted(fate.instance(), here, there));
+                different.add("%s: %s (Quorate), %s (crm_simulate)".formatted(fate.instance(), here, there));
             }
         }
         if (different.isEmpty()) {
-            return new Verdict(Sign.OK, "%s agrees".formatted(name), List.of("It puts all %d instances where they are here.".formatted(ours.fates().size())));
+            return new Verdict(Sign.OK, "%s agrees with Quorate".formatted(name), List.of("All %d resource instances have the same placement.".formatted(ours.fates().size())));
         }
         List<String> lines = new ArrayList<>(different.subList(0, Math.min(MOST, different.size())));
         if (different.size() > MOST) {
             lines.add("and %d more".formatted(different.size() - MOST));
         }
-        return new Verdict(Sign.WARNING, "%s puts %d of %d elsewhere".formatted(name, different.size(), ours.fates().size()), lines);
+        return new Verdict(Sign.WARNING, "%s places %d of %d instances differently".formatted(name, different.size(), ours.fates().size()), lines);
     }
 }

@@ -23,12 +23,13 @@ final class Updating {
         Step step = update.steps().get(done);
         boolean isAway = snapshot.past().size() % 2 == 0;
         List<String> next = update.steps().stream().skip(done + 1L).map(each -> each.node().name()).toList();
-        String order = next.isEmpty() ? "It is the last one." : "Then, in this order: %s.".formatted(Names.listed(next, NAMED));
+        String order = next.isEmpty() ? "No more nodes to upgrade." : "Next to upgrade, in order: %s.".formatted(Names.listed(next, NAMED));
         if (done == 0 && !next.isEmpty()) {
             order += " " + String.join(" ", Stream.concat(update.cautions().stream(), Stream.of(RollingUpdate.ORDER)).toList());
         }
         return new Verdict(!isAway || (step.isHarmless() && step.unfenceable().isEmpty()) ? Sign.OK : Sign.WARNING,
-                "Update %d of %d: %s is taken %s".formatted(done + 1, update.steps().size(), step.node().name(), isAway ? "out" : "back"),
-                isAway ? List.of("Meanwhile %s.".formatted(step.meanwhile()), order) : List.of(order));
+                "Upgrade step %d of %d: %s %s".formatted(done + 1, update.steps().size(), step.node().name(),
+                        isAway ? "is out of service" : "returns to service"),
+                isAway ? List.of("While this node is upgraded, %s.".formatted(step.meanwhile()), order) : List.of(order));
     }
 }

@@ -25,7 +25,7 @@ public final class EventMenu {
 
     /// Opens the menu of what can be done in the whole cluster.
     public MenuButton button() {
-        MenuButton button = new MenuButton("Planned event", null, new MenuItem());
+        MenuButton button = new MenuButton("Add event", null, new MenuItem());
         button.setId("what-if-event");
         button.setOnShowing(_ -> button.getItems().setAll(items(choices(PlannedEvents::all))));
         return button;

@@ -43,9 +43,9 @@ final class PlannedEvents {
         nodes(all, "Standby", node -> states.isUp(node) && !states.isStandby(node), node -> new Event.Standby(node.name(), true));
         nodes(all, "Unstandby", states::isStandby, node -> new Event.Standby(node.name(), false));
         nodes(all, "Maintenance", node -> states.isUp(node) && !states.isInMaintenance(node), node -> new Event.Maintenance(node.name(), true));
-        nodes(all, "End of maintenance", states::isInMaintenance, node -> new Event.Maintenance(node.name(), false));
+        nodes(all, "End maintenance", states::isInMaintenance, node -> new Event.Maintenance(node.name(), false));
         nodes(all, "Clean shutdown", node -> node.isClusterNode() && states.isUp(node), node -> new Event.Shutdown(Part.of(node.element())));
-        several(all, "Return", returning());
+        several(all, "Restore", returning());
         several(all, "Ticket", tickets());
         if (condition.up().size() > 1) {
             all.add(new EventChoice.Split("Split the cluster network…"));
@@ -80,7 +80,7 @@ final class PlannedEvents {
 
     private void join(List<EventChoice> all) {
         if (!condition.split().isEmpty()) {
-            all.add(new Play("Join the cluster network", new Event.Join()));
+            all.add(new Play("End the network split", new Event.Join()));
         }
     }
 
@@ -92,12 +92,12 @@ final class PlannedEvents {
         if (parts.contains(whole) && !states.hasFailed(whole)) {
             all.add(new Play("Fail", new Event.Fail(whole)));
         }
-        several(all, "Fail a part of it", parts.stream().filter(part -> !part.equals(whole) && !states.hasFailed(part))
+        several(all, "Fail component", parts.stream().filter(part -> !part.equals(whole) && !states.hasFailed(part))
                 .map(part -> (EventChoice) new Play(name(part), new Event.Fail(part))).toList());
         if (parts.contains(whole) && facts.topology().find(element).filter(PlannedEvents::canCrash).isPresent() && !states.hasFailed(whole)) {
             all.add(new Play("Crash", new Event.Crash(whole)));
         }
-        parts.stream().filter(states::hasFailed).forEach(part -> all.add(new Play(part.equals(whole) ? "Return" : "Return of " + name(part), new Event.Return(part))));
+        parts.stream().filter(states::hasFailed).forEach(part -> all.add(new Play(part.equals(whole) ? "Restore" : "Restore " + name(part), new Event.Return(part))));
         facts.nodes().all().stream().filter(node -> node.machine().orElse(node.element()).equals(element)).forEach(node -> node(all, node));
         return all;
     }
@@ -109,10 +109,10 @@ final class PlannedEvents {
     private static String name(Part part) {
         return switch (part.aspect()) {
             case WHOLE, POWER, SWITCHES -> part.aspect().word();
-            case CONTROLLER -> "management controller";
+            case CONTROLLER -> "BMC";
             case SUPPLY -> "power supply " + part.number();
-            case PORT -> "port " + part.number();
-            case LINK -> "link " + part.number();
+            case PORT -> "network port " + part.number();
+            case LINK -> "Corosync link " + part.number();
         };
     }
 
@@ -121,7 +121,7 @@ final class PlannedEvents {
             all.add(new Play(states.isStandby(node) ? "Unstandby" : "Standby", new Event.Standby(node.name(), !states.isStandby(node))));
         }
         if (states.isInMaintenance(node) || states.isUp(node)) {
-            all.add(new Play(states.isInMaintenance(node) ? "End of maintenance" : "Maintenance", new Event.Maintenance(node.name(), !states.isInMaintenance(node))));
+            all.add(new Play(states.isInMaintenance(node) ? "End maintenance" : "Maintenance", new Event.Maintenance(node.name(), !states.isInMaintenance(node))));
         }
         if (node.isClusterNode() && states.isUp(node)) {
             all.add(new Play("Clean shutdown", new Event.Shutdown(Part.of(node.element()))));
@@ -138,7 +138,7 @@ final class PlannedEvents {
     private void apart(List<EventChoice> all, Node node) {
         Set<String> rest = facts.nodes().clusterNodes().stream().map(Node::name).filter(name -> !name.equals(node.name())).collect(Collectors.toCollection(LinkedHashSet::new));
         if (!rest.isEmpty()) {
-            all.add(new Play("Split from the rest", new Event.Split(List.of(Set.of(node.name()), rest))));
+            all.add(new Play("Isolate from other nodes", new Event.Split(List.of(Set.of(node.name()), rest))));
         }
     }
 }

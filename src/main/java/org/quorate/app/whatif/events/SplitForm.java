@@ -67,7 +67,7 @@ final class SplitForm extends VBox {
             RadioButton button = new RadioButton(name(group));
             button.setToggleGroup(choice);
             button.setUserData(group);
-            button.setAccessibleText("%s in group %s".formatted(node, name(group)));
+            button.setAccessibleText("%s in partition %s".formatted(node, name(group)));
             button.setOnAction(_ -> {
                 groups.put(node, group);
                 show();
@@ -92,7 +92,7 @@ final class SplitForm extends VBox {
             }
         }
         if (!groups.isSplit()) {
-            votes.getChildren().add(new Label("All are in one group: nothing is split."));
+            votes.getChildren().add(new Label("All nodes are in one partition. Move a node to create a split."));
         }
     }
 }

@@ -80,7 +80,7 @@ final class SplitGroups {
     /// `2 of 3 votes, quorum 2`, of the nodes alone.
     String votes(int group) {
         int votes = members(group).stream().mapToInt(node -> facts.votes().nodes().getOrDefault(node, 0)).sum();
-        return "%d of %s, quorum %d".formatted(votes, Count.of(facts.votes().expected(), "vote"), facts.votes().quorum());
+        return "%d of %s, %d required".formatted(votes, Count.of(facts.votes().expected(), "vote"), facts.votes().quorum());
     }
 
     /// Whether there is more than one group.

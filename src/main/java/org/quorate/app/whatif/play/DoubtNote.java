@@ -30,6 +30,6 @@ public final class DoubtNote extends HBox {
         words.setText(
                 doubts.stream().limit(MOST).map(doubt -> "• " + doubt.message())
                         .collect(Collectors.joining("\n", Doubts.heading(doubts.size()) + ".\n",
-                                doubts.size() > MOST ? "\nThe panel Problems lists all." : "")));
+                                doubts.size() > MOST ? "\nSee the Findings panel for the full list." : "")));
     }
 }

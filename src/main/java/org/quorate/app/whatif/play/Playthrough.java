@@ -35,6 +35,7 @@ public final class Playthrough {
     private List<Moment> moments = List.of();
     private Optional<ClusterCondition> condition = Optional.empty();
     private List<Gap> gaps = List.of();
+    private List<ImpactSummary> summaries = List.of();
     private Optional<Rolling> rolling = Optional.empty();
     private int now;
     private Optional<TimelineStep.Kind> covered = Optional.empty();
@@ -171,6 +172,12 @@ public final class Playthrough {
         return Optional.of(Snapshot.of(session.facts(), outcomes.subList(0, moment.outcome() + 1), moment.step().typical()));
     }
 
+    /// Of the outcome that is looked at; empty while a part of it is covered, or when it has no events.
+    public Optional<ImpactSummary> summary() {
+        return moments.isEmpty() || covered.isPresent() ? Optional.empty()
+                : Optional.of(moments.get(now).outcome()).filter(index -> !outcomes.get(index).events().isEmpty()).map(summaries::get);
+    }
+
     /// Of the present design.
     public Facts facts() {
         return session.facts();
@@ -221,6 +228,7 @@ public final class Playthrough {
             outcomes = List.copyOf(played.outcomes());
             condition = Optional.of(played.after());
             gaps = played.gaps();
+            summaries = played.summaries();
             moments = Moment.of(outcomes);
             then.run();
         });
@@ -230,11 +238,12 @@ public final class Playthrough {
         return (int) moments.stream().takeWhile(moment -> moment.outcome() < outcomes.size() - 1).count();
     }
 
-    private record Played(List<Outcome> outcomes, ClusterCondition after, List<Gap> gaps) {
+    private record Played(List<Outcome> outcomes, ClusterCondition after, List<Gap> gaps, List<ImpactSummary> summaries) {
 
         static Played of(WhatIf engine, List<List<Event>> instants) {
             List<Outcome> outcomes = engine.play(instants);
-            return new Played(outcomes, outcomes.isEmpty() ? engine.running() : outcomes.getLast().after(), engine.gaps(outcomes));
+            return new Played(outcomes, outcomes.isEmpty() ? engine.running() : outcomes.getLast().after(), engine.gaps(outcomes),
+                    outcomes.stream().map(outcome -> ImpactSummary.of(engine, outcome)).toList());
         }
     }
 
@@ -247,6 +256,7 @@ public final class Playthrough {
         outcomes = List.of();
         condition = Optional.empty();
         gaps = List.of();
+        summaries = List.of();
         moments = List.of();
         look(0);
     }

@@ -26,7 +26,7 @@ final class ScenarioCard extends VBox {
         getStyleClass().add("scenario-card");
         Label name = Labels.wrapped(result.scenario().name(), "scenario-name");
         name.setGraphic(Icons.verdict(result.isMet()));
-        name.setAccessibleText("%s: %s".formatted(result.scenario().name(), result.isMet() ? "holds" : "does not hold"));
+        name.setAccessibleText("%s: %s".formatted(result.scenario().name(), result.isMet() ? "passed" : "failed"));
         getChildren().add(name);
         if (!result.scenario().description().isBlank()) {
             getChildren().add(Labels.wrapped(result.scenario().description(), "row-words"));
@@ -35,10 +35,10 @@ final class ScenarioCard extends VBox {
             getChildren().add(Labels.wrapped("%d. %s".formatted(i + 1, result.steps().get(i)), "scenario-step"));
         }
         result.unmet().forEach(unmet -> getChildren().add(Labels.wrapped(unmet, "scenario-unmet")));
-        FlowPane buttons = new FlowPane(button("play", "Play", () -> acts.play(result)));
+        FlowPane buttons = new FlowPane(button("play", "Simulate", () -> acts.play(result)));
         buttons.getStyleClass().add("weak-point-choices");
         if (!result.isMet() && result.last().isPresent()) {
-            buttons.getChildren().add(button("expect", "Expect what is predicted now", () -> acts.expect(result)));
+            buttons.getChildren().add(button("expect", "Update expected result", () -> acts.expect(result)));
         }
         buttons.getChildren().add(button("delete", "Delete", () -> acts.delete(result)));
         getChildren().add(buttons);

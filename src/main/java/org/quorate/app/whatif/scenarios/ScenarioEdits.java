@@ -37,10 +37,10 @@ public final class ScenarioEdits {
             return;
         }
         if (playthrough.isFromNow()) {
-            dialogs.tell("This is no scenario.", "A scenario begins with all of the cluster up, and this began with how it stands now.");
+            dialogs.tell("Cannot save this simulation as a scenario.", "A scenario starts with all nodes online. Turn off \"Start from imported cluster status\" and simulate the events again.");
             return;
         }
-        dialogs.ask("Save as scenario", "Name", "Save").map(String::strip).filter(name -> !name.isEmpty()).ifPresent(name -> {
+        dialogs.ask("Save as scenario", "Scenario name", "Save").map(String::strip).filter(name -> !name.isEmpty()).ifPresent(name -> {
             Scenario scenario = scenario(name);
             session.commit(Edit.of("Save scenario " + name, design -> {
                 List<Scenario> all = new ArrayList<>(design.scenarios().stream().filter(each -> !each.name().equals(name)).toList());
@@ -53,7 +53,7 @@ public final class ScenarioEdits {
     /// Makes what came of a scenario what it expects.
     void expect(Scenario scenario, Outcome last) {
         Scenario next = new Scenario(scenario.name(), scenario.description(), scenario.steps(), expected(last));
-        session.commit(Edit.of("Change what %s expects".formatted(scenario.name()),
+        session.commit(Edit.of("Update expected result of %s".formatted(scenario.name()),
                 design -> design.withScenarios(design.scenarios().stream().map(each -> each.equals(scenario) ? next : each).toList())));
     }
 

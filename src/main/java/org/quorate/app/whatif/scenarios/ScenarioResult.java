@@ -22,12 +22,12 @@ record ScenarioResult(Scenario scenario, List<String> steps, List<String> unmet,
         try {
             ScenarioRun run = ScenarioRun.of(engine, scenario);
             List<String> unmet = run.checks().stream().filter(check -> !check.isMet())
-                    .map(check -> "Expected: %s; %s.".formatted(check.expected(), check.actual().orElseThrow())).toList();
+                    .map(check -> "Expected: %s. Actual: %s.".formatted(check.expected(), check.actual().orElseThrow())).toList();
             return new ScenarioResult(scenario, run.outcomes().stream().map(outcome -> words(engine.words(), outcome.events())).toList(), unmet,
                     Optional.of(run.outcomes().getLast()));
         } catch (UnclearEventException unclear) {
             return new ScenarioResult(scenario, scenario.steps().stream().map(step -> String.join(", ", step)).toList(),
-                    List.of("It cannot be played: %s.".formatted(unclear.getMessage())), Optional.empty());
+                    List.of("Cannot simulate this scenario. %s".formatted(unclear.getMessage())), Optional.empty());
         }
     }
 

@@ -80,7 +80,7 @@ public final class ScenariosPanel implements Panel, ScenarioCard.Acts {
         all.setDisable(scenarios.isEmpty());
         if (scenarios.isEmpty()) {
             newest.forget();
-            state.setText("Fail something, then save it as a scenario.");
+            state.setText("No scenarios yet. Simulate a failure, then click Save as scenario.");
             return;
         }
         state.setText("Computing…");
@@ -94,7 +94,7 @@ public final class ScenariosPanel implements Panel, ScenarioCard.Acts {
 
     private void show(List<ScenarioResult> results) {
         long met = results.stream().filter(ScenarioResult::isMet).count();
-        state.setText("%d of %d hold.".formatted(met, results.size()));
+        state.setText("Scenarios passed: %d of %d.".formatted(met, results.size()));
         cards.getChildren().setAll(results.stream().map(each -> new ScenarioCard(each, this)).toList());
     }
 
@@ -108,7 +108,7 @@ public final class ScenariosPanel implements Panel, ScenarioCard.Acts {
         try {
             playthrough.play(playthrough.atRest().words().instants(wanted.steps()), false);
         } catch (UnclearEventException unclear) {
-            dialogs.tell("That cannot be played.", unclear.getMessage());
+            dialogs.tell("Cannot simulate this scenario.", unclear.getMessage());
         }
     }
 

@@ -33,13 +33,16 @@ public final class TimelineBar extends VBox {
     /// below this width the sentence has a row of its own
     private static final double WIDE = 1000;
 
+    private static final double HEIGHT = 250;
+    private static final double LEAST_HEIGHT = 170;
+
     private final Playthrough playthrough;
     private final Label time = new Label();
     private final Label words = new Label();
     private final Label detail = new Label();
     private final Button play = Buttons.icon("timeline-play", "mdi2p-play", "Play or pause", this::playOrPause);
-    private final Button step = Buttons.icon("timeline-step", "mdi2s-step-forward", "Step", () -> step(1));
-    private final Button last = Buttons.icon("timeline-last", "mdi2s-skip-forward", "Last", this::end);
+    private final Button step = Buttons.icon("timeline-step", "mdi2s-step-forward", "Step forward", () -> step(1));
+    private final Button last = Buttons.icon("timeline-last", "mdi2s-skip-forward", "Skip to end", this::end);
     private final VBox told = new VBox(words, detail);
     private final StackPane ownRow = new StackPane();
     private final LaneView lanes;
@@ -50,6 +53,8 @@ public final class TimelineBar extends VBox {
         this.playthrough = playthrough;
         lanes = new LaneView(playthrough);
         setId("timeline");
+        setMinHeight(USE_PREF_SIZE);
+        giveWay(0);
         time.setId("timeline-time");
         words.setId("timeline-words");
         detail.setId("timeline-detail");
@@ -64,7 +69,7 @@ public final class TimelineBar extends VBox {
         ownRow.setAlignment(Pos.CENTER_LEFT);
         told.getStyleClass().add("timeline-told");
         HBox.setHgrow(told, Priority.ALWAYS);
-        HBox head = new HBox(Buttons.icon("timeline-first", "mdi2s-skip-backward", "First", () -> playthrough.look(0)),
+        HBox head = new HBox(Buttons.icon("timeline-first", "mdi2s-skip-backward", "Go to start", () -> playthrough.look(0)),
                 Buttons.icon("timeline-back", "mdi2s-step-backward", "Step back", () -> step(-1)), play, step, last, time, told);
         head.getStyleClass().add("timeline-head");
         HBox.setHgrow(lanes, Priority.ALWAYS);
@@ -76,6 +81,11 @@ public final class TimelineBar extends VBox {
         clock.statusProperty().subscribe(status -> play.setGraphic(new FontIcon(status == Animation.Status.RUNNING ? "mdi2p-pause" : "mdi2p-play")));
         playthrough.listen(this::show);
         show();
+    }
+
+    /// Becomes lower than usual by so many pixels, as long as some lanes stay in view.
+    public void giveWay(double pixels) {
+        setPrefHeight(Math.clamp(HEIGHT - Math.ceil(pixels), LEAST_HEIGHT, HEIGHT));
     }
 
     private void arrange(boolean narrow) {
@@ -155,8 +165,8 @@ public final class TimelineBar extends VBox {
     private void show() {
         if (playthrough.moments().isEmpty()) {
             time.setText(StandingsReading.clock(0));
-            words.setText("Nothing has happened yet: all nodes are up and everything runs.");
-            detail.setText("Fail something, and its steps appear here.");
+            words.setText("No events yet. The cluster is in its initial state.");
+            detail.setText("Simulate a failure to see its timeline here.");
         } else {
             Playthrough.Moment moment = playthrough.moments().get(playthrough.now());
             time.setText(StandingsReading.clock(moment.time()));
@@ -176,7 +186,7 @@ public final class TimelineBar extends VBox {
 
     /// With a capital letter where it begins with an article: a name stays as it is written.
     private static String sentence(String text) {
-        return text.replaceFirst("^the ", "The ");
+        return text.replaceFirst("^the ", "The ").replaceFirst("^a network ", "A network ");
     }
 
     private String detail(Playthrough.Moment moment) {

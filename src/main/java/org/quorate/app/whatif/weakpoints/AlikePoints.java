@@ -73,13 +73,13 @@ record AlikePoints(List<WeakPoint> points) {
     private List<String> deeds(Toll first) {
         List<String> deeds = new ArrayList<>();
         if (first.quorum()) {
-            deeds.add("loses quorum");
+            deeds.add("causes loss of quorum");
         }
         if (!first.unfenceable().isEmpty()) {
             deeds.add("leaves %s that cannot be fenced".formatted(Count.of(first.unfenceable().size(), "node")));
         }
         if (!first.lost().isEmpty()) {
-            deeds.add("takes %s%s with it".formatted(Count.of(first.lost().size(), "resource"), areOwn() ? " of its own" : ""));
+            deeds.add("stops %s%s".formatted(Count.of(first.lost().size(), "resource"), areOwn() ? " of its own" : ""));
         }
         return deeds;
     }

@@ -12,9 +12,10 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.kind.Kinds;
 import org.quorate.app.task.RunningTask;
 import org.quorate.app.task.Tasks;
-import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.app.whatif.play.DesignEngine;
+import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.simulate.sweep.Sweep;
+import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.whatif.EventWords;
 
@@ -79,8 +80,8 @@ public final class SweepTask {
     void ask(int size, boolean all) {
         long candidates = Sweep.of(session.facts(), playthrough.engine().get(), all).candidates().size();
         long sets = LongStream.rangeClosed(1, size).map(i -> choose(candidates, i)).sum();
-        if (dialogs.confirm("Try %,d sets of failures?".formatted(sets), "All sets of up to %d of the %d parts that can fail. It can be cancelled in the status bar."
-                .formatted(size, candidates), "Sweep")) {
+        if (dialogs.confirm("Simulate %,d failure combinations?".formatted(sets), "This simulates every combination of up to %d of the %d components that can fail. You can cancel it in the status bar."
+                .formatted(size, candidates), "Simulate")) {
             start(size, all);
         }
     }
@@ -102,7 +103,8 @@ public final class SweepTask {
         }, found -> {
             swept = engine;
             groups = found.groups();
-            words = "%,d failures tried, %,d distinct effects.".formatted(found.result().tried(), found.result().distinct());
+            words = "%,d failures simulated, %,d distinct effects.".formatted(found.result().tried(), found.result().distinct())
+                    + SweepAssumptions.unknownImpact(facts).map(sentence -> " " + sentence).orElse("");
             listeners.forEach(Runnable::run);
         }, failed -> {
             words = String.valueOf(failed.getMessage());
@@ -117,9 +119,9 @@ public final class SweepTask {
 
     private static String task(int size) {
         return switch (size) {
-            case 1 -> "Trying every single failure";
-            case 2 -> "Trying all pairs of failures";
-            default -> "Trying all triples of failures";
+            case 1 -> "Simulating single failures";
+            case 2 -> "Simulating double failures";
+            default -> "Simulating triple failures";
         };
     }
 
@@ -135,7 +137,7 @@ public final class SweepTask {
     private void ended() {
         if (running != null && !tasks.running().contains(running)) {
             if (running.isCancelled()) {
-                words = groups.isEmpty() ? "Cancelled." : "Cancelled; this is what was found before.";
+                words = groups.isEmpty() ? "Simulation cancelled." : "Simulation cancelled. Showing the previous results.";
             }
             running = null;
             listeners.forEach(Runnable::run);

@@ -54,7 +54,7 @@ record WeakPoint(List<Culprit> culprits, Gravity gravity, Toll toll) {
                 sentences.add("%s cannot be fenced.".formatted(Names.listed(unfenceable, NAMED)));
             }
             if (!lost.isEmpty()) {
-                sentences.add("%s %s nowhere.".formatted(Names.listed(lost, NAMED), Count.form(lost.size(), "runs", "run")));
+                sentences.add("%s %s stopped.".formatted(Names.listed(lost, NAMED), Count.form(lost.size(), "stays", "stay")));
             }
             return String.join(" ", sentences);
         }
@@ -64,7 +64,7 @@ record WeakPoint(List<Culprit> culprits, Gravity gravity, Toll toll) {
     enum Gravity {
         QUORUM("mdi2a-alert-octagon", "error-icon", "Quorum lost"),
         FENCING("mdi2s-shield-off-outline", "error-icon", "Cannot be fenced"),
-        SERVICES("mdi2a-alert", "warning-icon", "Services lost");
+        SERVICES("mdi2a-alert", "warning-icon", "Services stopped");
 
         private final String icon;
         private final String style;
@@ -114,7 +114,7 @@ record WeakPoint(List<Culprit> culprits, Gravity gravity, Toll toll) {
 
     /// What it does, in a sentence; empty where the group says it.
     String effect() {
-        return culprits.isEmpty() ? "It is so without any failure." : toll.sentence();
+        return culprits.isEmpty() ? "The design has this weak point even when nothing has failed." : toll.sentence();
     }
 
     List<Event> events() {

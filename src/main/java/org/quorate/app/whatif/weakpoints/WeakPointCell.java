@@ -22,7 +22,7 @@ import org.quorate.text.Names;
 final class WeakPointCell extends WrappedCell<WeakPointLine> {
 
     /// what is so when the empty set fails
-    private static final String AT_REST = "so already, with nothing failed";
+    private static final String AT_REST = "Even without a failure";
 
     /// @param use plays a point, opens or closes a group
     WeakPointCell(Consumer<WeakPointLine> use) {
@@ -104,7 +104,7 @@ final class WeakPointCell extends WrappedCell<WeakPointLine> {
         return switch (line) {
             case WeakPointLine.Head(WeakPointGroup group, boolean open) -> "%s: %d, %s".formatted(group.title(), group.points().size(), open ? "open" : "closed");
             case WeakPointLine.Fold(AlikePoints points, boolean open) -> "%s: %s. %s %s".formatted(points.points().getFirst().gravity().word(), points.title(), points.effect(),
-                    open ? "Open" : "Closed");
+                    open ? "Expanded" : "Collapsed");
             case WeakPointLine.Point(WeakPoint point, _) -> "%s: %s. %s".formatted(point.gravity().word(),
                     Names.listed(point.culprits().stream().map(WeakPoint.Culprit::name).toList()), point.effect());
             case WeakPointLine.None(String sentence) -> sentence;

@@ -17,7 +17,7 @@ import org.quorate.simulate.sweep.SweepResult;
 record WeakPointGroup(String title, List<WeakPoint> points) {
 
     static final String SINGLE = "Single points of failure";
-    static final String LATENT = "Harmless until a node has to be fenced";
+    static final String LATENT = "Failures that prevent later fencing";
 
     WeakPointGroup {
         points = List.copyOf(points);
@@ -28,9 +28,9 @@ record WeakPointGroup(String title, List<WeakPoint> points) {
         List<WeakPointGroup> groups = new ArrayList<>();
         groups.add(new WeakPointGroup(SINGLE, WeakPoint.single(result, naming)));
         if (result.failures().stream().anyMatch(failure -> failure.failed().size() > 1)) {
-            groups.add(sets("Smallest sets that lose quorum", Gravity.QUORUM, result.quorum(), naming));
-            add(groups, "… after which %s cannot be fenced", Gravity.FENCING, result.fencing(), naming);
-            add(groups, "… after which %s has nowhere to run", Gravity.SERVICES, result.services(), naming);
+            groups.add(sets("Smallest combinations that lose quorum", Gravity.QUORUM, result.quorum(), naming));
+            add(groups, "Combinations that prevent fencing of %s", Gravity.FENCING, result.fencing(), naming);
+            add(groups, "Combinations that leave %s stopped", Gravity.SERVICES, result.services(), naming);
         } else {
             Optional.of(WeakPoint.latent(result, naming)).filter(points -> !points.isEmpty()).ifPresent(points -> groups.add(new WeakPointGroup(LATENT, points)));
         }

@@ -29,9 +29,9 @@ public final class WeakPointsPanel implements Panel {
     private final Playthrough playthrough;
     private final SweepTask sweep;
     private final Label state = new Label();
-    private final Button pairs = new Button("Sweep all pairs…");
-    private final Button triples = new Button("Triples…");
-    private final CheckBox all = new CheckBox("Supplies, networks and links too");
+    private final Button pairs = new Button("Simulate double failures…");
+    private final Button triples = new Button("Simulate triple failures…");
+    private final CheckBox all = new CheckBox("Simulate power supply and network failures");
     private final ListView<WeakPointLine> list = new ListView<>();
     private final VBox content;
     private final ReadOnlyIntegerWrapper count = new ReadOnlyIntegerWrapper();

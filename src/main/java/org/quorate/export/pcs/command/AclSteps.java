@@ -59,17 +59,17 @@ final class AclSteps {
 
     private static Optional<String> limit(Permission permission) {
         return first(when(!KINDS.contains(permission.kind()), "the permission " + permission.kind()),
-                when(permission.objectType().isPresent() || permission.attribute().isPresent(), "a permission for a type of objects"),
+                when(permission.objectType().isPresent() || permission.attribute().isPresent(), "a permission by object type or attribute"),
                 when(permission.description().isPresent(), "a description of a permission"),
-                when(permission.xpath().isPresent() == permission.reference().isPresent(), "a permission for nothing, or for two things"),
+                when(permission.xpath().isPresent() == permission.reference().isPresent(), "a permission with both or neither of xpath and reference"),
                 when(permission.xpath().filter(String::isEmpty).isPresent(), "an empty XPath"), permission.reference().flatMap(PcsLimits::id));
     }
 
     /// A user may be called anything; a group's name is an id.
     private List<Step> holder(String kind, ElementId id, String name, List<String> held, Foreign foreign) {
         Optional<String> limit = first(kind.equals("group") ? PcsLimits.id(name) : when(name.isEmpty(), "a user without a name"), PcsLimits.foreign(foreign),
-                when(new HashSet<>(held).size() < held.size(), "a role twice"),
-                any(held, role -> when(!roles.contains(role), "the role " + role + ", which is not there")));
+                when(new HashSet<>(held).size() < held.size(), "a role that is assigned twice"),
+                any(held, role -> when(!roles.contains(role), "the role " + role + ", which does not exist")));
         return limit.map(reason -> cib.insert("acls", name, reason, List.of(id))).orElseGet(() -> List.of(new Step.Say(
                 Stream.concat(Stream.of("acl", kind, "create", name), held.stream()).toList(), List.of(id))));
     }

@@ -42,11 +42,11 @@ final class AlertSteps {
     private Optional<String> limit(Alert alert) {
         Set<String> values = new HashSet<>();
         return first(PcsLimits.id(alert.name()), PcsLimits.foreign(alert.foreign()), cib.shared("alerts", alert.name()),
-                when(alert.select().isPresent(), "what an alert is for"),
-                when(alert.path().isEmpty(), "an alert without a program"),
+                when(alert.select().isPresent(), "event filters (select) in an alert"),
+                when(alert.path().isEmpty(), "an alert without a path"),
                 when(alert.description().filter(String::isEmpty).isPresent(), "an empty description"),
                 PcsLimits.sets(alert.instanceAttributes(), "an alert's attributes"), PcsLimits.sets(alert.metaAttributes(), "meta attributes"),
-                any(alert.recipients(), recipient -> first(limit(recipient), when(!values.add(recipient.value()), "one recipient twice"))));
+                any(alert.recipients(), recipient -> first(limit(recipient), when(!values.add(recipient.value()), "duplicate recipients"))));
     }
 
     /// pcs 0.11.5 looks for equal recipients with an XPath that a quote breaks.

@@ -38,12 +38,12 @@ final class BundleWords {
         return first(when(bundle.description().isPresent(), "a description"),
                 when(!bundle.instanceAttributes().isEmpty(), "instance attributes of a bundle"),
                 PcsLimits.sets(bundle.metaAttributes(), "meta attributes"), PcsLimits.foreign(bundle.foreign()),
-                when(!ENGINES.contains(bundle.container().engine()), "containers of " + bundle.container().engine()),
+                when(!ENGINES.contains(bundle.container().engine()), "the container engine " + bundle.container().engine()),
                 when(!container.containsKey("image"), "a bundle without an image"),
-                when(container.containsKey("masters") && container.containsKey("promoted-max"), "masters and promoted-max of one bundle"),
+                when(container.containsKey("masters") && container.containsKey("promoted-max"), "masters and promoted-max in the same bundle"),
                 options(container, CONTAINER),
                 bundle.network().flatMap(BundleWords::limit), bundle.storage().flatMap(BundleWords::limit),
-                when(bundle.child().isPresent() && !isReached(bundle), "a resource in a bundle that cannot be reached"));
+                when(bundle.child().isPresent() && !isReached(bundle), "a resource in a bundle without a control port or IP range"));
     }
 
     /// pcs wants to know how Pacemaker speaks to what runs inside.
@@ -61,26 +61,26 @@ final class BundleWords {
 
     private static Optional<String> limit(ContainerNetwork network) {
         return first(when(network.id().isPresent(), "the id of a bundle's network"),
-                when(network.options().isEmpty() && network.ports().isEmpty(), "a network that says nothing"),
+                when(network.options().isEmpty() && network.ports().isEmpty(), "an empty network element"),
                 options(network.options(), NETWORK), any(network.ports(), BundleWords::limit));
     }
 
     private static Optional<String> limit(PortMapping port) {
         return first(port.id().flatMap(PcsLimits::id),
-                when(port.port().isPresent() == port.range().isPresent(), "a port mapping without a port, or with two"),
-                when(port.internalPort().isPresent() && port.port().isEmpty(), "an internal port alone"),
+                when(port.port().isPresent() == port.range().isPresent(), "a port mapping with both or neither of port and range"),
+                when(port.internalPort().isPresent() && port.port().isEmpty(), "an internal port without a port"),
                 any(Stream.concat(port.port().stream(), port.internalPort().stream()).toList(), text -> when(!PORT.matcher(text).matches(), "the port " + text)),
                 port.range().flatMap(range -> when(!RANGE.matcher(range).matches(), "the ports " + range)));
     }
 
     private static Optional<String> limit(Storage storage) {
         return first(when(storage.id().isPresent(), "the id of a bundle's storage"),
-                when(storage.mappings().isEmpty(), "a storage that says nothing"), any(storage.mappings(), BundleWords::limit));
+                when(storage.mappings().isEmpty(), "an empty storage element"), any(storage.mappings(), BundleWords::limit));
     }
 
     private static Optional<String> limit(StorageMapping mapping) {
         return first(mapping.id().flatMap(PcsLimits::id),
-                when(mapping.sourceDir().isPresent() == mapping.sourceDirRoot().isPresent(), "a storage mapping without a source, or with two"),
+                when(mapping.sourceDir().isPresent() == mapping.sourceDirRoot().isPresent(), "a storage mapping with both or neither of source-dir and source-dir-root"),
                 when(mapping.targetDir().isEmpty(), "a storage mapping without a target"),
                 when(Stream.of(mapping.sourceDir(), mapping.sourceDirRoot(), mapping.targetDir(), mapping.options()).flatMap(Optional::stream).anyMatch(String::isEmpty),
                         "an empty option of a bundle"));

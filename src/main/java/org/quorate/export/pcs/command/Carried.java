@@ -48,7 +48,7 @@ final class Carried {
         for (String word : words) {
             String xml = word.codePoints().filter(Carried::isXml).collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
             if (!xml.equals(word)) {
-                tell("Characters of " + name(from) + " that XML cannot hold.", from);
+                tell("Characters in " + name(from) + " that are not valid in XML.", from);
             }
             tellWhiteSpace(xml.chars().anyMatch(c -> c == '\n' || c == '\t' || c == '\r'), from);
             kept.add(xml);

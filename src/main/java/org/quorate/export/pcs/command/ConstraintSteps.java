@@ -50,7 +50,7 @@ final class ConstraintSteps {
 
     List<Step> steps(Constraint constraint) {
         Optional<String> limit = first(PcsLimits.id(constraint.name()), cib.shared("constraints", constraint.name()),
-                when(alike.getOrDefault(likeness(constraint), 0L) > 1, "two constraints of the same objects"), switch (constraint) {
+                when(alike.getOrDefault(likeness(constraint), 0L) > 1, "two constraints on the same resources"), switch (constraint) {
                     case LocationConstraint location -> limit(location);
                     case ColocationConstraint colocation -> limit(colocation);
                     case OrderConstraint order -> limit(order);
@@ -102,8 +102,8 @@ final class ConstraintSteps {
 
     private Optional<String> limit(LocationConstraint location) {
         return first(PcsLimits.foreign(location.foreign()),
-                when(location.role().isPresent(), "a role of a location constraint"),
-                when(location.discovery().filter(mode -> !DISCOVERY.contains(mode)).isPresent(), "such a resource discovery"),
+                when(location.role().isPresent(), "a role in a location constraint"),
+                when(location.discovery().filter(mode -> !DISCOVERY.contains(mode)).isPresent(), "this resource-discovery value"),
                 when(location.subject() instanceof LocationConstraint.Sets, "resource sets in a location constraint"),
                 location.subject() instanceof Named(String resource) ? names.constrained(resource) : Optional.empty(),
                 switch (location.place()) {
@@ -157,7 +157,7 @@ final class ConstraintSteps {
         return first(PcsLimits.foreign(order.foreign()), names.constrained(order.first()), names.constrained(order.then()),
                 names.ordered(List.of(order.first(), order.then())),
                 when(order.thenAction().isEmpty() && order.firstAction().filter(action -> !action.equals("start")).isPresent(),
-                        "an order without a second action"),
+                        "an ordering constraint without then-action"),
                 oneOf(order.firstAction(), ACTIONS, "a constraint"), oneOf(order.thenAction(), ACTIONS, "a constraint"),
                 oneOf(order.kind(), KINDS, "a constraint"),
                 order.symmetrical().flatMap(ConstraintSteps::trueOrFalse));
@@ -180,6 +180,6 @@ final class ConstraintSteps {
     }
 
     private static Optional<String> trueOrFalse(String text) {
-        return when(!text.equals("true") && !text.equals("false"), "the value " + text + " for true or false");
+        return when(!text.equals("true") && !text.equals("false"), "the value " + text + " for a boolean");
     }
 }

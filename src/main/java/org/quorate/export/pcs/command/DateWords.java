@@ -35,12 +35,12 @@ final class DateWords {
     /// @param open whether a range may have no start
     static Optional<String> limit(DateExpression date, boolean open) {
         return first(date.start().flatMap(DateWords::time), date.end().flatMap(DateWords::time), switch (date.operation()) {
-            case "gt" -> when(date.start().isEmpty() || date.end().isPresent() || hasParts(date), "such a date");
-            case "lt" -> when(date.end().isEmpty() || date.start().isPresent() || hasParts(date), "such a date");
-            case "in_range" -> first(when(date.start().isEmpty() && !open, "a range of dates without a start"),
-                    when(date.end().isPresent() == date.duration().isPresent() || date.spec().isPresent(), "such a range of dates"),
-                    when(!isForward(date), "a range of dates that ends before it starts"), date.duration().flatMap(DateWords::duration));
-            case "date_spec" -> first(when(date.spec().isEmpty() || date.duration().isPresent() || date.start().isPresent() || date.end().isPresent(), "such a date"),
+            case "gt" -> when(date.start().isEmpty() || date.end().isPresent() || hasParts(date), "this date expression");
+            case "lt" -> when(date.end().isEmpty() || date.start().isPresent() || hasParts(date), "this date expression");
+            case "in_range" -> first(when(date.start().isEmpty() && !open, "a date range without a start"),
+                    when(date.end().isPresent() == date.duration().isPresent() || date.spec().isPresent(), "this date range"),
+                    when(!isForward(date), "a date range that ends before it starts"), date.duration().flatMap(DateWords::duration));
+            case "date_spec" -> first(when(date.spec().isEmpty() || date.duration().isPresent() || date.start().isPresent() || date.end().isPresent(), "this date expression"),
                     date.spec().flatMap(DateWords::spec));
             default -> Optional.of("the comparison " + date.operation() + " of dates");
         });
@@ -76,7 +76,7 @@ final class DateWords {
     }
 
     private static Optional<String> spec(TimeParts spec) {
-        return first(when(spec.parts().isEmpty(), "such a date"), any(List.copyOf(spec.parts().entrySet()), part -> {
+        return first(when(spec.parts().isEmpty(), "this date expression"), any(List.copyOf(spec.parts().entrySet()), part -> {
             List<Integer> numbers = SPAN.matcher(part.getValue()).matches() ? Stream.of(part.getValue().split("-")).map(Integer::valueOf).toList() : List.of();
             List<Integer> bounds = PARTS.getOrDefault(part.getKey(), List.of(1, 0));
             boolean known = !numbers.isEmpty() && numbers.stream().allMatch(number -> number >= bounds.getFirst() && number <= bounds.getLast())
@@ -86,7 +86,7 @@ final class DateWords {
     }
 
     private static Optional<String> duration(TimeParts duration) {
-        return first(when(duration.parts().isEmpty(), "such a duration"), any(List.copyOf(duration.parts().entrySet()),
+        return first(when(duration.parts().isEmpty(), "this duration"), any(List.copyOf(duration.parts().entrySet()),
                 part -> when(!PARTS.containsKey(part.getKey()) || !POSITIVE.matcher(part.getValue()).matches(), part.getKey() + "=" + part.getValue() + " of a duration")));
     }
 

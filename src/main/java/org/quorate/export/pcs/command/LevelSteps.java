@@ -48,13 +48,13 @@ final class LevelSteps {
         return first(when(!level.index().matches("[1-9]"), "the level " + level.index()),
                 level.name().equals(pcsName(level)) ? Optional.empty() : version.hasLevelIds() ? PcsLimits.id(level.name()) : Optional.of("the id of a fencing level"),
                 when(level.devices().isEmpty() || !level.devices().stream().allMatch(name -> facts.fencing().device(name).isPresent()),
-                        "a level with devices that are not there"),
+                        "a fencing level with devices that do not exist"),
                 switch (level.target()) {
-                    case NodeTarget(String node) -> first(when(facts.nodes().find(node).isEmpty(), "a node that is not there"),
-                            when(node.contains("%"), "such a node name"));
+                    case NodeTarget(String node) -> first(when(facts.nodes().find(node).isEmpty(), "a node that does not exist"),
+                            when(node.contains("%"), "this node name"));
                     case PatternTarget(String regex) -> when(regex.isEmpty(), "an empty pattern");
                     case AttributeTarget(String attribute, String value) ->
-                            when(attribute.isEmpty() || attribute.contains("=") || value.isEmpty(), "such an attribute");
+                            when(attribute.isEmpty() || attribute.contains("=") || value.isEmpty(), "this target attribute");
                 },
                 PcsLimits.foreign(level.foreign()));
     }

@@ -49,7 +49,7 @@ public final class Pairs {
     public static String word(Nv pair) {
         return pair.name() + "=" + switch (pair.value()) {
             case Value.Text(String text) -> text;
-            case Value.Shared _, Value.Absent _ -> throw new IllegalStateException("pcs is not asked for " + pair.name());
+            case Value.Shared _, Value.Absent _ -> throw new IllegalStateException("pcs does not support " + pair.name());
             case Value.Secret secret -> SecretPlaceholder.of(secret);
         };
     }

@@ -18,7 +18,7 @@ import org.quorate.model.Value;
 ///
 /// Source: tried with pcs 0.11.5; pcs/usage.py, pcs/lib/cib/resource/operations.py, pcs/lib/xml_tools.py
 public final class PcsLimits {
-    static final String SHARED = "what is shared by reference";
+    static final String SHARED = "shared references (id-ref)";
 
     /// words that begin a part of a command, so that a resource of that name would be misread
     private static final Set<String> KEYWORDS = Set.of("op", "meta", "clone", "promotable", "bundle", "group", "master", "set",
@@ -54,7 +54,7 @@ public final class PcsLimits {
     static Optional<String> foreign(Foreign foreign) {
         return foreign.attributes().keySet().stream().filter(name -> !name.endsWith("/id"))
                 .findFirst().map(name -> "the attribute " + name)
-                .or(() -> when(!foreign.elements().isEmpty(), "parts that have no type in the design"));
+                .or(() -> when(!foreign.elements().isEmpty(), "preserved XML elements"));
     }
 
     /// One unconditional set at most, of names and values that fit into `name=value`.
@@ -65,7 +65,7 @@ public final class PcsLimits {
 
     public static Optional<String> set(NvSet set, String what) {
         return first(when(set.reference().isPresent(), SHARED),
-                when(set.rule().isPresent(), what + " under a rule"), when(set.score().isPresent(), what + " with a score"),
+                when(set.rule().isPresent(), what + " with a rule"), when(set.score().isPresent(), what + " with a score"),
                 foreign(set.foreign()), pairs(set.pairs(), what));
     }
 
@@ -84,13 +84,13 @@ public final class PcsLimits {
     /// pcs takes whole numbers only.
     public static Optional<String> utilization(List<NvSet> sets) {
         return first(sets(sets, "utilization attributes"), any(sets, set -> any(set.pairs(),
-                pair -> when(!pair.text().map(text -> INTEGER.matcher(text).matches()).orElse(false), pair.name() + " not being a whole number"))));
+                pair -> when(!pair.text().map(text -> INTEGER.matcher(text).matches()).orElse(false), pair.name() + " with a non-integer value"))));
     }
 
     static Optional<String> operations(List<Operation> operations) {
         Set<String> seen = new HashSet<>();
         return any(operations, operation -> first(operation(operation),
-                when(!seen.add(operation.name() + " " + seconds(operation.interval())), "two " + operation.name() + " operations at one interval")));
+                when(!seen.add(operation.name() + " " + seconds(operation.interval())), "two " + operation.name() + " operations with the same interval")));
     }
 
     private static Optional<String> operation(Operation operation) {
@@ -99,7 +99,7 @@ public final class PcsLimits {
                 operation.options().keySet().stream().filter(name -> !OPERATION_OPTIONS.contains(name)).findFirst()
                         .map(name -> "the option " + name + " of an operation"),
                 when(operation.options().containsValue(""), "an empty option of an operation"),
-                when(operation.interval().isEmpty(), "an operation without interval"),
+                when(operation.interval().isEmpty(), "an operation without an interval"),
                 when(!ROLES.contains(operation.options().getOrDefault("role", "Started")), "the role " + operation.options().get("role")),
                 when(!operation.meta().isEmpty(), "meta attributes of an operation"),
                 sets(operation.attributes(), "instance attributes of an operation"),

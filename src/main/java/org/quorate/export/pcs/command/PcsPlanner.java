@@ -90,7 +90,7 @@ public final class PcsPlanner {
                 .flatMap(template -> cib.insert("resources", template.name(), "templates", List.of(template.id())).stream()).toList()));
         parts.addAll(resourceParts());
         NodeSteps nodes = new NodeSteps(cib);
-        parts.add(new Part("nodes", "Attributes and utilization of nodes", Stream.concat(
+        parts.add(new Part("nodes", "Node attributes and utilization", Stream.concat(
                 topology.all(ClusterNode.class).flatMap(node -> nodes.steps(node).stream()),
                 topology.all(RemoteNodeEntry.class).flatMap(node -> nodes.steps(node).stream())).toList()));
         LevelSteps levels = new LevelSteps(facts, cib, version);
@@ -104,7 +104,7 @@ public final class PcsPlanner {
                 unmodelled("alerts", _ -> true)).toList()));
         parts.add(new Part("acls", "ACLs", Stream.concat(new AclSteps(topology, cib).steps(), unmodelled("acls", _ -> true)).toList()));
         topology.all(Unmodelled.class).map(Unmodelled::section).distinct().filter(section -> !TYPED.contains(section))
-                .forEach(section -> parts.add(new Part(section, "The section " + section, unmodelled(section, _ -> true).toList())));
+                .forEach(section -> parts.add(new Part(section, "Section " + section, unmodelled(section, _ -> true).toList())));
         return parts;
     }
 
@@ -139,7 +139,7 @@ public final class PcsPlanner {
         return switch (element) {
             case Primitive primitive when primitive.isFenceDevice() -> "Fence devices";
             case Primitive primitive when primitive.isRemoteConnection() -> REMOTE_NODES;
-            case Primitive primitive when primitive.guestNode().isPresent() -> "Virtual machines that are guest nodes";
+            case Primitive primitive when primitive.guestNode().isPresent() -> "Guest node VMs";
             default -> "Resources";
         };
     }
@@ -158,7 +158,7 @@ public final class PcsPlanner {
     }
 
     private static Step insert(Unmodelled other) {
-        return new Step.Insert(other.section(), other.xml(), "such an object", List.of(other.id()));
+        return new Step.Insert(other.section(), other.xml(), "this object", List.of(other.id()));
     }
 
     /// @param ofConstraints whether those are wanted that name a constraint
@@ -200,9 +200,9 @@ public final class PcsPlanner {
 
     private Stream<LeftOut> leftOut() {
         Stream<LeftOut> devices = topology.all(QuorumDevice.class).skip(1)
-                .map(device -> LeftOut.of(device.id(), "The quorum device " + device.name() + ": a cluster has one."));
+                .map(device -> LeftOut.of(device.id(), "Quorum device " + device.name() + ": a cluster can have only one."));
         Stream<LeftOut> delays = topology.fenceDevices().filter(device -> version.mayMissDelaysPerNode() && FenceDelays.isPerNode(device))
-                .map(device -> LeftOut.of(device.id(), "The delays of %s: a Pacemaker before 2.1.2 takes pcmk_delay_base=%s for no delay."
+                .map(device -> LeftOut.of(device.id(), "The delays of %s: Pacemaker before 2.1.2 reads pcmk_delay_base=%s as no delay."
                         .formatted(device.name(), device.parameter("pcmk_delay_base").orElseThrow())));
         return Stream.concat(devices, delays);
     }

@@ -45,8 +45,8 @@ public enum PcsVersion {
     /// @throws IllegalArgumentException if the wanted target is none of these
     public static PcsVersion of(Optional<String> wanted, Optional<String> designed) {
         return wanted.map(target -> find(target).orElseThrow(() -> new IllegalArgumentException(besidePacemaker(target).size() > 1
-                        ? target + " has pcs 0.10 or 0.11 beside it: write pcs-0.10 or pcs-0.11"
-                        : "the pcs script has no target " + target + "; it has " + targets())))
+                        ? target + " can have pcs 0.10 or 0.11. Use pcs-0.10 or pcs-0.11."
+                        : "The pcs script target " + target + " does not exist. Use one of: " + targets())))
                 .or(() -> designed.flatMap(PcsVersion::find)).orElse(V0_11);
     }
 

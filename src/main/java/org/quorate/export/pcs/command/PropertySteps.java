@@ -21,7 +21,7 @@ public final class PropertySteps {
 
     public static final String WATCHDOG_TIMEOUT = "stonith-watchdog-timeout";
     /// why that property is no word of pcs
-    public static final String BEFORE_SBD = WATCHDOG_TIMEOUT + " where SBD does not run yet";
+    public static final String BEFORE_SBD = WATCHDOG_TIMEOUT + " before SBD is running";
 
     /// The properties that pcs knows, from the metadata of Pacemaker 2.1's daemons.
     private static final Set<String> KNOWN = Set.of("batch-limit", "cluster-delay", "cluster-ipc-limit", "cluster-recheck-interval",

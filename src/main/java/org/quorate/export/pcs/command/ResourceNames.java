@@ -19,15 +19,15 @@ final class ResourceNames {
     }
 
     Optional<String> constrained(String name) {
-        return first(PcsLimits.id(name), when(!resources.exists(name), "a constraint of " + name + ", which is no plain resource"),
-                when(resources.cloneOf(name).isPresent(), "a constraint of a part of a clone"),
-                when(resources.parent(name).filter(Bundle.class::isInstance).isPresent(), "a constraint of what runs in a bundle"));
+        return first(PcsLimits.id(name), when(!resources.exists(name), "a constraint on " + name + ", which is not a regular resource"),
+                when(resources.cloneOf(name).isPresent(), "a constraint on a resource inside a clone"),
+                when(resources.parent(name).filter(Bundle.class::isInstance).isPresent(), "a constraint on a resource inside a bundle"));
     }
 
     /// Two members of one group cannot be ordered otherwise than the group orders them.
     Optional<String> ordered(List<String> names) {
         List<String> groups = names.stream().flatMap(name -> resources.groupOf(name).stream()).map(group -> group.name()).toList();
-        return when(groups.stream().distinct().count() < groups.size(), "an order of members of one group");
+        return when(groups.stream().distinct().count() < groups.size(), "an ordering constraint between members of one group");
     }
 
     boolean exists(String name) {

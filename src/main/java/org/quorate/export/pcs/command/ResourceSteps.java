@@ -78,9 +78,9 @@ public final class ResourceSteps {
             case Group group -> first(when(group.description().isPresent(), "a description"), container(group, group.instanceAttributes()),
                     PcsLimits.foreign(group.foreign()));
             case Clone clone -> first(when(clone.description().isPresent(), "a description"), container(clone, clone.instanceAttributes()),
-                    when(clone.master(), "the old form of a promotable clone"), PcsLimits.foreign(clone.foreign()));
+                    when(clone.master(), "the legacy master element"), PcsLimits.foreign(clone.foreign()));
             case Bundle bundle -> first(BundleWords.limit(bundle), any(children(bundle), child -> child instanceof Primitive primitive ? inside(primitive)
-                    : Optional.of("a bundle of something else than a primitive")));
+                    : Optional.of("a bundle whose resource is not a primitive")));
         });
     }
 
@@ -88,8 +88,8 @@ public final class ResourceSteps {
         List<Resource> children = children(resource);
         return first(when(!instanceAttributes.isEmpty(), "instance attributes of a group or clone"),
                 PcsLimits.sets(resource.metaAttributes(), "meta attributes"),
-                when(children.isEmpty(), "nothing inside"),
-                when(children.stream().anyMatch(child -> child instanceof Primitive primitive && primitive.isFenceDevice()), "a fence device inside"),
+                when(children.isEmpty(), "an empty group or clone"),
+                when(children.stream().anyMatch(child -> child instanceof Primitive primitive && primitive.isFenceDevice()), "a fence device in a group or clone"),
                 any(children, this::limit));
     }
 
@@ -103,7 +103,7 @@ public final class ResourceSteps {
                 when(primitive.template().isPresent(), "templates"),
                 when(primitive.operationSet().id().isPresent() || primitive.operationSet().reference().isPresent(), "operations with an id"),
                 when(!STANDARDS.contains(primitive.agent().standard()), "agents of the class " + primitive.agent().standard()),
-                when(primitive.agent().type().isEmpty() || primitive.agent().toString().chars().anyMatch(Character::isWhitespace), "such an agent"),
+                when(primitive.agent().type().isEmpty() || primitive.agent().toString().chars().anyMatch(Character::isWhitespace), "this agent name"),
                 PcsLimits.sets(primitive.instanceAttributes(), "instance attributes"),
                 PcsLimits.sets(primitive.metaAttributes(), "meta attributes"),
                 PcsLimits.utilization(primitive.utilization()),

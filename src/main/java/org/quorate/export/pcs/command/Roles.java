@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
 ///
 /// Source: pcs's CHANGELOG.md: `Promoted` and `Unpromoted` are taken from 0.10.10 on
 public final class Roles {
-    public static final List<String> VARIABLES = List.of("# pcs before 0.10.10 has other words for the roles",
+    public static final List<String> VARIABLES = List.of("# pcs before 0.10.10 uses the old role names",
             "PROMOTED=Promoted UNPROMOTED=Unpromoted",
             "case $(pcs --version 2>/dev/null) in 0.10.?) PROMOTED=Master UNPROMOTED=Slave ;; esac");
 

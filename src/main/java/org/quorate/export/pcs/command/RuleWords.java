@@ -69,7 +69,7 @@ public enum RuleWords {
 
     /// pcs always writes the score INFINITY, which defaults do not look at.
     private static Optional<String> ofDefaults(CibRule rule) {
-        return first(when(!rule.score().equals(Optional.of(INFINITY)) || rule.scoreAttribute().isPresent(), "the score of such a rule"),
+        return first(when(!rule.score().equals(Optional.of(INFINITY)) || rule.scoreAttribute().isPresent(), "a score in this type of rule"),
                 when(rule.role().isPresent(), "a rule for the role " + rule.role().orElse("")));
     }
 
@@ -85,27 +85,27 @@ public enum RuleWords {
 
     private Optional<String> limit(CibRule.Expression expression, CibRule outer) {
         return switch (expression) {
-            case NodeExpression node -> first(when(!nodes, "node attributes in such a rule"), limit(node));
+            case NodeExpression node -> first(when(!nodes, "node attributes in this type of rule"), limit(node));
             case NestedRule(CibRule rule) -> nested(rule, outer);
             case DateExpression date -> DateWords.limit(date, resources);
-            case ResourceExpression(_, AgentPattern agent) -> first(when(!resources, "agents in such a rule"), agent(agent));
-            case OperationExpression operation -> first(when(!operations, "operations in such a rule"), word(operation.name()),
+            case ResourceExpression(_, AgentPattern agent) -> first(when(!resources, "resource expressions in this type of rule"), agent(agent));
+            case OperationExpression operation -> first(when(!operations, "operation expressions in this type of rule"), word(operation.name()),
                     operation.interval().flatMap(interval -> when(!INTERVAL.matcher(interval).matches(), "the interval " + interval)));
-            case ForeignExpression _ -> Optional.of("such a condition");
+            case ForeignExpression _ -> Optional.of("this rule expression");
         };
     }
 
     /// pcs sets brackets aside where they change nothing, and gives a rule within a rule the score 0.
     private Optional<String> nested(CibRule rule, CibRule outer) {
         return first(when(rule.reference().isPresent(), PcsLimits.SHARED),
-                when(!rule.score().equals(Optional.of("0")) || rule.scoreAttribute().isPresent() || rule.role().isPresent(), "the score or role of a rule within a rule"),
-                when(rule.expressions().size() < 2 || outer.expressions().size() < 2 || isOr(rule) == isOr(outer), "brackets that change nothing"),
+                when(!rule.score().equals(Optional.of("0")) || rule.scoreAttribute().isPresent() || rule.role().isPresent(), "a score or role in a nested rule"),
+                when(rule.expressions().size() < 2 || outer.expressions().size() < 2 || isOr(rule) == isOr(outer), "redundant brackets in a rule"),
                 conditions(rule));
     }
 
     private static Optional<String> agent(AgentPattern agent) {
         List<String> parts = parts(agent);
-        return first(when(parts.stream().allMatch(String::isEmpty), "a condition on every agent"),
+        return first(when(parts.stream().allMatch(String::isEmpty), "a resource expression that matches every agent"),
                 any(parts, part -> when(part.contains(":") || !part.isEmpty() && !WORD.matcher(part).matches(), "the agent " + String.join(":", parts))));
     }
 
@@ -115,12 +115,12 @@ public enum RuleWords {
 
     private static Optional<String> limit(NodeExpression node) {
         return first(word(node.attribute()),
-                when(node.valueSource().isPresent(), "the source of a value"),
+                when(node.valueSource().isPresent(), "the value-source attribute"),
                 when(node.type().filter(type -> !TYPES.contains(type)).isPresent(), "the type " + node.type().orElse("")),
-                EXISTENCE.contains(node.operation()) ? when(node.value().isPresent() || node.type().isPresent(), "a value that is not compared")
+                EXISTENCE.contains(node.operation()) ? when(node.value().isPresent() || node.type().isPresent(), "a value or type with defined or not_defined")
                         : first(when(!COMPARISONS.contains(node.operation()), "the operation " + node.operation()),
                         when(node.value().isEmpty(), "a comparison without a value"), node.value().flatMap(RuleWords::word),
-                        when(!isOfType(node.type().orElse("string"), node.value().orElse("")), "such a number")));
+                        when(!isOfType(node.type().orElse("string"), node.value().orElse("")), "this number format")));
     }
 
     private static boolean isOfType(String type, String value) {
@@ -161,7 +161,7 @@ public enum RuleWords {
                 case ResourceExpression(_, AgentPattern agent) -> List.of("resource", String.join(":", parts(agent)));
                 case OperationExpression operation -> Stream.concat(Stream.of("op", operation.name()),
                         operation.interval().map(interval -> "interval=" + interval).stream()).toList();
-                case ForeignExpression _ -> throw new IllegalStateException("pcs is not asked for such a condition");
+                case ForeignExpression _ -> throw new IllegalStateException("pcs does not support this rule expression");
             });
         }
         return words;

@@ -30,9 +30,9 @@ public final class RunTime {
     public static List<LeftOut> leftOut(Topology topology) {
         Stream<LeftOut> properties = topology.cluster().properties().stream().flatMap(set -> set.pairs().stream()).map(Nv::name)
                 .filter(PropertySteps.RUN_TIME::contains).distinct()
-                .map(name -> LeftOut.of("The cluster property " + name + ": the cluster writes it itself."));
+                .map(name -> LeftOut.of("The cluster property " + name + ": the cluster sets it automatically."));
         Stream<LeftOut> connections = connections(topology)
-                .map(each -> LeftOut.of(each.id(), "The connection to the guest node " + each.name() + ": Pacemaker makes it itself."));
+                .map(each -> LeftOut.of(each.id(), "The connection to the guest node " + each.name() + ": Pacemaker creates it automatically."));
         return Stream.concat(properties, connections).toList();
     }
 

@@ -55,7 +55,7 @@ public final class ScriptText {
     /// What is wrong with the design, and what of it the script lacks.
     public void shortcomings(List<String> findings, List<LeftOut> leftOut) {
         list("Errors in the design:", findings);
-        list("Left out or changed:", leftOut.stream().map(LeftOut::message).toList());
+        list("Omitted or changed:", leftOut.stream().map(LeftOut::message).toList());
     }
 
     /// Lists what pcs refuses.

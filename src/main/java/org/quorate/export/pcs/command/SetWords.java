@@ -38,7 +38,7 @@ final class SetWords {
         return first(PcsLimits.foreign(colocation.foreign()), sets(colocation),
                 when(colocation.score().isEmpty(), "a colocation without a score"),
                 colocation.score().flatMap(score -> ConstraintSteps.score(score.text())),
-                when(colocation.influence().isPresent(), "the influence of a colocation of sets"));
+                when(colocation.influence().isPresent(), "influence in a colocation with resource sets"));
     }
 
     Optional<String> limit(OrderSetConstraint order) {
@@ -58,7 +58,7 @@ final class SetWords {
     }
 
     private Optional<String> sets(Constraint constraint) {
-        return first(when(constraint.resourceSets().isEmpty(), "a constraint of no resources"), any(constraint.resourceSets(), this::set));
+        return first(when(constraint.resourceSets().isEmpty(), "a constraint without resources"), any(constraint.resourceSets(), this::set));
     }
 
     private Optional<String> set(ResourceSet set) {

@@ -59,12 +59,12 @@ public final class SetupWords {
     Optional<Setup> setup() {
         Optional<String> missing = missing();
         if (missing.isPresent()) {
-            leftOut.add(LeftOut.of("The script does not set the cluster up, it only configures one that runs: " + missing.get() + "."));
+            leftOut.add(LeftOut.of("Cluster setup. The script only configures a running cluster: " + missing.get() + "."));
             topology.quorumDevice().ifPresent(device -> leftOut.add(LeftOut.of(
-                    "So it does not add the quorum device %s either: without it the cluster has other votes than the design.".formatted(device.name()))));
-            topology.cluster().sbd().ifPresent(_ -> leftOut.add(LeftOut.of("So it does not set up SBD either"
+                    "Quorum device %s, which is part of the cluster setup. Without it, the cluster's votes differ from the design.".formatted(device.name()))));
+            topology.cluster().sbd().ifPresent(_ -> leftOut.add(LeftOut.of("SBD, which is part of the cluster setup"
                     + (topology.cluster().property(PropertySteps.WATCHDOG_TIMEOUT).isEmpty() ? "."
-                            : ". It does set stonith-watchdog-timeout: SBD must run on the cluster nodes before, or Pacemaker stops on each of them."))));
+                            : ". The script sets stonith-watchdog-timeout: SBD must already run on all cluster nodes, or Pacemaker stops on them."))));
             return Optional.empty();
         }
         Optional<Device> device = topology.quorumDevice().flatMap(this::device);
@@ -93,10 +93,10 @@ public final class SetupWords {
         }
         if (found.waits() && found.isWithoutDisks()) {
             String half = Long.toString(Math.max(1, found.waitMillis() / 2000));
-            leftOut.add(LeftOut.of("SBD is enabled with SBD_WATCHDOG_TIMEOUT=%s, half of %s: its own settings are not known.".formatted(half, found.option())));
+            leftOut.add(LeftOut.of("SBD is enabled with SBD_WATCHDOG_TIMEOUT=%s (half of %s), because the SBD settings are unknown.".formatted(half, found.option())));
             return Optional.of(new Sbd(List.of(), Map.of("SBD_WATCHDOG_TIMEOUT", half), Map.of()));
         }
-        leftOut.add(LeftOut.of("SBD is not set up: which disks it has is not known. Set it up on each host before the cluster starts."));
+        leftOut.add(LeftOut.of("SBD setup: the SBD disks are unknown. Set up SBD on each host before the cluster starts."));
         return Optional.empty();
     }
 
@@ -118,10 +118,10 @@ public final class SetupWords {
         List<String> without = nodes.stream()
                 .filter(node -> node.addresses().isEmpty() || node.addresses().stream().anyMatch(String::isBlank)).map(ClusterNode::name).toList();
         if (!without.isEmpty()) {
-            return Optional.of("give " + Names.listed(without, 3) + " an address on each link (in the window: Cluster > Number addresses)");
+            return Optional.of("give " + Names.listed(without, 3) + " an address on each link (in the window: Cluster > Assign IP addresses)");
         }
         long numbers = nodes.stream().map(node -> node.addresses().size()).distinct().count();
-        return numbers > 1 ? Optional.of("the cluster nodes differ in the number of their addresses") : Optional.empty();
+        return numbers > 1 ? Optional.of("the cluster nodes have different numbers of addresses") : Optional.empty();
     }
 
     private List<String> auth(Optional<Device> device) {
@@ -151,12 +151,12 @@ public final class SetupWords {
         quorum.remove("two_node", twoNode);
         tell(quorum, "quorum");
         if (!corosync.logging().isEmpty() && !corosync.logging().equals(PcsDefaults.LOGGING)) {
-            leftOut.add(LeftOut.of("Options of corosync's logging: pcs writes its own."));
+            leftOut.add(LeftOut.of("Corosync logging options: pcs writes its own."));
         }
         corosync.subsystems().forEach(subsystem -> tell(subsystem.options(), "logging.logger_subsys " + subsystem.name()));
         corosync.sections().forEach(section -> tell(section.options(), section.path()));
         if (!corosync.layout().isEmpty()) {
-            leftOut.add(LeftOut.of("Comments and layout of the imported corosync.conf: pcs writes a file of its own."));
+            leftOut.add(LeftOut.of("Comments and layout of the imported corosync.conf: pcs generates a new file."));
         }
         lines.add(words);
         return lines;
@@ -164,13 +164,13 @@ public final class SetupWords {
 
     private void tell(ClusterNode node, int number) {
         node.nodeId().filter(id -> !id.equals(Integer.toString(number))).ifPresent(id -> leftOut.add(LeftOut.of(node.id(),
-                "Node id " + id + " of " + node.name() + ": pcs numbers the nodes from 1 in their order, so it gets " + number + ".")));
+                "Node ID " + id + " of " + node.name() + ": pcs numbers the nodes in order from 1, so the node gets ID " + number + ".")));
         node.votes().filter(votes -> votes != 1).ifPresent(votes -> leftOut.add(LeftOut.of(node.id(),
-                "The " + votes + " votes of " + node.name() + ": pcs cannot set votes of a node.")));
+                "The " + votes + " votes of " + node.name() + ": pcs cannot set node votes.")));
         node.votes().filter(votes -> votes != 1).ifPresent(votes -> byHand.add("node " + node.name() + " quorum_votes=" + votes));
         node.corosync().forEach((name, value) -> byHand.add("node " + node.name() + " " + name + "=" + value));
         node.corosync().forEach((name, value) -> leftOut.add(LeftOut.of(node.id(),
-                "The option " + name + "=" + value + " of " + node.name() + " in corosync's node list: pcs cannot set it.")));
+                "The option " + name + "=" + value + " of " + node.name() + " in the Corosync node list: pcs cannot set it.")));
     }
 
     private void tell(Map<String, String> options, String section) {
@@ -179,7 +179,7 @@ public final class SetupWords {
 
     private void tell(Map<String, String> options, String section, String number) {
         options.forEach((name, value) -> byHand.add(section.replace('.', ' ') + number + " " + name + "=" + value));
-        options.forEach((name, value) -> leftOut.add(LeftOut.of("The option " + name + "=" + value + " of corosync's section " + section + ": pcs cannot set it.")));
+        options.forEach((name, value) -> leftOut.add(LeftOut.of("The option " + name + "=" + value + " in the Corosync section " + section + ": pcs cannot set it.")));
     }
 
     private List<List<String>> links() {
@@ -195,14 +195,14 @@ public final class SetupWords {
         }
         List<Integer> numbers = corosync.links().stream().map(Corosync.Link::number).toList();
         if (!numbers.equals(IntStream.range(0, numbers.size()).boxed().toList())) {
-            leftOut.add(LeftOut.of("The numbers of corosync's links: pcs numbers them from 0."));
+            leftOut.add(LeftOut.of("Corosync link numbers: pcs numbers the links from 0."));
         }
         return result;
     }
 
     private Optional<Device> device(QuorumDevice device) {
         if (device.host().isEmpty()) {
-            leftOut.add(LeftOut.of(device.id(), "The quorum device " + device.name() + ": its host is not known."));
+            leftOut.add(LeftOut.of(device.id(), "Quorum device " + device.name() + ": its qnetd host is unknown."));
             return Optional.empty();
         }
         Map<String, String> rest = new LinkedHashMap<>(device.options());
@@ -220,7 +220,7 @@ public final class SetupWords {
         } else {
             newer.forEach(option -> byHand.add("quorum device net " + option));
             newer.forEach(option -> leftOut.add(LeftOut.of(device.id(), "The option " + option + " of the quorum device needs pcs 0.10.18, "
-                    + "0.11.7 or later. If the nodes have such a release, name it: --target pcs-0.11.7.")));
+                    + "0.11.7 or later. If the nodes have such a release, use --target pcs-0.11.7.")));
         }
         tell(net, "quorum.device.net");
         words.addAll(headed("heuristics", Pairs.of(device.heuristics())));

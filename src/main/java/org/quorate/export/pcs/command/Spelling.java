@@ -54,7 +54,7 @@ public record Spelling(String pcs, String insert, String heading, boolean escape
     }
 
     private List<String> xml(String command, String section, String xml, String reason) {
-        return Stream.concat(Stream.of("# " + ShellQuoting.comment("pcs has no words for " + reason)),
+        return Stream.concat(Stream.of("# " + ShellQuoting.comment("pcs does not support " + reason)),
                 command.formatted(ShellQuoting.word(section), secrets.xml(xml, escapes)).lines()).toList();
     }
 

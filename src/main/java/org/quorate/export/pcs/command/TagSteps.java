@@ -24,9 +24,9 @@ final class TagSteps {
 
     List<Step> steps(Tag tag) {
         Optional<String> limit = first(PcsLimits.id(tag.name()), PcsLimits.foreign(tag.foreign()),
-                when(tag.references().isEmpty(), "a tag of nothing"),
-                when(new HashSet<>(tag.references()).size() < tag.references().size(), "a tag that names something twice"),
-                any(tag.references(), name -> first(when(!names.exists(name), "a tag of " + name + ", which is no resource"), PcsLimits.id(name))));
+                when(tag.references().isEmpty(), "an empty tag"),
+                when(new HashSet<>(tag.references()).size() < tag.references().size(), "a tag that lists an object twice"),
+                any(tag.references(), name -> first(when(!names.exists(name), "a tag that contains " + name + ", which is not a resource"), PcsLimits.id(name))));
         return limit.map(reason -> cib.insert("tags", tag.name(), reason, List.of(tag.id()))).orElseGet(() -> List.of(new Step.Say(
                 Stream.concat(Stream.of("tag", "create", tag.name()), tag.references().stream()).toList(), List.of(tag.id()))));
     }

@@ -110,7 +110,7 @@ final class Acls {
     }
 
     private static Element subject(ClusterState state, String id, String kind) {
-        return findSubject(state, id, kind).orElseThrow(() -> new Refusal("no command before it creates %s", id));
+        return findSubject(state, id, kind).orElseThrow(() -> new Refusal("no earlier command creates %s", id));
     }
 
     private static Optional<Element> findSubject(ClusterState state, String id, String kind) {

@@ -54,7 +54,7 @@ final class Cib {
     /// @param description of the expected kinds, such as `a group`
     Element require(String id, String description, String... kinds) {
         Refusal.unless(!wasDeleted(id), "an earlier command deleted %s", id);
-        Element element = find(id).orElseThrow(() -> new Refusal("no command before it creates %s", id));
+        Element element = find(id).orElseThrow(() -> new Refusal("no earlier command creates %s", id));
         Refusal.unless(element.is(kinds), "%s is not " + description, id);
         return element;
     }

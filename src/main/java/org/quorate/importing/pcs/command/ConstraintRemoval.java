@@ -43,7 +43,7 @@ final class ConstraintRemoval {
     }
 
     private static void removeAll(List<Element> matching) {
-        Refusal.unless(!matching.isEmpty(), "no command before it creates such a constraint");
+        Refusal.unless(!matching.isEmpty(), "no earlier command creates such a constraint");
         matching.forEach(ConstraintRemoval::remove);
     }
 

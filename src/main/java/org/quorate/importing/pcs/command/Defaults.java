@@ -51,6 +51,6 @@ final class Defaults {
     }
 
     private static Element existingSet(Element section, String id) {
-        return section.find("id", id).orElseThrow(() -> new Refusal("no command before it creates the set %s", id));
+        return section.find("id", id).orElseThrow(() -> new Refusal("no earlier command creates the set %s", id));
     }
 }

@@ -79,7 +79,7 @@ final class FencingLevels {
     }
 
     private static void removeFound(List<Element> levels) {
-        Refusal.unless(!levels.isEmpty(), "no command before it adds such a level");
+        Refusal.unless(!levels.isEmpty(), "no earlier command adds such a level");
         levels.forEach(Element::remove);
     }
 

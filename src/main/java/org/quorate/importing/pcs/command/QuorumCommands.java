@@ -74,6 +74,6 @@ final class QuorumCommands {
     }
 
     private static Element device(ClusterState state) {
-        return state.corosync().device().orElseThrow(() -> new Refusal("no command before it adds a quorum device"));
+        return state.corosync().device().orElseThrow(() -> new Refusal("no earlier command adds a quorum device"));
     }
 }

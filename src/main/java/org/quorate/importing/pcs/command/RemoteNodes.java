@@ -86,7 +86,7 @@ final class RemoteNodes {
     private static Element find(ClusterState state, String identifier, Predicate<Element> kind) {
         List<Element> found = resources(state).filter(kind)
                 .filter(resource -> List.of(resource.id(), guestName(resource), address(resource)).contains(identifier)).toList();
-        Refusal.unless(!found.isEmpty(), "no command before it adds the node %s", identifier);
+        Refusal.unless(!found.isEmpty(), "no earlier command adds the node %s", identifier);
         Refusal.unless(found.size() == 1, "%s matches several nodes", identifier);
         return found.getFirst();
     }

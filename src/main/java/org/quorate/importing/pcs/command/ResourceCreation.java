@@ -39,7 +39,7 @@ final class ResourceCreation {
             wrapperId = group;
         });
         parameters = words.pairs();
-        Refusal.unless(!words.take("params"), "params is a word of crmsh; with pcs the parameters follow the agent");
+        Refusal.unless(!words.take("params"), "params is a crmsh keyword; with pcs the parameters follow the agent");
         while (words.hasMore()) {
             if (words.take("op")) {
                 Arguments section = words.until(KEYWORDS);

@@ -44,12 +44,13 @@ final class Fen01FencingEnabled implements Rule {
             return Stream.empty();
         }
         String property = facts.topology().cluster().property("stonith-enabled").isPresent() ? "stonith-enabled" : "fencing-enabled";
-        Problem problem = Problem.of("Fencing is disabled for the whole cluster.").at(property).because(property + " is false.");
+        Problem problem = Problem.of("Fencing is disabled for the whole cluster.").at(property)
+                .because(property + " is false. Resources of an unreachable node can start twice and corrupt shared data.");
         if (!facts.fencing().isKnown() || facts.topology().cluster().unknown().contains(ClusterPart.NODES)) {
             return Stream.of(problem);
         }
         boolean ready = facts.nodes().clusterNodes().stream().anyMatch(facts.fencing()::isCovered);
         return Stream.of(ready ? problem.fix(Remedy.setProperty(property, "true"))
-                : problem.because("No node has a fence device yet: with fencing switched on, no resource would start."));
+                : problem.because("No node has a fence device yet. Configure one first, or no resource starts once fencing is enabled."));
     }
 }

@@ -33,6 +33,7 @@ final class Fen02AnyDevice implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.fencing().hasMeans() || !facts.fencing().isEnabled() || facts.nodes().clusterNodes().isEmpty() ? Stream.empty()
-                : Stream.of(Problem.of("Fencing is enabled and there is no fence device."));
+                : Stream.of(Problem.of("Fencing is enabled, but no fence device is configured.")
+                        .because("Pacemaker starts no resources until a fence device or SBD is configured."));
     }
 }

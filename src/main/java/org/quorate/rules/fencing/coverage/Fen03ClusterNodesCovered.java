@@ -46,9 +46,10 @@ final class Fen03ClusterNodesCovered implements Rule {
     }
 
     private static Problem problem(Facts facts, Node node) {
-        Problem problem = Problem.of("No enabled fence device covers cluster node " + node.name() + ".", node.element());
+        Problem problem = Problem.of(node.name() + " has no enabled fence device.", node.element())
+                .because("If the node fails, it cannot be fenced and its resources cannot be recovered.");
         if (node.machine().isEmpty() && facts.nodes().clusterNodes().stream().anyMatch(other -> other.machine().isPresent())) {
-            problem = problem.because("It names no machine, and no host is called " + node.name() + ".");
+            problem = problem.because("The node is not assigned to a host, and no host is named " + node.name() + ".");
         }
         for (Edit edit : FenceRemedy.cover(facts, node)) {
             problem = problem.fix(edit);

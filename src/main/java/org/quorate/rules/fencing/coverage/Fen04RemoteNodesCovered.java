@@ -47,9 +47,11 @@ final class Fen04RemoteNodesCovered implements Rule {
     }
 
     private static Problem problem(Facts facts, Node node) {
-        Problem problem = Problem.of("No enabled fence device covers remote node " + node.name() + ".", node.element());
+        Problem problem = Problem.of("Remote node " + node.name() + " has no enabled fence device.", node.element())
+                .because("If the node fails, it cannot be fenced and its resources cannot be recovered.");
         if (node.machine().isEmpty() && facts.topology().all(Host.class).anyMatch(host -> host.name().equals(node.name()))) {
-            problem = problem.because("Nothing says that it runs on the host of its name: its connection lacks machine: " + node.name() + ".");
+            problem = problem.because("The node is not assigned to the host with the same name: its connection resource lacks machine: "
+                    + node.name() + ".");
         }
         for (Edit edit : FenceRemedy.cover(facts, node)) {
             problem = problem.fix(edit);

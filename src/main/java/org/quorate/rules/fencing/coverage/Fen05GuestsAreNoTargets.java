@@ -12,6 +12,8 @@ import org.quorate.rules.fencing.FenceRemedy;
 
 final class Fen05GuestsAreNoTargets implements Rule {
 
+    private static final String IMPACT = "This has no effect: Pacemaker fences a guest node by restarting its virtual machine.";
+
     @Override
     public String id() {
         return "FEN-05";
@@ -32,14 +34,16 @@ final class Fen05GuestsAreNoTargets implements Rule {
 
     private static Stream<Problem> devices(Facts facts, Node guest) {
         return facts.fencing().devices().stream().filter(device -> device.reach(guest.name()) == FenceDevice.Reach.YES)
-                .map(device -> FenceRemedy.offerRemoval(Problem.of(device.name() + " names the guest node " + guest.name() + " as a target.",
-                        device.primitive().id(), guest.element()).atValue(guest.name()), facts, device, guest.name()));
+                .map(device -> FenceRemedy.offerRemoval(Problem.of(device.name() + " targets guest node " + guest.name() + ".",
+                        device.primitive().id(), guest.element()).atValue(guest.name())
+                        .because(IMPACT), facts, device, guest.name()));
     }
 
     private static Stream<Problem> levels(Facts facts, Node guest) {
         return facts.topology().all(FencingLevel.class).filter(level -> level.target().equals(new FencingLevel.NodeTarget(guest.name())))
-                .map(level -> Problem.of("The fencing level " + level.name() + " is for the guest node " + guest.name() + ".", level.id(),
+                .map(level -> Problem.of("Fencing level " + level.name() + " targets guest node " + guest.name() + ".", level.id(),
                         guest.element())
+                        .because(IMPACT)
                         .fix(FenceRemedy.removeLevel(level)));
     }
 }

@@ -12,6 +12,7 @@ import org.quorate.model.ElementId;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 final class Fen06HostsOfGuestsCovered implements Rule {
@@ -44,7 +45,9 @@ final class Fen06HostsOfGuestsCovered implements Rule {
             return Optional.empty();
         }
         List<ElementId> subjects = Stream.concat(Stream.of(host.element()), guests.stream().map(guest -> guest.node().element())).toList();
-        return Optional.of(Problem.of(host.name() + " may run the VM of " + Names.first(guests.stream().map(guest -> guest.node().name()).toList(), 1)
-                + ", and no fence device covers it.", subjects));
+        return Optional.of(Problem.of("%s can host %s but cannot be fenced.".formatted(host.name(), Count.of(guests.size(), "guest node")),
+                subjects)
+                .because("If %s fails while it hosts %s, the resources there cannot be recovered."
+                        .formatted(host.name(), Names.listed(guests.stream().map(guest -> guest.node().name()).toList(), 3))));
     }
 }

@@ -27,8 +27,9 @@ final class Fen07GuestDiesWithItsHost implements Rule {
     }
 
     private static Problem problem(Primitive vm, String uri) {
-        return Problem.of("The VM " + vm.name() + " of guest node " + vm.guestNode().orElseThrow() + " runs on another machine, " + uri
-                + ".", vm.id()).at("hypervisor")
+        return Problem.of("Virtual machine " + vm.name() + " of guest node " + vm.guestNode()
+                .orElseThrow() + " runs on an external hypervisor (" + uri + ").", vm.id()).at("hypervisor")
+                .because("Fencing the cluster node does not stop the virtual machine, so Pacemaker can start it a second time.")
                 .fix(ResourceRemedy.setParameter(vm, "hypervisor", REMOTE.matcher(uri).replaceFirst("$1:///")));
     }
 }

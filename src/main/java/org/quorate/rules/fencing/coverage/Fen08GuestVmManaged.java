@@ -24,9 +24,11 @@ final class Fen08GuestVmManaged implements Rule {
     }
 
     private static Problem problem(Primitive vm, Resource holder) {
-        String by = holder.equals(vm) ? "" : ", by its group " + holder.name();
-        return Problem.of("The VM " + vm.name() + " of guest node " + vm.guestNode().orElseThrow() + " is not managed" + by + ".", vm.id())
+        String by = holder.equals(vm) ? "" : " through its group " + holder.name();
+        return Problem.of("Virtual machine " + vm.name() + " of guest node " + vm.guestNode().orElseThrow() + " is unmanaged" + by + ".",
+                vm.id())
                 .at(Unmanaged.option(holder.metaAttributes()))
+                .because("Pacemaker cannot fence the guest node by restarting it, so its resources are not recovered.")
                 .fix(Unmanaged.end(holder));
     }
 }

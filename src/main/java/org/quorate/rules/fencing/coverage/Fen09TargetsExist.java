@@ -47,17 +47,21 @@ final class Fen09TargetsExist implements Rule {
     }
 
     private static Problem problem(Facts facts, FenceDevice device, String name) {
-        Problem problem = Problem.of(device.name() + " names " + name + ", which is no node.", device.primitive().id()).atValue(name);
         Optional<Host> behind = facts.fencePaths().wiring().behind(device, name);
         List<String> meant = behind.isPresent() ? onHost(facts, device, behind.get()) : withoutDevice(facts, device, name);
         Optional<String> sure = behind.isPresent() ? meant.stream().findFirst() : NearestName.of(name, meant).or(() -> atAddress(facts, name));
+        Problem problem = Problem.of(device.name() + " targets " + name + ", which does not exist.", device.primitive().id()).atValue(name)
+                .because(sure.flatMap(facts.nodes()::find).filter(node -> facts.fencing().isEnabled() && !facts.fencing().isCovered(node))
+                        .map(node -> node.name() + " cannot be fenced, so its resources cannot be recovered if the node fails.")
+                        .orElse("If the name is misspelt, the device cannot fence the intended node."));
         List<String> choices = meant.isEmpty() ? NearestName.of(name, possible(facts, device, name).toList()).stream().toList() : meant;
         if (sure.isPresent() || choices.isEmpty()) {
             return FenceRemedy.offerRemoval(sure.map(node -> problem.fix(FenceRemedy.replaceTarget(device, name, node))).orElse(problem),
                     facts, device, name);
         }
         Problem open = device.agent() != FenceAgent.CONTROLLER ? problem
-                : problem.because("Name a node only if this is its own controller: that of a hypervisor switches off all its machines.");
+                : problem.because(
+                        "Choose a node only if this is its own BMC. The BMC of a hypervisor powers off all its virtual machines.");
         for (String node : NearestName.likeliestFirst(name, choices)) {
             open = open.choice(FenceRemedy.replaceTarget(device, name, node));
         }

@@ -15,6 +15,8 @@ import org.quorate.rules.Rule;
 
 final class Fen13SingleTargetNamed implements Rule {
 
+    private static final String IMPACT = "Pacemaker can use the device for any node, so it can power off the wrong host.";
+
     @Override
     public String id() {
         return "FEN-13";
@@ -33,12 +35,16 @@ final class Fen13SingleTargetNamed implements Rule {
     }
 
     private static Problem overruled(FenceDevice device) {
-        return Problem.of("%s names its target, and pcmk_host_check=%s makes it answer for every node.".formatted(device.name(), device.hostCheck()),
-                device.primitive().id()).at("pcmk_host_check").fix(ResourceRemedy.removeParameter(device.primitive(), "pcmk_host_check"));
+        return Problem.of("%s has a target list, but pcmk_host_check=%s lets it fence any node."
+                .formatted(device.name(), device.hostCheck()),
+                device.primitive().id()).at("pcmk_host_check")
+                .because(IMPACT).fix(ResourceRemedy.removeParameter(device.primitive(), "pcmk_host_check"));
     }
 
     private static Problem problem(Facts facts, FenceDevice device) {
-        Problem problem = Problem.of(device.name() + " names no target and cannot list its own.", device.primitive().id());
+        Problem problem = Problem.of(device.name() + " has no pcmk_host_list or pcmk_host_map, and its agent cannot list its targets.",
+                device.primitive().id())
+                .because(IMPACT);
         return facts.nodes().all().stream().filter(node -> isBehind(facts, device, node)).findFirst()
                 .map(node -> ResourceRemedy.setParameter(device.primitive(), "pcmk_host_list", node.name()))
                 .map(named -> device.primitive().parameter("pcmk_host_check").isEmpty() ? named

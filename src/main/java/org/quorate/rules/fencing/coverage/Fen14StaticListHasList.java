@@ -25,8 +25,10 @@ final class Fen14StaticListHasList implements Rule {
         return facts.fencing().devices().stream()
                 .filter(device -> device.primitive().parameter("pcmk_host_check").filter("static-list"::equals).isPresent()
                         && !device.listed())
-                .map(device -> Problem.of(device.name() + " has pcmk_host_check=static-list and no list.", device.primitive().id())
+                .map(device -> Problem.of(device.name() + " has pcmk_host_check=static-list, but no pcmk_host_list or pcmk_host_map.",
+                        device.primitive().id())
                         .at("pcmk_host_check")
+                        .because("The device has no targets and cannot fence any node.")
                         .fix(ResourceRemedy.removeParameter(device.primitive(), "pcmk_host_check")));
     }
 }

@@ -22,9 +22,11 @@ final class Fen16DevicesOnClusterNodes implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.fencing().devices().stream().flatMap(device -> facts.locations().of(device.primitive()).stream()
                 .flatMap(constraint -> wrongNode(facts, constraint).stream()
-                        .map(node -> Problem.of(constraint.name() + " sends fence device " + device.name() + " to " + node.kind().term()
+                        .map(node -> Problem.of(constraint.name() + " places fence device " + device.name() + " on " + node.kind().term()
                                 + " " + node.name() + ".",
-                                device.primitive().id(), constraint.id()).fix(ResourceRemedy.drop(List.of(constraint))))));
+                                device.primitive().id(), constraint.id())
+                                .because("Fence devices run only on cluster nodes, so Pacemaker never starts the device there.")
+                                .fix(ResourceRemedy.drop(List.of(constraint))))));
     }
 
     private static Optional<Node> wrongNode(Facts facts, LocationConstraint constraint) {

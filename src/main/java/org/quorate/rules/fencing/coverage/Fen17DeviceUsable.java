@@ -34,13 +34,14 @@ final class Fen17DeviceUsable implements Rule {
                 .filter(_ -> device.agent() == FenceAgent.WATCHDOG && device.listed() && facts.sbd().isByWatchdog()
                         && facts.topology().all(FencingLevel.class).noneMatch(level -> level.devices().contains(device.name())))
                 .map(why -> Problem.of(why + ".", device.primitive().id()).withCase("misnamed")
-                        .because("Its list has no effect: every node counts as reset by a watchdog, whether it has one or not."));
+                        .because("Its host list has no effect: every unreachable node is assumed fenced, even one without a watchdog."));
     }
 
     private static Stream<Problem> disabled(FenceDevice device) {
-        return device.enabled() ? Stream.empty() : Stream.of(Problem.of(device.name() + " is disabled.", device.primitive().id())
+        return device.enabled() ? Stream.empty()
+                : Stream.of(Problem.of("Fence device " + device.name() + " is disabled.", device.primitive().id())
                 .withCase("disabled").at("target-role")
-                .because("target-role is Stopped.")
+                .because("target-role is Stopped, so Pacemaker never uses the device for fencing.")
                         .fix("Enable " + device.name(), enabled(device.primitive())));
     }
 
@@ -52,8 +53,10 @@ final class Fen17DeviceUsable implements Rule {
         List<LocationConstraint> constraints = facts.locations().of(device.primitive());
         return constraints.isEmpty() || facts.nodes().clusterNodes().isEmpty() || !facts.fencePaths().executors(device).isEmpty()
                 ? Stream.empty()
-                : Stream.of(Problem.of("No cluster node may execute " + device.name() + ".", device.primitive().id()).withCase("banned")
-                        .fix("Remove what keeps " + device.name() + " off cluster nodes", lift(facts, device, constraints)));
+                : Stream.of(Problem.of("Location constraints leave fence device " + device.name() + " no eligible node.",
+                        device.primitive().id()).withCase("banned")
+                        .because("No cluster node can execute the device, so it cannot fence.")
+                        .fix("Allow " + device.name() + " on all cluster nodes", lift(facts, device, constraints)));
     }
 
     private static Edit lift(Facts facts, FenceDevice device, List<LocationConstraint> constraints) {

@@ -24,9 +24,11 @@ final class Fen18ExecutorOtherThanTarget implements Rule {
         return members.size() < 2 ? Stream.empty() : facts.fencing().devices().stream().flatMap(device -> members.stream()
                 .filter(node -> device.reach(node.name()) == FenceDevice.Reach.YES
                         && facts.fencePaths().executors(device).equals(List.of(node)))
-                .map(node -> severe(facts, node, Problem.of("Only " + node.name() + " itself may execute " + device.name() + ", which is to fence it.",
-                        device.primitive().id(), node.element()))
-                        .fix("Remove what binds " + device.name() + " to " + node.name(), lift(facts, device))));
+                .map(node -> severe(facts, node,
+                        Problem.of("Fence device " + device.name() + " can run only on its own target, " + node.name() + ".",
+                        device.primitive().id(), node.element())
+                        .because("If that node fails, no other node can use the device to fence it."))
+                        .fix("Allow " + device.name() + " on all cluster nodes", lift(facts, device))));
     }
 
     /// Where another device fences the node, this one is of no use, and does no harm.

@@ -23,7 +23,9 @@ final class Fen47StartupFencing implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.topology().cluster().property("startup-fencing").filter(CibBoolean::isFalse).stream()
-                .map(_ -> Problem.of("startup-fencing is false: nodes not seen at the start are taken for clean.").at("startup-fencing")
+                .map(_ -> Problem.of("startup-fencing is false, so nodes that are unseen at cluster start are not fenced.")
+                        .at("startup-fencing")
+                        .because("An unreachable node may still run resources, which then start a second time.")
                         .fix(Remedy.removeProperty("startup-fencing")));
     }
 }

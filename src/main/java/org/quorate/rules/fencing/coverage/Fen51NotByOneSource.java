@@ -22,6 +22,8 @@ import org.quorate.text.Names;
 /// DOM-02 speaks of nodes that fail together with the power, DOM-10 of nodes with several levels.
 final class Fen51NotByOneSource implements Rule {
 
+    private static final String IMPACT = "If a node fails during that time, its resources cannot be recovered.";
+
     @Override
     public String id() {
         return "FEN-51";
@@ -43,9 +45,10 @@ final class Fen51NotByOneSource implements Rule {
         facts.nodes().all().stream().filter(node -> facts.fencing().isEnabled() && node.kind() != Node.Kind.GUEST)
                 .filter(node -> facts.fencing().levels(node.name()).size() < 2 && facts.fencing().isCovered(node))
                 .forEach(node -> only(facts, node).ifPresent(source -> stuck.computeIfAbsent(source, _ -> new ArrayList<>()).add(node)));
-        return Stream.concat(byOneUnit(facts), stuck.entrySet().stream().map(entry -> Problem.of("Nobody can fence %s while %s has failed."
+        return Stream.concat(byOneUnit(facts), stuck.entrySet().stream().map(entry -> Problem.of("%s cannot be fenced while %s is down."
                 .formatted(Names.listed(entry.getValue().stream().map(Node::name).toList(), 3), entry.getKey()),
-                Stream.concat(Stream.of(entry.getKey().element()), entry.getValue().stream().map(Node::element)).toList())));
+                Stream.concat(Stream.of(entry.getKey().element()), entry.getValue().stream().map(Node::element)).toList())
+                .because(IMPACT)));
     }
 
     /// A PDU of which a CIB knows the fence device alone. What it does not feed goes on running.
@@ -61,9 +64,10 @@ final class Fen51NotByOneSource implements Rule {
                     }
                 });
         return only.entrySet().stream().filter(entry -> entry.getValue().size() > 1)
-                .map(entry -> Problem.of("Nobody can fence %s while the PDU behind %s has failed.".formatted(
+                .map(entry -> Problem.of("%s cannot be fenced while the PDU of %s is down.".formatted(
                         Names.listed(entry.getValue().stream().map(Node::name).toList(), 3), entry.getKey().name()),
-                        Stream.concat(Stream.of(entry.getKey().primitive().id()), entry.getValue().stream().map(Node::element)).toList()));
+                        Stream.concat(Stream.of(entry.getKey().primitive().id()), entry.getValue().stream().map(Node::element)).toList())
+                        .because(IMPACT));
     }
 
     /// the smallest thing without which a node goes on running and can no longer be fenced

@@ -26,7 +26,7 @@ final class DelayRemedy {
         List<FenceDevice> shared = facts.fencing().covering(first.name()).filter(device -> device.reach(second.name()) != FenceDevice.Reach.NO).toList();
         if (!shared.isEmpty() && Release.isBefore(facts.topology(), "2.1.2")) {
             // one delay for each node came with that version
-            return problem.because("This Pacemaker knows one delay for a device, and not one for each node.")
+            return problem.because("This Pacemaker version supports only one delay per device, not one per node.")
                     .fix(random(facts, shared));
         }
         Problem one = favour(facts, first, second).map(problem::choice).orElse(problem);
@@ -36,7 +36,7 @@ final class DelayRemedy {
     /// Fencing either waits for a time that nobody can foresee.
     private static Edit random(Facts facts, List<FenceDevice> shared) {
         String delay = facts.platform().map(Platform::delay).filter(millis -> millis > 0).map(Durations::seconds).orElse(RANDOM);
-        return Edit.of("Fence after a random delay of up to " + delay, shared.stream()
+        return Edit.of("Add a random fencing delay of up to " + delay, shared.stream()
                 .map(device -> ResourceRemedy.setParameter(device.primitive(), "pcmk_delay_max", delay)).reduce(Edit::then).orElseThrow()::apply);
     }
 
@@ -52,7 +52,7 @@ final class DelayRemedy {
         Optional<Edit> prompt = quick.stream().map(device -> ResourceRemedy.removeParameter(device.primitive(), "pcmk_delay_base"))
                 .reduce(Edit::then);
         return delayed.map(edit -> prompt.map(edit::then).orElse(edit))
-                .map(edit -> Edit.of("Let " + survivor.name() + " win: fence it " + DELAY + " later", edit::apply));
+                .map(edit -> Edit.of("Let " + survivor.name() + " win a fence race: delay its fencing by " + DELAY, edit::apply));
     }
 
     private static String value(FenceDevice device, Node survivor, Node other) {

@@ -43,10 +43,12 @@ final class Fen28TwoNodesNeedDelay implements Rule {
         }
         List<Node> nodes = facts.nodes().clusterNodes();
         List<String> prompt = nodes.stream().flatMap(facts.fenceDelays()::prompt).map(FenceDevice::name).distinct().toList();
-        Problem problem = Problem.of("%s and %s may fence each other at the same time: %s.".formatted(nodes.getFirst().name(), nodes.getLast().name(),
+        Problem problem = Problem.of("%s and %s can fence each other at the same time: %s."
+                .formatted(nodes.getFirst().name(), nodes.getLast().name(),
                 facts.fenceDelays().longest() == 0 ? "no fence device has a delay"
                         : "%s %s no delay".formatted(Names.listed(prompt, 3), Count.form(prompt.size(), "has", "have"))),
-                nodes.stream().map(Node::element).toList());
+                nodes.stream().map(Node::element).toList())
+                .because("After a split, both nodes can be powered off, which stops all resources.");
         return Stream.of(DelayRemedy.choice(facts, problem, nodes.getFirst(), nodes.getLast()));
     }
 }

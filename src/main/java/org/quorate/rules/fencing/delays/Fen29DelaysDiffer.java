@@ -33,10 +33,11 @@ final class Fen29DelaysDiffer implements Rule {
             return Stream.empty();
         }
         List<Node> nodes = facts.nodes().clusterNodes();
-        Problem problem = Problem.of("Fencing %s and fencing %s wait equally long."
+        Problem problem = Problem.of("%s and %s have the same fencing delay."
                 .formatted(nodes.getFirst().name(), nodes.getLast().name()),
                 nodes.stream().map(Node::element).toList())
-                        .because("Both delays are " + Durations.seconds(facts.fenceDelays().inRace()) + ".");
+                        .because("After a split, both nodes wait %s and can then fence each other at the same time."
+                                .formatted(Durations.seconds(facts.fenceDelays().inRace())));
         return Stream.of(DelayRemedy.choice(facts, problem, nodes.getFirst(), nodes.getLast()));
     }
 }

@@ -34,16 +34,19 @@ final class Fen30PriorityDelayEffective implements Rule {
                 .map(Resource::metaAttributes))
                 .flatMap(List::stream)
                 .anyMatch(set -> set.pair("priority").flatMap(Nv::text).filter(value -> !value.strip().equals("0")).isPresent());
-        return any ? Stream.empty() : Stream.of(Problem.of("priority-fencing-delay is set and no resource has a priority.")
+        return any ? Stream.empty() : Stream.of(Problem.of("priority-fencing-delay is set, but no resource has a priority.")
                 .withCase("no-priority").at("priority-fencing-delay")
+                .because("The delay protects neither node in a fence race.")
                 .fix(Remedy.setResourceDefault("priority", "1")));
     }
 
     private static Stream<Problem> room(Facts facts, long delay) {
         long longest = facts.fenceDelays().longest();
-        return delay >= 2 * longest ? Stream.empty() : Stream.of(Problem.of("priority-fencing-delay is " + Durations.seconds(delay)
-                + ", less than twice the longest delay of a device, " + Durations.seconds(longest) + ".")
+        return delay >= 2 * longest ? Stream.empty()
+                : Stream.of(Problem.of("priority-fencing-delay is %s; expected at least %s (2 × the longest device delay, %s)."
+                .formatted(Durations.seconds(delay), Durations.seconds(2 * longest), Durations.seconds(longest)))
                 .withCase("short").at("priority-fencing-delay")
+                .because("The node with the more important resources can still lose a fence race.")
                 .fix(Remedy.setProperty("priority-fencing-delay", Durations.seconds(2 * longest))));
     }
 }

@@ -23,8 +23,10 @@ final class Fen31DelaysOnlyForTwo implements Rule {
         boolean votesDecide = facts.nodes().clusterNodes().size() > 2 || facts.topology().quorumDevice().isPresent();
         return !votesDecide || !facts.fencing().isEnabled() ? Stream.empty() : facts.fencing().devices().stream().map(FenceDevice::primitive)
                 .filter(device -> DELAYS.stream().anyMatch(name -> device.parameter(name).isPresent()))
-                .map(device -> Problem.of(device.name() + " waits before it fences, although votes decide who may.", device.id())
+                .map(device -> Problem.of(device.name() + " has a fencing delay, although quorum already prevents a fence race.",
+                        device.id())
                         .at(DELAYS.stream().filter(name -> device.parameter(name).isPresent()).findFirst().orElseThrow())
+                        .because("Only the partition with quorum fences, so the delay only slows down recovery.")
                         .fix("Remove the delays of " + device.name(), DELAYS.stream()
                                 .map(name -> ResourceRemedy.removeParameter(device, name)).reduce(Edit::then).orElseThrow()));
     }

@@ -50,10 +50,10 @@ final class Fen10OneControllerOneNode implements Rule {
         List<String> nodes = device.targets().stream().filter(target -> facts.nodes().find(target).isPresent()).toList();
         boolean varies = !device.ports().isEmpty() || device.primitive().parameter("pcmk_host_argument").isPresent()
                 || device.primitive().instanceAttributes().stream().anyMatch(set -> set.rule().isPresent());
-        return nodes.size() < 2 || varies ? Optional.empty() : Optional.of(Problem.of("%s uses the controller at %s for %s."
+        return nodes.size() < 2 || varies ? Optional.empty() : Optional.of(Problem.of("%s uses one BMC (%s) for %s."
                 .formatted(device.name(), device.address().orElseThrow(), Names.listed(nodes, 3)), device.primitive().id())
                 .at(device.addressParameter())
-                .because("It switches off the one machine behind it, whichever node is asked for."));
+                .because("The BMC always powers off the same host, whichever node must be fenced."));
     }
 
     private static String controller(FenceDevice device) {
@@ -66,11 +66,11 @@ final class Fen10OneControllerOneNode implements Rule {
 
     private static Problem problem(Facts facts, List<FenceDevice> same) {
         String address = same.getFirst().address().orElseThrow();
-        Problem problem = Problem.of(same.stream().map(FenceDevice::name).collect(Collectors.joining(" and ")) + " use the controller at "
-                + address
-                + " for different nodes.", Stream.concat(same.stream().map(device -> device.primitive().id()),
+        Problem problem = Problem.of(same.stream().map(FenceDevice::name).collect(Collectors.joining(" and ")) + " use the same BMC ("
+                + address + ") for different nodes.", Stream.concat(same.stream().map(device -> device.primitive().id()),
                         Targets.hosts(facts, same.stream().flatMap(device -> device.targets().stream()).toList()).stream()).toList())
-                .atValue(address);
+                .atValue(address)
+                .because("Fencing one of these nodes powers off the wrong host.");
         for (FenceDevice device : same) {
             for (String drawn : drawnAddress(facts, device).filter(other -> !other.equals(address)).stream().toList()) {
                 String parameter = device.primitive().parameter("ip").isPresent() ? "ip" : "ipaddr";

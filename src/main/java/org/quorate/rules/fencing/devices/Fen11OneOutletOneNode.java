@@ -2,6 +2,7 @@ package org.quorate.rules.fencing.devices;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,14 +12,17 @@ import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterPart;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 final class Fen11OneOutletOneNode implements Rule {
 
-    private record Place(String caseId, String option, String words) {
+    private record Place(String caseId, String option, String kind, String value, String unit) {
     }
 
     @Override
@@ -41,26 +45,35 @@ final class Fen11OneOutletOneNode implements Rule {
         Map<Place, Set<String>> nodesOfPort = new LinkedHashMap<>();
         Map<Place, Set<ElementId>> devicesOfPort = new LinkedHashMap<>();
         facts.fencing().devices().forEach(device -> device.ports().forEach((node, ports) -> ports.forEach(port -> {
-            Place place = new Place("port", "pcmk_host_map", "port " + port + " of " + device.address().orElse(device.name()));
+            Place place = new Place("port", "pcmk_host_map", "port", port, device.address().orElse(device.name()));
             nodesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(node);
             devicesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(device.primitive().id());
         })));
         facts.fencing().devices()
                 .forEach(device -> device.key().ifPresent(key -> {
-                    Place place = new Place("reservation-key", "key", "the reservation key " + key);
+                    Place place = new Place("reservation-key", "key", "reservation key", key, "");
                     nodesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).addAll(device.targets());
                     devicesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(device.primitive().id());
                 }));
         facts.fencing().devices().forEach(device -> plug(device).ifPresent(plug -> {
-            Place place = new Place("plug", "plug", "the plug " + plug + " of " + device.address().orElse(device.name()));
+            Place place = new Place("plug", "plug", "plug", plug, device.address().orElse(device.name()));
             nodesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).addAll(device.targets().stream()
                     .filter(target -> facts.nodes().find(target).isPresent()).toList());
             devicesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(device.primitive().id());
         }));
         return nodesOfPort.entrySet().stream().filter(entry -> entry.getValue().size() > 1)
-                .map(entry -> Problem.of(String.join(" and ", entry.getValue()) + " are mapped to " + entry.getKey().words() + ".",
-                        Stream.concat(devicesOfPort.get(entry.getKey()).stream(), Targets.hosts(facts, entry.getValue()).stream()).toList())
-                        .withCase(entry.getKey().caseId()).at(entry.getKey().option()));
+                .map(entry -> problem(facts, entry.getKey(), entry.getValue(), devicesOfPort.get(entry.getKey())));
+    }
+
+    private static Problem problem(Facts facts, Place place, Set<String> nodes, Set<ElementId> devices) {
+        List<String> names = devices.stream().flatMap(id -> facts.topology().find(id).stream()).map(Element::name).toList();
+        String value = names.size() > 1 && !place.unit().isEmpty() ? place.value() + " at " + place.unit() : place.value();
+        return Problem.of("%s %s %s to the same %s (%s).".formatted(Names.listed(names), Count.form(names.size(), "maps", "map"),
+                        Names.listed(List.copyOf(nodes)), place.kind(), value),
+                        Stream.concat(devices.stream(), Targets.hosts(facts, nodes).stream()).toList())
+                .withCase(place.caseId()).at(place.option())
+                .because(place.option().equals("key") ? "Fencing one of these nodes also cuts the others off from storage."
+                        : "Fencing one of these nodes powers off the wrong host.");
     }
 
     /// What a device switches whichever node is asked for: Pacemaker does not replace a `plug` that is set, and agents put a

@@ -44,26 +44,30 @@ final class Fen12HostMapSyntax implements Rule {
 
     private static Problem ofMap(Primitive device, String map) {
         Problem found = strange(device, MAP, map).orElseGet(() -> Problem.of(
-                "The pcmk_host_map of %s is not of the form node:port;node:port, but %s.".formatted(device.name(), map), device.id())
-                .withCase("map-syntax").at(MAP));
-        Problem problem = WITHOUT_PORT.matcher(map).find() ? found.because("Pacemaker leaves out an entry without a port.") : found;
+                "pcmk_host_map of %s is \"%s\"; expected the form node:port;node:port.".formatted(device.name(), map), device.id())
+                .withCase("map-syntax").at(MAP)
+                .because("The device may use the wrong port, or fail to fence a node."));
+        Problem problem = WITHOUT_PORT.matcher(map).find() ? found.because("Pacemaker ignores an entry without a port.") : found;
         return repaired(problem, device, MAP, COMMA.matcher(plain(map, ";")).replaceAll(";"), FORM);
     }
 
     private static Problem ofList(Primitive device, String list) {
         Problem problem = strange(device, LIST, list).orElseGet(() -> Problem.of(
-                "The pcmk_host_list of %s has other characters than those of node names: %s.".formatted(device.name(), list), device.id())
-                .withCase("list-syntax").at(LIST));
+                "pcmk_host_list of %s is \"%s\"; expected only node names and separators.".formatted(device.name(), list), device.id())
+                .withCase("list-syntax").at(LIST)
+                .because("The device cannot fence a node whose name is malformed."));
         return repaired(problem, device, LIST, plain(list, ","), NAMES);
     }
 
     /// What somebody took for part of the notation, and is part of the value.
     private static Optional<Problem> strange(Primitive device, String parameter, String value) {
         boolean isQuoted = value.contains("\"") || value.startsWith("'");
-        String what = isQuoted ? "quotation marks in it, which become part of the names"
-                : value.contains("\n") ? "a line break in it, which separates nothing" : "";
-        return what.isEmpty() ? Optional.empty() : Optional.of(Problem.of("The %s of %s has %s.".formatted(parameter, device.name(), what), device.id())
-                .withCase(isQuoted ? "quoted" : "line-break").at(parameter));
+        String what = isQuoted ? "quotation marks, which become part of the node names"
+                : value.contains("\n") ? "a line break, which does not separate node names" : "";
+        return what.isEmpty() ? Optional.empty()
+                : Optional.of(Problem.of("%s of %s contains %s.".formatted(parameter, device.name(), what), device.id())
+                .withCase(isQuoted ? "quoted" : "line-break").at(parameter)
+                .because("The device cannot fence the nodes with these names."));
     }
 
     private static String plain(String value, String separator) {

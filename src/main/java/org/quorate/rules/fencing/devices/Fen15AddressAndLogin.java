@@ -36,7 +36,9 @@ final class Fen15AddressAndLogin implements Rule {
         if (lacking.isEmpty()) {
             return Optional.empty();
         }
-        Problem problem = Problem.of(device.name() + " has no " + String.join(" and no ", lacking) + ".", device.primitive().id());
+        Problem problem = Problem.of("Fence device " + device.name() + " is missing connection settings: " + String.join(", ", lacking) + ".",
+                device.primitive().id())
+                .because("The agent cannot connect or log in, so fencing fails.");
         Optional<String> drawn = lacking.contains("address") ? drawnAddress(facts, device) : Optional.empty();
         Problem addressed = drawn.map(address -> problem.fix(ResourceRemedy.setParameter(device.primitive(), "ip", address)))
                 .orElse(problem);

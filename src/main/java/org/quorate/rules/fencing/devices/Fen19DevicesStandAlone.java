@@ -33,12 +33,14 @@ final class Fen19DevicesStandAlone implements Rule {
 
     private static Stream<Problem> containers(Facts facts, Primitive device) {
         Stream<Problem> group = facts.resources().groupOf(device.name()).stream()
-                .map(each -> Problem.of("Fence device " + device.name() + " stands in the group " + each.name() + ".", device.id(),
+                .map(each -> Problem.of("Fence device " + device.name() + " is in group " + each.name() + ".", device.id(),
                         each.id())
+                        .because("Fencing would depend on a group member that cannot recover until fencing completes.")
                         .fix(ResourceRemedy.leaveGroup(each, device.name())));
         Stream<Problem> clone = facts.resources().parent(device.name()).filter(Clone.class::isInstance).map(Clone.class::cast).stream()
-                .map(each -> Problem.of("Fence device " + device.name() + " stands in the clone " + each.name() + ".", device.id(),
+                .map(each -> Problem.of("Fence device " + device.name() + " is in clone " + each.name() + ".", device.id(),
                         each.id())
+                        .because("Cloning has no benefit, because every eligible cluster node can already execute the device.")
                         .fix(ResourceRemedy.unclone(each)));
         return Stream.concat(group, clone);
     }
@@ -50,8 +52,10 @@ final class Fen19DevicesStandAlone implements Rule {
                     && (colocation.resource().equals(device.name()) || colocation.with().equals(device.name()));
             case OrderSetConstraint _, ColocationSetConstraint _ -> constraint.resources().contains(device.name());
             case LocationConstraint _, TicketConstraint _ -> false;
-        }).map(constraint -> Problem.of("The constraint " + constraint.name() + " ties fence device " + device.name()
+        }).map(constraint -> Problem.of("Constraint " + constraint.name() + " links fence device " + device.name()
                 + " to another resource.", device.id(), constraint.id())
-                .as(Severity.ERROR).fix(ResourceRemedy.drop(List.of(constraint))));
+                .as(Severity.ERROR)
+                .because("Fencing can wait for a resource that is itself waiting for fencing.")
+                .fix(ResourceRemedy.drop(List.of(constraint))));
     }
 }

@@ -25,8 +25,9 @@ final class Fen27NotBySoftwareAlone implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.fencingMatrix().byDevice().filter(row -> row.dependsOn(Cause.NEEDS_SYSTEM))
-                .map(row -> Problem.of("Every way to fence " + row.node().name() + " needs its own operating system.", row.node().element())
-                        .because("It is fenced by " + row.possible().stream().flatMap(way -> way.cells().stream())
+                .map(row -> Problem.of("Every fence device of " + row.node().name()
+                        + " needs a response from the node's own operating system.", row.node().element())
+                        .because("If the node hangs, it cannot be fenced by " + row.possible().stream().flatMap(way -> way.cells().stream())
                                 .map(FencingMatrix.Cell::device).distinct()
                                 .collect(Collectors.joining(", ")) + "."));
     }

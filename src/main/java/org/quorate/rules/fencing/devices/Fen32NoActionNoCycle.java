@@ -24,9 +24,9 @@ final class Fen32NoActionNoCycle implements Rule {
     /// Source: daemons/fenced/fenced_commands.c (`xml2device_params`)
     private static String consequence(String action) {
         return switch (action) {
-            case "reboot" -> "Pacemaker ignores that: stonith-action says what is to be done.";
-            case "off" -> "A node that is to be rebooted stays off.";
-            default -> "Pacemaker takes a node for fenced after that action, and starts its services elsewhere.";
+            case "reboot" -> "Pacemaker ignores this parameter and uses stonith-action.";
+            case "off" -> "A node that should reboot stays powered off.";
+            default -> "Pacemaker treats a running node as fenced after this action, and starts its resources elsewhere.";
         };
     }
 
@@ -34,13 +34,18 @@ final class Fen32NoActionNoCycle implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.fencing().devices().stream().map(FenceDevice::primitive).flatMap(device -> Stream.concat(
                 device.parameter("action").stream()
-                        .map(action -> Problem.of(device.name() + " fixes the action to " + action + ".", device.id()).at("action")
-                        .because(consequence(action))
+                        .map(action -> Problem.of("Fence device " + device.name() + " has action=" + action + ".", device.id()).at("action")
+                        .withCase(switch (action) {
+                                    case "reboot" -> "ignored";
+                                    case "off" -> "stays-off";
+                                    default -> "no-fencing";
+                                }).because(consequence(action))
                         .fix(ResourceRemedy.removeParameter(device, "action"))),
                 device.parameter("method").filter("cycle"::equals).stream()
-                        .map(_ -> Problem.of(device.name() + " has method=cycle.", device.id()).at("method")
-                        .because("The agent can report success before the power is off, and services start elsewhere while the node still writes.")
-                        .because("Many controllers refuse to cycle a machine that is off, which then cannot be fenced.")
+                        .map(_ -> Problem.of(device.name() + " has method=cycle; expected onoff.", device.id()).at("method")
+                        .because(
+                                "The agent can report success before the power is off, so resources can run on two nodes.")
+                        .because("Many BMCs refuse to cycle a host that is already off, so fencing fails.")
                         .fix(ResourceRemedy.setParameter(device, "method", "onoff")))));
     }
 }

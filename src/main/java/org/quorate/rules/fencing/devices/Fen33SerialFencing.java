@@ -35,8 +35,9 @@ final class Fen33SerialFencing implements Rule {
 
     private static Optional<Problem> problem(FenceDevice device, long targets) {
         return targets < MANY ? Optional.empty()
-                : Optional.of(Problem.of(device.name() + " fences " + targets + " nodes, one at a time.", device.primitive().id())
+                : Optional.of(Problem.of(device.name() + " fences " + targets + " nodes, but only one at a time.", device.primitive().id())
                         .at("pcmk_action_limit")
+                        .because("If several nodes fail together, recovery waits for each fencing action in turn.")
                 .choice(ResourceRemedy.setParameter(device.primitive(), "pcmk_action_limit", "-1")));
     }
 }

@@ -33,13 +33,17 @@ final class Fen34VirtualMembersFenced implements Rule {
 
     private static Optional<Problem> problem(FencingMatrix.ByDevice row, VirtualMachine vm) {
         if (row.dependsOn(Cause.WRONG_MACHINE)) {
-            return Optional.of(Problem.of(row.node().name() + " runs in VM " + vm.name() + ", and its devices are for physical machines.",
-                    row.node().element(), vm.id()));
+            return Optional.of(Problem.of(row.node().name() + " runs in virtual machine " + vm.name()
+                    + ", but its fence devices are for physical hosts.",
+                    row.node().element(), vm.id()).withCase("physical-device")
+                    .because("These devices cannot control a virtual machine, so fencing is likely to fail."));
         }
         return vm.drifting() && row.dependsOn(Cause.NEEDS_HYPERVISOR)
-                ? Optional.of(Problem.of(row.node().name() + " runs in VM " + vm.name()
-                        + ", which is moved between hypervisors, and its device asks only one of them.",
+                ? Optional.of(Problem.of(row.node().name() + " runs in virtual machine " + vm.name()
+                        + ", which moves between hypervisors, but its fence device contacts only one.",
                         row.node().element(), vm.id())
+                        .withCase("one-hypervisor")
+                        .because("After the virtual machine moves, the device cannot fence it.")
                         .fix(Remedy.change("Pin " + vm.name() + " to its hypervisor", vm.id(), VirtualMachine.class, each ->
                                 each.withDrifting(false))))
                 : Optional.empty();

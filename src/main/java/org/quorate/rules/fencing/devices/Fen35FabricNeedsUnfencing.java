@@ -20,8 +20,10 @@ final class Fen35FabricNeedsUnfencing implements Rule {
         return facts.fencing().devices().stream().map(FenceDevice::primitive)
                 .filter(device -> facts.agent(device).is(AgentTrait.RESERVATION) && device.meta("provides")
                         .filter("unfencing"::equals).isEmpty())
-                .map(device -> Problem.of(device.name() + " cuts nodes off from storage and does not provide unfencing.", device.id())
+                .map(device -> Problem.of(device.name() + " cuts nodes off from storage, but does not have provides=unfencing.",
+                        device.id())
                         .at("provides")
+                        .because("A fenced node that rejoins has no access to the storage, so its resources fail.")
                         .fix(Remedy.setMeta(device, "provides", "unfencing")));
     }
 }

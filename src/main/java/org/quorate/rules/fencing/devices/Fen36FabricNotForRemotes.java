@@ -21,7 +21,10 @@ final class Fen36FabricNotForRemotes implements Rule {
         return facts.nodes().of(Node.Kind.REMOTE).flatMap(remote -> facts.fencing().devices().stream()
                 .filter(device -> device.behaviour().is(AgentTrait.RESERVATION)
                         && device.reach(remote.name()) == FenceDevice.Reach.YES)
-                .map(device -> FenceRemedy.offerRemoval(Problem.of(device.name() + " names the remote node " + remote.name() + ", which cannot unfence itself.",
-                        device.primitive().id(), remote.element()).atValue(remote.name()), facts, device, remote.name())));
+                .map(device -> FenceRemedy.offerRemoval(Problem.of(device.name() + " targets remote node " + remote.name()
+                        + ", which cannot unfence itself.",
+                        device.primitive().id(), remote.element()).atValue(remote.name())
+                        .because("Unfencing must run on the target, and remote nodes cannot execute fence agents."), facts, device,
+                                remote.name())));
     }
 }

@@ -19,8 +19,9 @@ final class Fen37UnfencingNeedsFencing implements Rule {
         return facts.fencing().isEnabled() ? Stream.empty() : facts.topology().all(Primitive.class)
                 .filter(primitive -> Stream.of("provides", "requires")
                         .anyMatch(name -> primitive.meta(name).filter("unfencing"::equals).isPresent()))
-                .map(primitive -> Problem.of(primitive.name() + " relies on unfencing, and fencing is disabled.", primitive.id())
+                .map(primitive -> Problem.of(primitive.name() + " relies on unfencing, but fencing is disabled.", primitive.id())
                         .atValue("unfencing")
+                        .because("Pacemaker skips unfencing, so the shared storage is not protected.")
                         .fix(Remedy.setProperty(facts.topology().cluster().property("stonith-enabled").isPresent() ? "stonith-enabled"
                                 : "fencing-enabled", "true")));
     }

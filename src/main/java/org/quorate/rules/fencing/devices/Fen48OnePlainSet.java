@@ -42,8 +42,11 @@ final class Fen48OnePlainSet implements Rule {
     private static Problem problem(Primitive device) {
         boolean rules = Stream.concat(device.instanceAttributes().stream(), device.metaAttributes().stream())
                 .anyMatch(set -> set.rule().isPresent());
-        Problem problem = Problem.of(device.name() + " has "
-                + (rules ? "a set of attributes with a rule." : "more than one set of attributes of a kind."), device.id());
+        Problem problem = Problem.of("Fence device " + device.name() + " has "
+                + (rules ? "an attribute set with a rule." : "several attribute sets of the same type."), device.id())
+                .withCase(rules ? "rule" : "several-sets")
+                .because(rules ? "The fencer may evaluate the rule once and never again."
+                        : "The fencer uses only one set and ignores the others.");
         return rules ? problem : problem.fix(Remedy.change("Merge the attribute sets of " + device.name(), device.id(), Primitive.class,
                 each -> each.withInstanceAttributes(merged(each.instanceAttributes())).withMetaAttributes(merged(each.metaAttributes()))));
     }

@@ -47,9 +47,10 @@ final class Fen50ReachesItsTarget implements Rule {
     }
 
     private static Problem problem(Facts facts, FenceDevice device, Node node, Verdict.Reason reason) {
-        Problem problem = Problem.of("%s does not switch off %s, which it is to fence.".formatted(device.name(), node.name()),
+        Problem problem = Problem.of("%s does not power off the host of its target, %s.".formatted(device.name(), node.name()),
                 device.primitive().id(), node.element())
-                .at(device.agent() == FenceAgent.CONTROLLER ? device.addressParameter() : "pcmk_host_map").because(reason.text() + ".");
+                .at(device.agent() == FenceAgent.CONTROLLER ? device.addressParameter() : "pcmk_host_map")
+                .because("Fencing can power off the wrong host while the node keeps running.").because(reason.text() + ".");
         Host host = facts.topology().find(node.machine(), Host.class).orElseThrow();
         List<FenceDevice> others = facts.fencing().covering(node.name())
                 .filter(each -> !each.equals(device) && facts.fencePaths().target(each, node).isPossible()).toList();
@@ -75,7 +76,7 @@ final class Fen50ReachesItsTarget implements Rule {
             return own.map(problem::fix).orElse(problem);
         }
         return own.map(edit -> problem.choice(edit).choice(Remedy.change(
-                "Give the management controller of %s the address %s".formatted(host.name(), device.address().orElseThrow()), host.id(),
+                "Set the BMC address of %s to %s".formatted(host.name(), device.address().orElseThrow()), host.id(),
                 Host.class, each -> each.withController(each.controller().map(controller -> controller.withAddress(device.address()))))))
                 .orElse(problem);
     }
@@ -100,7 +101,7 @@ final class Fen50ReachesItsTarget implements Rule {
                 problem.choice(FenceRemedy.setPorts(device, node.name(), fed.stream().flatMap(each -> each.outlet().stream()).toList()));
         List<String> ports = device.ports(node.name());
         return fed.size() != 1 || ports.size() != 1 ? mapped
-                : mapped.choice(Remedy.change("Plug %s into outlet %s".formatted(host.name(), ports.getFirst()), host.id(), Host.class,
+                : mapped.choice(Remedy.change("Connect %s to outlet %s".formatted(host.name(), ports.getFirst()), host.id(), Host.class,
                         each -> each.withSupplies(each.supplies().stream().map(supply -> fed.contains(supply)
                                 ? new PowerSupply(supply.source(), Optional.of(ports.getFirst())) : supply).toList())));
     }

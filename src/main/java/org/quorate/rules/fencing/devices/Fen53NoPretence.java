@@ -30,9 +30,10 @@ final class Fen53NoPretence implements Rule {
         }
         String node = row.node().name();
         return Stream.of(Problem.of(
-                row.dependsOn(Cause.PRETENCE) ? "Nothing fences %s: %s only reports that it did.".formatted(node, pretending)
-                        : "%s reports that %s is fenced, and does nothing; what else fences %s is not tried after that."
+                row.dependsOn(Cause.PRETENCE) ? "%s is never really fenced: %s only reports success.".formatted(node, pretending)
+                        : "%s reports %s as fenced without doing anything, so the other fence devices of %s are not tried."
                                 .formatted(pretending, node, node),
-                row.node().element()));
+                row.node().element()).withCase(row.dependsOn(Cause.PRETENCE) ? "only-device" : "before-others")
+                .because("The cluster starts the resources of a running node a second time, which can corrupt data."));
     }
 }

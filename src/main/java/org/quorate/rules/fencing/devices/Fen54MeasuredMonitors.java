@@ -66,9 +66,9 @@ final class Fen54MeasuredMonitors implements Rule {
     private static Stream<Problem> onDisks(Primitive device, int disks) {
         return Actions.monitors(device).limit(1).map(_ -> {
             Problem problem = Problem
-                    .of("The monitor of %s fails when one of its %d disks does.".formatted(device.name(), disks), device.id())
+                    .of("The monitor of %s fails if one of its %d SBD disks fails.".formatted(device.name(), disks), device.id())
                     .withCase("several-disks").atOperation("monitor")
-                    .because("The device is stopped then, though sbd can fence with the other disks, and watches them all by itself.");
+                    .because("Pacemaker then stops the device, although sbd can fence with the other disks and monitors them itself.");
             return device.template().isPresent() || device.operationSet().reference().isPresent() ? problem
                     : problem.choice(Remedy.change("Remove the monitor of " + device.name(), device.id(), Primitive.class,
                             each -> each.withOperationSet(each.operationSet().withList(each.operationSet().list().stream()
@@ -90,13 +90,15 @@ final class Fen54MeasuredMonitors implements Rule {
         }
         long better = MINUTE * Math.ceilDiv(asked.size(), MOST);
         String names = Names.listed(asked.stream().map(Primitive::name).toList(), 3);
-        Problem problem = Problem.of("%s %d times a minute whether it is well.".formatted(
-                asked.size() == 1 ? "The monitor of %s asks its unit".formatted(names) : "The monitors of %s ask one unit".formatted(names),
+        Problem problem = Problem.of("%s %d times per minute.".formatted(
+                asked.size() == 1 ? "The monitor of %s polls its hardware".formatted(names) : "The monitors of %s poll the same hardware"
+                        .formatted(names),
                 often),
                 asked.stream().map(Primitive::id).toList()).withCase("too-often").atOperation("monitor")
-                .because("Such units take few connections, and may not answer when a node has to be fenced.");
-        return Stream.of(remedied(problem, asked, "Ask every " + Durations.seconds(better), monitor -> interval(monitor) < better
-                ? monitor.withInterval(Durations.seconds(better)) : monitor));
+                .because("BMCs and PDUs accept few connections, and may not respond when a node must be fenced.");
+        return Stream.of(remedied(problem, asked, "Set the monitor interval to " + Durations.seconds(better),
+                monitor -> interval(monitor) < better
+                        ? monitor.withInterval(Durations.seconds(better)) : monitor));
     }
 
     private static long interval(Operation monitor) {
@@ -110,11 +112,12 @@ final class Fen54MeasuredMonitors implements Rule {
         return Actions.monitors(device).flatMap(monitor -> time(facts, device, monitor).stream()).filter(time -> time < advised).limit(1)
                 .map(time -> {
                     Problem problem = Problem
-                            .of("The monitor of %s has %s (advised: %s).".formatted(device.name(), Durations.seconds(time), advice),
+                            .of("The monitor timeout of %s is %s; expected at least %s."
+                                    .formatted(device.name(), Durations.seconds(time), advice),
                                     device.id()).withCase("short-timeout").atOperation("monitor")
-                            .because("A device that answers late counts as failed, and is stopped and started again.");
+                            .because("A slow response counts as a failure, so Pacemaker restarts a healthy device.");
                     return device.parameter(OF_DEVICE).isPresent() ? problem.fix(ResourceRemedy.setParameter(device, OF_DEVICE, advice))
-                            : remedied(problem, List.of(device), "Give it " + advice,
+                            : remedied(problem, List.of(device), "Set the monitor timeout to " + advice,
                                     each -> time(facts, device, each).filter(own -> own < advised).isPresent()
                                             ? each.withOption(TIMEOUT, advice)
                                             : each);

@@ -20,6 +20,7 @@ final class Fen55TimeToFence implements Rule {
 
     /// what fence agents wait for a machine to go off (`power_timeout`), in milliseconds
     private static final long SWITCHING = 20_000;
+    private static final String IMPACT = "If %s expires first, fencing fails and the resources of the node are not recovered.";
 
     @Override
     public String id() {
@@ -40,11 +41,10 @@ final class Fen55TimeToFence implements Rule {
     private static Optional<Problem> problem(Facts facts, FenceDevice device) {
         FenceTimeouts.Limit limit = facts.fenceTimeouts().ofPacemaker(device);
         return Platform.of(device.behaviour()).filter(cloud -> limit.millis() < cloud.fencing())
-                .map(cloud -> Problem.of("Fencing by %s is given up after %s, and %s asks for %s.".formatted(device.name(),
+                .map(cloud -> Problem.of("Fencing with %s times out after %s, but %s recommends %s.".formatted(device.name(),
                         Durations.seconds(limit.millis()), cloud.title(), Durations.seconds(cloud.fencing())), device.primitive().id())
                         .withCase("cloud").at(limit.option())
-                        .because("%s ends it.".formatted(limit.option()))
-                        .because("A machine that the cloud is still switching off counts as not fenced, and nothing is recovered.")
+                        .because(IMPACT.formatted(limit.option()))
                         .fix(ResourceRemedy.setParameter(device.primitive(), "pcmk_reboot_timeout",
                                 Long.toString(cloud.fencing() / 1000))));
     }
@@ -54,10 +54,10 @@ final class Fen55TimeToFence implements Rule {
         boolean switches =
                 Set.of(FenceAgent.CONTROLLER, FenceAgent.CHASSIS, FenceAgent.OUTLET, FenceAgent.HYPERVISOR).contains(device.agent());
         return !switches || limit.millis() <= 0 || limit.millis() >= SWITCHING ? Optional.empty()
-                : Optional.of(Problem.of("Fencing by %s is given up after %s, and switching a machine off and on may take %s or more."
+                : Optional.of(Problem.of("Fencing with %s times out after %s, but a power cycle can take %s or more."
                         .formatted(device.name(), Durations.seconds(limit.millis()), Durations.seconds(SWITCHING)), device.primitive().id())
                         .withCase("power-cycle").at(limit.option())
-                        .because("%s ends it.".formatted(limit.option()))
+                        .because(IMPACT.formatted(limit.option()))
                         .fix(ResourceRemedy.setParameter(device.primitive(), "pcmk_reboot_timeout", "60")));
     }
 }

@@ -40,7 +40,7 @@ final class Fen57TargetsByTheirId implements Rule {
                 || facts.topology().all(VirtualMachine.class).findAny().isEmpty())
                 && targets(facts, device).anyMatch(device::asksForNameOf))
                 .findFirst().filter(_ -> check(facts).findAny().isEmpty())
-                .map(device -> "Whether the virtual machines are called as the nodes is not known. If not, %s needs pcmk_host_map."
+                .map(device -> "It is unknown whether the virtual machines have the names of their nodes. If not, %s needs pcmk_host_map."
                         .formatted(device.name()));
     }
 
@@ -53,9 +53,9 @@ final class Fen57TargetsByTheirId implements Rule {
         List<String> nodes = targets(facts, device).filter(node -> node.contains(".") && device.asksForNameOf(node))
                 .filter(node -> Platform.of(device.behaviour()).isPresent()).toList();
         return nodes.isEmpty() ? Optional.empty()
-                : Optional.of(Problem.of("%s probably cannot fence %s: it looks for a virtual machine with the node's full name."
+                : Optional.of(Problem.of("%s probably cannot fence %s: the agent searches for a virtual machine with the node's full name."
                         .formatted(device.name(), Names.listed(nodes, 3)), device.primitive().id()).as(Severity.WARNING).at("pcmk_host_map")
-                        .because("The name includes a domain, and pcmk_host_map gives no other name."));
+                        .because("The node name includes a domain, and pcmk_host_map does not map it to another name."));
     }
 
     private static Optional<Problem> problem(Facts facts, FenceDevice device) {
@@ -64,6 +64,7 @@ final class Fen57TargetsByTheirId implements Rule {
         return missed.stream().findFirst().flatMap(node -> FencePlug.missed(device, node))
                 .map(plug -> Problem.of("%s cannot fence %s: %s needs %s.".formatted(device.name(), Names.listed(missed, 3),
                         device.primitive().agent().type(), plug.words()), device.primitive().id())
-                        .because("The agent is handed plug, else the node's entry in pcmk_host_map, else the node's name."));
+                        .because(
+                                "The agent receives plug, or else the node's entry in pcmk_host_map, or else the node name."));
     }
 }

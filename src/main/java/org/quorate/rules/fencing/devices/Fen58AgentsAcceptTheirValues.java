@@ -25,12 +25,13 @@ final class Fen58AgentsAcceptTheirValues implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.fencing().devices().stream().filter(FenceDevice::enabled).flatMap(device -> FenceValues
                 .refused(device, facts.fenceTimeouts())
-                .map(refusal -> Problem.of(refusal.text() + ": it fences nobody.", device.primitive().id()).at(refusal.parameter())
+                .map(refusal -> Problem.of(refusal.text() + ".", device.primitive().id()).at(refusal.parameter())
                         .withCase(switch (refusal.kind()) {
                             case NOT_A_NUMBER -> "not-a-number";
                             case UNKNOWN_WORD -> "unknown-word";
                             case LONG_WAIT -> "long-wait";
                             case URL -> "url";
-                        })));
+                        })
+                        .because("The device cannot fence any node.")));
     }
 }

@@ -42,33 +42,36 @@ final class Fen59DevicesAnswer implements Rule {
     private static Optional<Problem> own(Facts facts, FenceDevice device) {
         return device.address().filter(_ -> device.agent() == FenceAgent.CONTROLLER && lacks(device.primitive(), "ipport"))
                 .flatMap(address -> OwnAddresses.of(facts).holder(address)
-                        .map(holder -> Problem.of("%s asks %s, which is %s and no management controller.".formatted(device.name(), address,
+                        .map(holder -> Problem.of("%s connects to %s, which is %s and not a BMC.".formatted(device.name(), address,
                                 holder), device.primitive().id())
-                                .withCase("own-address").atValue(address).because("A controller has an address of its own.")));
+                                .withCase("own-address").atValue(address)
+                                .because("A BMC has its own address. With this address, fencing fails.")));
     }
 
     private static Optional<Problem> unheard(FenceDevice device) {
         Primitive primitive = device.primitive();
         return switch (primitive.agent().type()) {
             case "fence_vmware_soap", "fence_vmware_rest", "fence_rhevm" -> Optional.of(problem(primitive, "plain-http",
-                    "speaks plain HTTP, which its server does not take: it has none of ssl, ssl_secure and ssl_insecure"))
+                    "uses plain HTTP, because none of ssl, ssl_secure and ssl_insecure is set"))
                     .filter(_ -> lacks(primitive, "ssl", "ssl_secure", "ssl_insecure"));
-            case "fence_azure_arm" -> Optional.of(problem(primitive, "no-login", "cannot log in: it has neither msi nor username"))
+            case "fence_azure_arm" -> Optional.of(problem(primitive, "no-login", "cannot log in, because neither msi nor username is set"))
                     .filter(_ -> lacks(primitive, "msi", "username", "login"));
             case "fence_scsi", "fence_mpath" -> primitive.parameter("devices").filter(list -> list.contains("/dev/drbd"))
-                    .map(_ -> problem(primitive, "drbd", "reserves a DRBD device, which knows no SCSI reservations").at("devices"));
+                    .map(_ -> problem(primitive, "drbd", "uses a DRBD device, which does not support SCSI reservations").at("devices"));
             default -> Optional.empty();
         };
     }
 
     private static Problem problem(Primitive device, String caseId, String text) {
-        return Problem.of("%s %s.".formatted(device.name(), text), device.id()).withCase(caseId);
+        return Problem.of("%s %s.".formatted(device.name(), text), device.id()).withCase(caseId)
+                .because("Fencing with this device is likely to fail.");
     }
 
     private static Problem withoutLanplus(List<Primitive> devices) {
-        return Problem.of("%s %s IPMI 1.5, which many controllers refuse: lanplus is not set.".formatted(
-                Names.listed(devices.stream().map(Primitive::name).toList(), 3), Count.form(devices.size(), "speaks", "speak")),
-                devices.stream().map(Primitive::id).toList()).withCase("no-lanplus").as(Severity.INFO);
+        return Problem.of("%s %s IPMI 1.5, because lanplus is not set.".formatted(
+                Names.listed(devices.stream().map(Primitive::name).toList(), 3), Count.form(devices.size(), "uses", "use")),
+                devices.stream().map(Primitive::id).toList()).withCase("no-lanplus").as(Severity.INFO)
+                .because("Many BMCs accept only IPMI 2.0, so fencing can fail.");
     }
 
     private static boolean lacks(Primitive device, String... parameters) {

@@ -55,7 +55,8 @@ final class Fen63NotByAFloatingAddress implements Rule {
         Optional<Node> holder = targets.stream().filter(node -> facts.locations().allows(address, node)).findFirst();
         if (holder.isPresent()) {
             return Optional.of(Problem.of("%s, which can be down with its target %s.".formatted(lead, holder.get().name()),
-                    device.primitive().id(), address.id()).withCase("on-target"));
+                    device.primitive().id(), address.id()).withCase("on-target")
+                    .because("Pacemaker recovers the address only after fencing, so the node cannot be fenced."));
         }
         if (!device.primitive().meta("provides").equals(Optional.of("unfencing"))) {
             return Optional.empty();
@@ -64,7 +65,8 @@ final class Fen63NotByAFloatingAddress implements Rule {
         return targets.stream()
                 .filter(node -> whatIf.refusal().isEmpty() && NodeReturn.of(facts, whatIf, node).interrupted().contains(address.name()))
                 .findFirst()
-                .map(node -> Problem.of("%s, which moves just when %s returns and must be unfenced.".formatted(lead, node.name()),
-                        device.primitive().id(), address.id()).withCase("moves"));
+                .map(node -> Problem.of("%s, which moves while returning node %s is being unfenced.".formatted(lead, node.name()),
+                        device.primitive().id(), address.id()).withCase("moves")
+                        .because("Unfencing fails while the address is stopped."));
     }
 }

@@ -36,13 +36,15 @@ final class Fen20LevelIndex implements Rule {
     }
 
     private static Problem problem(Facts facts, FencingLevel level) {
-        Problem problem = Problem.of("The fencing level " + level.name() + " has the index " + level.index() + ".", level.id()).at("index");
+        Problem problem = Problem.of("Fencing level " + level.name() + " has index " + level.index() + "; expected 1 to 9.", level.id())
+                .at("index")
+                .because("The fencer ignores this level.");
         List<Integer> taken = facts.topology().all(FencingLevel.class).filter(other -> other.target().equals(level.target()))
                 .map(Fen20LevelIndex::number).toList();
         boolean high = number(level) > LAST;
         return IntStream.rangeClosed(1, LAST).map(index -> high ? LAST + 1 - index : index).filter(index -> !taken.contains(index)).boxed()
                 .findFirst()
-                .map(free -> problem.fix(Remedy.change("Give " + level.name() + " the index " + free, level.id(), FencingLevel.class,
+                .map(free -> problem.fix(Remedy.change("Set the index of " + level.name() + " to " + free, level.id(), FencingLevel.class,
                         each -> each.withIndex(Integer.toString(free))))).orElse(problem);
     }
 }

@@ -47,13 +47,15 @@ final class Fen21LevelReferences implements Rule {
     }
 
     private static Problem missing(Facts facts, FencingLevel level, String name) {
-        Problem problem = Problem.of("The fencing level " + level.name() + " uses " + name + ", which is no fence device.", level.id())
-                .atValue(name);
+        Problem unexplained = Problem.of("Fence device " + name + " does not exist.", level.id()).atValue(name);
+        String impact = "Fencing level %s always fails.".formatted(
+                level.target() instanceof FencingLevel.NodeTarget(String node) ? level.index() + " of " + node : level.name());
+        Problem problem = unexplained.because(impact);
         List<String> others = level.devices().stream().filter(device -> !device.equals(name)).toList();
         Optional<String> meant = meant(facts, level, name, others, device -> fences(device, level));
         Problem corrected = meant.map(device -> problem.fix(instead(level, name, device)))
-                .or(() -> meant(facts, level, name, others, device -> isFor(device, level)).map(device -> problem
-                        .because("Perhaps " + device + " is meant, which would switch off another node, too.").meant(instead(level, name, device))))
+                .or(() -> meant(facts, level, name, others, device -> isFor(device, level)).map(device -> unexplained
+                        .because(impact + " Using " + device + " would also power off another node.").meant(instead(level, name, device))))
                 .orElse(problem);
         return FenceRemedy.offerRemoval(corrected, facts, level, name);
     }
@@ -63,7 +65,7 @@ final class Fen21LevelReferences implements Rule {
     }
 
     private static Edit instead(FencingLevel level, String name, String device) {
-        return FenceRemedy.setDevices("Write " + device + " instead of " + name, level,
+        return FenceRemedy.setDevices("Change " + name + " to " + device + " in " + level.name(), level,
                 level.devices().stream().map(each -> each.equals(name) ? device : each).toList());
     }
 
@@ -77,13 +79,15 @@ final class Fen21LevelReferences implements Rule {
 
     private static Stream<Problem> ignored(Facts facts, FencingLevel level) {
         return level.devices().stream().distinct().flatMap(name -> facts.fencing().device(name).stream())
-                .flatMap(device -> facts.fencing().ignored(device).map(why -> Problem.of("The fencing level %s uses %s. %s.".formatted(level.name(), device.name(), why),
-                        level.id(), device.primitive().id()).atValue(device.name()).meant(withoutLevelsOf(facts, device))).stream());
+                .flatMap(device -> facts.fencing().ignored(device).map(why ->
+                        Problem.of("Fencing level %s uses %s, which Pacemaker cannot use.".formatted(level.name(), device.name()),
+                        level.id(), device.primitive().id()).atValue(device.name())
+                        .because(why + ".").meant(withoutLevelsOf(facts, device))).stream());
     }
 
     /// All levels with a device that is ignored have one cause.
     private static Edit withoutLevelsOf(Facts facts, FenceDevice device) {
-        return Edit.remove("Do without " + device.name(), facts.topology().all(FencingLevel.class)
+        return Edit.remove("Remove the fencing levels that use " + device.name(), facts.topology().all(FencingLevel.class)
                 .filter(level -> level.devices().contains(device.name())).map(FencingLevel::id).toList());
     }
 
@@ -95,13 +99,15 @@ final class Fen21LevelReferences implements Rule {
 
     /// The level may be meant for a node that its devices name, and that has only a last resort without it.
     private static Problem forNobody(Facts facts, FencingLevel level, String name) {
-        Problem problem = Problem.of("The fencing level " + level.name() + " is for " + name + ", which is no node.", level.id())
-                .atValue(name);
+        Problem problem = Problem.of("Fencing level " + level.name() + " targets " + name + ", which does not exist.", level.id())
+                .atValue(name)
+                .because("Pacemaker never uses this level.");
         return facts.nodes().all().stream().map(Node::name)
                 .filter(node -> FenceRemedy.leavesLastResort(facts, node, level) && level.devices().stream().allMatch(device -> facts.fencing()
                         .device(device).filter(each -> !each.agent().isLastResort() && each.reach(node) == FenceDevice.Reach.YES).isPresent()))
                 .findFirst()
-                .map(node -> problem.choice(Remedy.change("Write " + node + " instead of " + name + " in " + level.name(), level.id(), FencingLevel.class,
+                .map(node -> problem.choice(Remedy.change("Change " + name + " to " + node + " in " + level.name(), level.id(),
+                        FencingLevel.class,
                         each -> each.withTarget(new FencingLevel.NodeTarget(node)))).choice(FenceRemedy.removeLevel(level)))
                 .orElseGet(() -> problem.fix(FenceRemedy.removeLevel(level)));
     }

@@ -27,9 +27,9 @@ final class Fen22LevelDeviceCoversTarget implements Rule {
     private static Problem problem(Facts facts, FencingMatrix.ByDevice row, FencingLevel level, FencingMatrix.Cell cell) {
         FenceDevice device = facts.fencing().device(cell.device()).orElseThrow();
         String node = row.node().name();
-        Problem problem = Problem.of("The fencing level " + level.name() + " fences " + node + " with " + device.name()
-                + ", which does not name it.",
-                level.id(), device.primitive().id()).atValue(device.name());
+        Problem problem = Problem.of("Fencing level %s uses %s, which does not target %s.".formatted(level.name(), device.name(), node),
+                level.id(), device.primitive().id()).atValue(device.name())
+                .because("The level always fails for this node.");
         Problem extended = device.agent().isSingleTarget() || !device.ports().isEmpty() ? problem : problem
                 .fix(FenceRemedy.addTarget(device, node));
         boolean forOne = level.target() instanceof FencingLevel.NodeTarget;

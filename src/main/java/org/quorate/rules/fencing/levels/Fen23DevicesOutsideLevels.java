@@ -48,8 +48,9 @@ final class Fen23DevicesOutsideLevels implements Rule {
                                 && nodes.stream().anyMatch(node -> device.reach(node.name()) == FenceDevice.Reach.UNKNOWN))
                         .filter(device -> facts.topology().all(FencingLevel.class)
                                 .noneMatch(level -> level.devices().contains(device.name())))
-                        .map(device -> Problem.of(device.name() + " is never tried: every node has fencing levels, and it stands in none.",
-                                device.primitive().id()));
+                        .map(device -> Problem.of(device.name() + " is in no fencing level, but every node has fencing levels.",
+                                device.primitive().id())
+                                .because("Pacemaker uses only the devices in the levels, so it never uses this device."));
     }
 
     private static Stream<Problem> named(Facts facts) {
@@ -62,8 +63,9 @@ final class Fen23DevicesOutsideLevels implements Rule {
 
     private static Problem problem(Facts facts, FencingMatrix.ByDevice row, FenceDevice device) {
         String node = row.node().name();
-        Problem problem = Problem.of(device.name() + " names " + node + " and stands in none of its fencing levels.",
-                device.primitive().id(), row.node().element());
+        Problem problem = Problem.of(device.name() + " is in no fencing level of " + node + ".",
+                device.primitive().id(), row.node().element())
+                .because("Pacemaker uses only the devices in the levels, so this device is not a fallback for the node.");
         int next = row.ways().stream().flatMap(way -> way.level().stream())
                 .flatMap(level -> Numbers.integer(level.index()).stream()).max(Integer::compare).orElse(0) + 1;
         List<String> together = together(facts, row, device);
@@ -74,7 +76,7 @@ final class Fen23DevicesOutsideLevels implements Rule {
                 .allMatch(other -> other.equals(node) || device.agent() != FenceAgent.OUTLET && !device.sharesPort(other)
                         && device.reach(other) == FenceDevice.Reach.YES);
         return next > 9 || together.isEmpty() || device.sharesPort(node) || !fitsAll ? problem
-                : problem.choice(FenceRemedy.addLevel("Add %s as level %d of %s"
+                : problem.choice(FenceRemedy.addLevel("Add %s as fencing level %d of %s"
                 .formatted(String.join(" and ", together), next, node), node, first.target(), next, together));
     }
 

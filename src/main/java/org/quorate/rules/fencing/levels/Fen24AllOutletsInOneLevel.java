@@ -3,7 +3,6 @@ package org.quorate.rules.fencing.levels;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
@@ -20,6 +19,8 @@ import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 final class Fen24AllOutletsInOneLevel implements Rule {
 
@@ -42,32 +43,48 @@ final class Fen24AllOutletsInOneLevel implements Rule {
     public Optional<String> missing(Facts facts) {
         boolean known = facts.topology().all(Host.class).anyMatch(host -> !host.supplies().isEmpty());
         boolean asked = facts.fencing().devices().stream().anyMatch(device -> device.agent() == FenceAgent.OUTLET);
-        return known || !asked ? Optional.empty() : Optional.of("No host says what feeds its power supplies.");
+        return known || !asked ? Optional.empty() : Optional.of("The design does not specify the power connections of the hosts.");
     }
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.fencingMatrix().byDevice()
+        List<PartialCut> cuts = facts.fencingMatrix().byDevice()
                 .flatMap(row -> row.ways().stream().filter(way -> way.verdict().has(Cause.PART_OF_POWER)).limit(1)
-                        .map(way -> problem(facts, row, way)));
+                        .map(way -> new PartialCut(row, way, outlets(facts, row.node())))).toList();
+        return Problem.byCause(cuts, cut -> List.of(cut.devices(), cut.outlets()), same -> problem(facts, same));
     }
 
-    private static Problem problem(Facts facts, FencingMatrix.ByDevice row, FencingMatrix.Way way) {
-        Node node = row.node();
-        Problem problem = Problem.of("Fencing " + node.name() + " by " + way.cells().stream().map(FencingMatrix.Cell::device)
-                .collect(Collectors.joining(" and "))
-                + " leaves it powered.", node.element());
-        for (Verdict.Reason reason : way.verdict().reasons()) {
-            problem = reason.cause() == Cause.PART_OF_POWER ? problem.because(reason.text() + ".") : problem;
+    /// @param outlets the devices that together cut all power of the node; empty: there are not enough
+    private record PartialCut(FencingMatrix.ByDevice row, FencingMatrix.Way way, List<String> outlets) {
+
+        List<String> devices() {
+            return way.cells().stream().map(FencingMatrix.Cell::device).toList();
         }
+    }
+
+    private static List<String> outlets(Facts facts, Node node) {
         List<String> outlets = facts.fencing().devices().stream().filter(device -> device.enabled() && device.agent() == FenceAgent.OUTLET
                 && device.reach(node.name()) == FenceDevice.Reach.YES).map(FenceDevice::name).toList();
-        return facts.fencePaths().cutsAllPower(outlets, node) ? problem.fix(merge(facts, row, outlets)) : problem;
+        return facts.fencePaths().cutsAllPower(outlets, node) ? outlets : List.of();
     }
 
-    private static Edit merge(Facts facts, FencingMatrix.ByDevice row, List<String> outlets) {
+    private static Problem problem(Facts facts, List<PartialCut> same) {
+        PartialCut first = same.getFirst();
+        String nodes = Names.listed(same.stream().map(cut -> cut.row().node().name()).toList(), 4);
+        Problem problem = Problem.of("Fencing %s with %s does not cut all %s power supplies.".formatted(nodes,
+                String.join(" and ", first.devices()), Count.form(same.size(), "its", "their")),
+                same.stream().map(cut -> cut.row().node().element()).toList())
+                .because("The cluster would treat the running node as off, so its resources could start twice and corrupt data.");
+        for (Verdict.Reason reason : first.way().verdict().reasons()) {
+            problem = reason.cause() == Cause.PART_OF_POWER ? problem.because(reason.text() + ".") : problem;
+        }
+        String label = "Put " + String.join(" and ", first.outlets()) + " into one fencing level of " + nodes;
+        return first.outlets().isEmpty() ? problem
+                : problem.fix(same.stream().map(cut -> merge(facts, cut.row(), cut.outlets(), label)).reduce(Edit.of(label, design -> design), Edit::then));
+    }
+
+    private static Edit merge(Facts facts, FencingMatrix.ByDevice row, List<String> outlets, String label) {
         String node = row.node().name();
-        String label = "Put " + String.join(" and ", outlets) + " into one level of " + node;
         List<FencingLevel> partial = row.ways().stream()
                 .filter(way -> way.cells().stream().allMatch(cell -> facts.fencing().device(cell.device())
                         .filter(device -> device.agent() == FenceAgent.OUTLET).isPresent()))

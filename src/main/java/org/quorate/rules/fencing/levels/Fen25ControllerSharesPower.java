@@ -40,14 +40,15 @@ final class Fen25ControllerSharesPower implements Rule {
     public Optional<String> missing(Facts facts) {
         boolean known = facts.topology().all(Host.class).anyMatch(host -> !host.supplies().isEmpty());
         boolean asked = facts.fencing().devices().stream().anyMatch(device -> device.agent() == FenceAgent.CONTROLLER);
-        return known || !asked ? Optional.empty() : Optional.of("No host says what feeds its power supplies.");
+        return known || !asked ? Optional.empty() : Optional.of("The design does not specify the power connections of the hosts.");
     }
 
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.fencingMatrix().byDevice().filter(row -> row.dependsOn(Cause.CONTROLLER_POWER)).map(row -> {
-            Problem problem = Problem.of("Nothing can fence " + row.node().name()
-                    + " when its power fails: its management controller fails with it.", row.node().element());
+            Problem problem = Problem.of(row.node().name() + " cannot be fenced after a power failure, because its BMC loses power too.",
+                    row.node().element())
+                    .because("The cluster does not recover the resources of the node until an operator confirms that it is off.");
             return row.possible().stream().flatMap(way -> way.verdict().reasons().stream())
                     .filter(reason -> reason.cause() == Cause.CONTROLLER_POWER)
                     .map(Verdict.Reason::text).distinct().map(text -> "Fencing works only if " + text + ".")

@@ -40,7 +40,7 @@ final class Fen26PathApartFromLinks implements Rule {
     public Optional<String> missing(Facts facts) {
         boolean links = facts.topology().cluster().corosync().links().stream().anyMatch(link -> link.network().isPresent());
         return links || facts.fencing().devices().isEmpty() ? Optional.empty()
-                : Optional.of("No cluster link says which network it runs over.");
+                : Optional.of("The design does not specify the network of each corosync link.");
     }
 
     @Override
@@ -50,8 +50,10 @@ final class Fen26PathApartFromLinks implements Rule {
 
     /// an error when there is but one link and one way
     private static Problem problem(Facts facts, FencingMatrix.ByDevice row) {
-        Problem problem = Problem.of("What carries all cluster links of " + row.node().name() + " carries every way to fence it.", row
-                .node().element());
+        Problem problem = Problem.of("All corosync links and fence devices of " + row.node().name() + " depend on the same network path.",
+                row
+                .node().element())
+                .because("The failure that isolates the node also prevents fencing, so its resources are not recovered.");
         Problem explained = row.possible().stream().flatMap(way -> way.verdict().reasons().stream())
                 .filter(reason -> reason.cause() == Cause.CLUSTER_NETWORK)
                 .map(Verdict.Reason::text).distinct().map(text -> "Fencing works only if " + text + ".")

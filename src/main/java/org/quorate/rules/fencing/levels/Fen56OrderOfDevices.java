@@ -19,6 +19,9 @@ import org.quorate.text.Names;
 /// Devices of different kinds that fence the same node, and nothing that says which is the first.
 final class Fen56OrderOfDevices implements Rule {
 
+    private static final String RACE = "Pacemaker can try any device first, so a delay on only one of them does not prevent a fence race.";
+    private static final String ORDER = "Use %s as fencing level 1 and %s as level 2";
+
     @Override
     public String id() {
         return "FEN-56";
@@ -35,7 +38,28 @@ final class Fen56OrderOfDevices implements Rule {
                         unordered.computeIfAbsent(devices, _ -> new ArrayList<>()).add(node);
                     }
                 });
-        return unordered.entrySet().stream().map(entry -> problem(entry.getKey(), entry.getValue()));
+        return Problem.byCause(unordered.entrySet().stream().map(entry -> new Unordered(entry.getKey(), entry.getValue())).toList(),
+                each -> each.devices().stream().map(device -> device.primitive().agent()).toList(),
+                same -> same.size() == 1 ? problem(same.getFirst().devices(), same.getFirst().nodes()) : merged(same));
+    }
+
+    private record Unordered(List<FenceDevice> devices, List<Node> nodes) {
+    }
+
+    /// The nodes have different devices of the same agents.
+    private static Problem merged(List<Unordered> same) {
+        List<String> agents = same.getFirst().devices().stream().map(device -> device.primitive().agent().type()).toList();
+        Problem problem = Problem.of("Devices with the agents %s can each fence %s, but no fencing levels specify their order.".formatted(
+                Names.listed(agents.stream().distinct().toList(), 3),
+                Names.listed(same.stream().flatMap(each -> each.nodes().stream()).map(Node::name).toList(), 3)),
+                Stream.concat(same.stream().flatMap(each -> each.devices().stream()).map(device -> device.primitive().id()),
+                        same.stream().flatMap(each -> each.nodes().stream()).map(Node::element)).distinct().toList()).because(RACE);
+        for (int first : agents.size() == 2 ? List.of(0, 1) : List.<Integer>of()) {
+            problem = problem.choice(same.stream()
+                    .map(each -> inOrder(each.devices().get(first).name(), each.devices().get(1 - first).name(), each.nodes()))
+                    .reduce(Edit.of(ORDER.formatted(agents.get(first), agents.get(1 - first)), design -> design), Edit::then));
+        }
+        return problem;
     }
 
     /// Whether it fences the node: those of SBD and of clouds do without a list, and of others nobody knows.
@@ -53,19 +77,17 @@ final class Fen56OrderOfDevices implements Rule {
 
     private static Problem problem(List<FenceDevice> devices, List<Node> nodes) {
         List<String> names = devices.stream().map(FenceDevice::name).toList();
-        Problem problem = Problem.of("Nothing says which of %s is the first to fence %s.".formatted(Names.listed(names, 3),
+        Problem problem = Problem.of("%s can each fence %s, but no fencing levels specify their order.".formatted(Names.listed(names, 3),
                 Names.listed(nodes.stream().map(Node::name).toList(), 3)),
                 Stream.concat(devices.stream().map(device -> device.primitive().id()), nodes.stream().map(Node::element)).toList())
-                .because(
-                        "Without fencing levels any of them may be, so that the delay of one protects nobody. "
-                                + "Remove what you do not need, or give them levels.");
+                .because(RACE);
         return devices.size() != 2 ? problem
                 : problem.choice(inOrder(names.getFirst(), names.getLast(), nodes))
                         .choice(inOrder(names.getLast(), names.getFirst(), nodes));
     }
 
     private static Edit inOrder(String first, String second, List<Node> nodes) {
-        String label = "Fence by %s, and by %s when that fails".formatted(first, second);
+        String label = ORDER.formatted(first, second);
         return Edit.of(label, nodes.stream().flatMap(node -> Stream.of(FenceRemedy.addLevel(label, node.name(), 1, List.of(first)),
                 FenceRemedy.addLevel(label, node.name(), 2, List.of(second)))).reduce(Edit::then).orElseThrow()::apply);
     }

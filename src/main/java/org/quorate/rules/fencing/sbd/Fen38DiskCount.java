@@ -40,22 +40,24 @@ final class Fen38DiskCount implements Rule {
     }
 
     private static Problem unused(int disks) {
-        Problem problem = Problem.of("SBD has %s, which no fence device uses.".formatted(Count.of(disks, "disk")))
+        Problem problem = Problem.of("SBD has %s, but no fence_sbd device is configured.".formatted(Count.of(disks, "disk")))
                 .withCase("unused").at("SBD_DEVICE")
-                .because("Without a fence_sbd device, sbd fences no node for the others.");
-        return disks == 2 ? problem.because("With such a device, it would stop doing so as soon as one of two disks is lost.")
+                .because("Without a fence_sbd device, the cluster cannot fence nodes through the disks.");
+        return disks == 2 ? problem.because("Even with such a device, fencing would fail as soon as one of the two disks is lost.")
                 : problem.as(Severity.INFO);
     }
 
     private static Optional<Problem> problem(int disks, boolean byDisk) {
         return switch (disks) {
-            case 0 -> byDisk ? Optional.of(Problem.of("A fence_sbd device is configured and SBD has no disk.")
-                    .withCase("no-disk").at("SBD_DEVICE").as(Severity.ERROR))
+            case 0 -> byDisk ? Optional.of(Problem.of("A fence_sbd device is configured, but SBD has no disk.")
+                    .withCase("no-disk").at("SBD_DEVICE").as(Severity.ERROR)
+                    .because("The device cannot fence any node."))
                     : Optional.empty();
             case 1, 3 -> Optional.empty();
-            case 2 -> Optional.of(Problem.of("SBD has 2 disks: when one is lost, no node can be fenced by way of them.")
-                    .withCase("two-disks").at("SBD_DEVICE"));
-            default -> Optional.of(Problem.of("SBD has " + disks + " disks, and takes 3 at most.")
+            case 2 -> Optional.of(Problem.of("SBD has 2 disks; expected 1 or 3.")
+                    .withCase("two-disks").at("SBD_DEVICE")
+                    .because("If one disk fails, SBD cannot fence any node."));
+            default -> Optional.of(Problem.of("SBD has " + disks + " disks, but supports at most 3.")
                     .withCase("too-many").at("SBD_DEVICE").as(Severity.ERROR));
         };
     }

@@ -30,25 +30,31 @@ final class Fen39DiskPlacement implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.sbd().disks().value().orElse(List.of()).stream()
-                .flatMap(disk -> Stream.concat(kind(disk).map(kind -> Problem.of("The SBD disk " + disk + " is " + kind + ".")
-                        .atValue(disk)).stream(),
+                .flatMap(disk -> Stream.concat(unsuitable(disk).stream(),
                         hidden(facts, disk)));
     }
 
-    private static Optional<String> kind(String disk) {
+    private static Optional<Problem> unsuitable(String disk) {
         if (!disk.startsWith("/dev/")) {
-            return Optional.of("no block device");
+            return Optional.of(problem(disk, "no-block-device", "not a block device"));
         }
         if (disk.matches("/dev/(md|drbd).*")) {
-            return Optional.of("a mirror");
+            return Optional.of(problem(disk, "mirror", "a mirrored device"));
         }
-        return disk.matches("/dev/(?!disk/|mapper/|block/|shm/)[^/]+/[^/]+") ? Optional.of("a logical volume") : Optional.empty();
+        return disk.matches("/dev/(?!disk/|mapper/|block/|shm/)[^/]+/[^/]+")
+                ? Optional.of(problem(disk, "logical-volume", "a logical volume")) : Optional.empty();
+    }
+
+    private static Problem problem(String disk, String caseId, String kind) {
+        return Problem.of("SBD disk " + disk + " is " + kind + "; expected a raw shared disk.").withCase(caseId).atValue(disk)
+                .because("sbd may not start, or a node may miss its fencing message and keep running.");
     }
 
     private static Stream<Problem> hidden(Facts facts, String disk) {
         List<Node> blind = facts.nodes().clusterNodes().stream()
                 .filter(node -> facts.fencePaths().wiring().disksHiddenFrom(node).contains(disk)).toList();
-        return blind.isEmpty() ? Stream.empty() : Stream.of(Problem.of("The SBD disk " + disk + " is not seen by "
-                + blind.stream().map(Node::name).collect(Collectors.joining(", ")) + ".", blind.stream().map(Node::element).toList()));
+        return blind.isEmpty() ? Stream.empty() : Stream.of(Problem.of("SBD disk " + disk + " is not accessible from "
+                + blind.stream().map(Node::name).collect(Collectors.joining(", ")) + ".", blind.stream().map(Node::element).toList())
+                .because("A node that cannot read the disk never receives a fencing message through it."));
     }
 }

@@ -17,6 +17,8 @@ import org.quorate.rules.Rule;
 
 final class Fen40DiskTimeouts implements Rule {
 
+    private static final String TIMES_OUT = "Fencing can time out before it completes, so resources are not recovered.";
+
     @Override
     public String id() {
         return "FEN-40";
@@ -40,8 +42,10 @@ final class Fen40DiskTimeouts implements Rule {
 
     private static Stream<Problem> messages(Facts facts, long needed) {
         return facts.topology().cluster().sbd().map(sbd -> sbd.header().get("watchdog")).filter(watchdog -> needed < 2000L * watchdog).stream()
-                .map(watchdog -> Problem.of("The SBD disks have msgwait %d s, less than twice watchdog %d s.".formatted(needed / 1000, watchdog))
+                .map(watchdog -> Problem.of("msgwait of the SBD disks is %d s; expected at least %d s (2 × the %d s watchdog timeout)."
+                        .formatted(needed / 1000, 2 * watchdog, watchdog))
                         .at("msgwait")
+                        .because("Fencing can report success before the watchdog has reset the node.")
                         .fix(SbdRemedy.setHeader("msgwait", 2 * watchdog)));
     }
 
@@ -51,14 +55,18 @@ final class Fen40DiskTimeouts implements Rule {
         Limit all = facts.fenceTimeouts().ofAll();
         Stream<Problem> own = devices.stream().flatMap(device -> Stream.of(facts.fenceTimeouts().ofPacemaker(device))
                 .filter(limit -> !limit.equals(all) && isShort(limit, needed))
-                .map(limit -> Problem.of("%s has %s %s, less than 1.2 times the msgwait of %d s."
-                        .formatted(device.name(), limit.option(), Durations.seconds(limit.millis()), needed / 1000), device.primitive().id())
+                .map(limit -> Problem.of("%s of %s is %s; expected at least %s (1.2 × the %d s msgwait)."
+                        .formatted(limit.option(), device.name(), Durations.seconds(limit.millis()),
+                                Durations.seconds(needed * 12 / 10), needed / 1000), device.primitive().id())
                         .at(limit.option())
+                        .because(TIMES_OUT)
                         .fix(ResourceRemedy.setParameter(device.primitive(), limit.option(), Durations.seconds(wanted(facts, needed))))));
         boolean counts = devices.isEmpty() || devices.stream().anyMatch(device -> facts.fenceTimeouts().ofPacemaker(device).equals(all));
         return Stream.concat(own, counts && isShort(all, needed)
-                ? Stream.of(reminded(facts, devices, Problem.of("stonith-timeout is %s, less than 1.2 times the msgwait of %d s."
-                        .formatted(Durations.seconds(all.millis()), needed / 1000)).at("stonith-timeout"))
+                ? Stream.of(reminded(facts, devices, Problem.of("stonith-timeout is %s; expected at least %s (1.2 × the %d s msgwait)."
+                        .formatted(Durations.seconds(all.millis()), Durations.seconds(needed * 12 / 10), needed / 1000))
+                        .at("stonith-timeout")
+                        .because(TIMES_OUT))
                         .fix(Remedy.setProperty("stonith-timeout", Durations.seconds(wanted(facts, needed))))) : Stream.empty());
     }
 
@@ -66,15 +74,15 @@ final class Fen40DiskTimeouts implements Rule {
     private static Problem reminded(Facts facts, List<FenceDevice> devices, Problem problem) {
         boolean unknown = facts.topology().cluster().property("dc-version").isEmpty() && devices.stream().map(FenceDevice::primitive)
                 .anyMatch(device -> facts.agent(device).is(AgentTrait.OWN_TIMEOUT) && device.parameter("disable_timeout").isEmpty());
-        return unknown ? problem.because("The fence_sbd of fence-agents before 4.7 also gives up after its own power_timeout.") : problem;
+        return unknown ? problem.because("In fence-agents before 4.7, fence_sbd also times out after its own power_timeout.") : problem;
     }
 
     /// what agents give themselves
     private static Stream<Problem> agents(Facts facts, long needed) {
         return devices(facts).stream().flatMap(device -> facts.fenceTimeouts().ofAgent(device).filter(limit -> limit.millis() <= needed).stream()
-                .map(limit -> Problem.of("%s has power_timeout %s, not longer than the msgwait of %d s."
+                .map(limit -> Problem.of("power_timeout of %s is %s; expected more than the %d s msgwait."
                         .formatted(device.name(), Durations.seconds(limit.millis()), needed / 1000), device.primitive().id())
-                        .at(limit.option()).because("The agent gives up by itself, whatever Pacemaker's timeout is.")
+                        .at(limit.option()).because("The agent times out before SBD fencing completes, regardless of Pacemaker's timeout.")
                         .fix(ResourceRemedy.setParameter(device.primitive(), limit.option(), Long.toString(Math.ceilDiv(needed * 12 / 10, 1000L))))));
     }
 

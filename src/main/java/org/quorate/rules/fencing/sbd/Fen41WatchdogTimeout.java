@@ -32,26 +32,35 @@ final class Fen41WatchdogTimeout implements Rule {
     public Stream<Problem> check(Facts facts) {
         SbdFacts sbd = facts.sbd();
         if (sbd.isMissed()) {
-            return Stream.of(Problem.of("%s is %s, and sbd does not run.".formatted(sbd.option(), sbd.wanted().orElseThrow()))
+            return Stream.of(Problem.of("%s is %s, but sbd is not running.".formatted(sbd.option(), sbd.wanted().orElseThrow()))
                     .withCase("no-sbd").at(sbd.option())
-                    .because("have-watchdog is false. Pacemaker stops on every node.").fix(Remedy.removeProperty(sbd.option())));
+                    .because("have-watchdog is false. Without sbd, this setting makes Pacemaker exit on every node.")
+                    .fix(Remedy.removeProperty(sbd.option())));
         }
         if (!sbd.waits() || !sbd.isRunning()) {
             return Stream.empty();
         }
         String option = sbd.option();
         if (sbd.hasDisks()) {
-            return Stream.of(Problem.of("%s is set, and SBD has disks.".formatted(option)).withCase("disks").at(option)
-                    .because("A lost node that still reads its disks is not reset, and counts as dead after that time when its fence devices fail.")
+            return Stream.of(Problem.of("%s is set, but SBD uses disks.".formatted(option)).withCase("disks").at(option)
+                    .because(
+                            "A node that still reads its disks keeps running, but is assumed fenced if its fence devices fail.")
                     .as(Severity.WARNING).fix(Remedy.removeProperty(option)));
         }
         long watchdog = sbd.watchdogTimeout();
         return sbd.wanted().flatMap(Durations::millis)
                 .filter(timeout -> timeout > 0 && timeout < 2 * watchdog).stream()
-                .map(timeout -> timeout > watchdog ? Problem.of("%s is %s, less than twice the watchdog's %s."
-                        .formatted(option, Durations.seconds(timeout), Durations.seconds(watchdog)))
-                        .withCase("short").at(option).as(Severity.WARNING) : Problem.of("%s is %s, not longer than the watchdog's %s."
-                        .formatted(option, Durations.seconds(timeout), Durations.seconds(watchdog))).withCase("too-short").at(option)
+                .map(timeout -> timeout > watchdog
+                        ? problem(option, timeout, watchdog).withCase("short").as(Severity.WARNING)
+                                .because("There is little margin: a node can be assumed fenced before its watchdog has reset it.")
+                        : problem(option, timeout, watchdog).withCase("too-short")
+                                .because(timeout < watchdog ? "Pacemaker refuses to start with a value below the watchdog timeout."
+                                        : "There is no margin: a node can be assumed fenced before its watchdog has reset it.")
                         .fix(Remedy.setProperty(option, Durations.seconds(2 * watchdog))));
+    }
+
+    private static Problem problem(String option, long timeout, long watchdog) {
+        return Problem.of("%s is %s; expected at least %s (2 × the %s watchdog timeout)."
+                .formatted(option, Durations.seconds(timeout), Durations.seconds(2 * watchdog), Durations.seconds(watchdog))).at(option);
     }
 }

@@ -30,24 +30,27 @@ final class Fen42WatchdogWithTwoNodes implements Rule {
         return facts.fencingMatrix().byDevice().noneMatch(row -> row.node().isClusterNode() && row.isByWatchdogOnly())
                 ? besideDevices(facts, nodes)
                 : Stream.of(byWatchdogs(facts, nodes).withCase(facts.sbd().trustsTheLastOfTwo() ? "old-sbd" : "watchdogs-only")
-                        .because(facts.sbd().trustsTheLastOfTwo() ? "sbd before 1.3.1 resets neither when they lose each other, and both run everything."
-                                : "Since 1.3.1 sbd resets the last one, too."));
+                        .because(facts.sbd().trustsTheLastOfTwo()
+                                ? "After a split, sbd before 1.3.1 resets neither node, so both run all resources."
+                                : "When one node fails, sbd 1.3.1 and later also resets the surviving node."));
     }
 
     private static Problem byWatchdogs(Facts facts, List<Node> nodes) {
         String both = nodes.getFirst().name() + " and " + nodes.getLast().name();
         List<ElementId> subjects = nodes.stream().map(Node::element).toList();
-        return !facts.sbd().disks().isUnknown() ? Problem.of(both + " have nothing but their watchdogs, and no quorum device.", subjects)
-                : Problem.of("Pacemaker fences %s by their watchdogs alone, and there is no quorum device.".formatted(both), subjects)
-                        .because("SBD_DEVICE is not known: taken as empty, since %s is set and no fence device uses a disk."
+        return !facts.sbd().disks().isUnknown()
+                ? Problem.of(both + " rely on diskless SBD, but the two-node cluster has no quorum device.", subjects)
+                : Problem.of("%s rely on watchdog fencing alone, but the two-node cluster has no quorum device.".formatted(both), subjects)
+                        .because("SBD_DEVICE is unknown. Quorate assumes diskless SBD, because %s is set and no fence device uses a disk."
                                 .formatted(facts.sbd().option()));
     }
 
     private static Stream<Problem> besideDevices(Facts facts, List<Node> nodes) {
         return !facts.sbd().resetsTheLastOfTwo() ? Stream.empty()
-                : Stream.of(Problem.of("When one of %s and %s fails, sbd resets the other: there is no disk and no quorum device."
+                : Stream.of(Problem.of(
+                        "If %s or %s fails, sbd resets the surviving node, because there is no SBD disk and no quorum device."
                         .formatted(nodes.getFirst().name(), nodes.getLast().name()), nodes.stream().map(Node::element).toList())
                         .withCase("beside-devices")
-                        .because("sbd does not trust the last of two nodes, whatever other devices there are."));
+                        .because("Diskless sbd treats the last of two nodes as having no quorum, even if other fence devices exist."));
     }
 }

@@ -24,7 +24,9 @@ final class Fen43WatchdogWithEvenNodes implements Rule {
         int nodes = facts.nodes().clusterNodes().size();
         return nodes <= 2 || nodes % 2 != 0 || facts.topology().quorumDevice().isPresent() || facts.votes().tieBreaker()
                 || facts.fencingMatrix().byDevice().noneMatch(row -> row.node().isClusterNode() && row.isByWatchdogOnly()) ? Stream.empty()
-                : Stream.of(Problem.of(nodes + " cluster nodes rely on their watchdogs, and nothing breaks a tie.").at("auto_tie_breaker")
+                : Stream.of(Problem.of(nodes + " cluster nodes rely on diskless SBD, but have no quorum device or tie breaker.")
+                        .at("auto_tie_breaker")
+                        .because("After an even split, neither partition has quorum and every node resets itself.")
                         .fix(Remedy.setQuorumOption("auto_tie_breaker", "1")));
     }
 }

@@ -50,11 +50,12 @@ final class Fen44WatchdogOutlastsQdevice implements Rule {
         if (watchdog > sync) {
             return Optional.empty();
         }
-        Problem problem = Problem.of("The watchdog timeout %s is not longer than the quorum device's sync timeout %s."
+        Problem problem = Problem.of("The SBD watchdog timeout is %s; expected more than the %s sync_timeout of the quorum device."
                 .formatted(Durations.seconds(watchdog), Durations.seconds(sync)), device.id()).withCase("short-watchdog");
         if (facts.sbd().hasDisks()) {
             return Optional.of(problem.withCase("disks")
-                    .because("sbd trusts its disks alone: a node that loses them is reset, quorate or not.").as(Severity.INFO));
+                    .because("sbd then relies only on its disks: a node that loses them is reset even if it has quorum.")
+                    .as(Severity.INFO));
         }
         long wanted = sync + 5_000L;
         Edit longer = SbdRemedy.setOption("SBD_WATCHDOG_TIMEOUT", Long.toString(Math.ceilDiv(wanted, 1000L)));
@@ -62,8 +63,8 @@ final class Fen44WatchdogOutlastsQdevice implements Rule {
         Edit all = waited ? Remedy.both(longer, Remedy.setProperty(facts.sbd().option(), Durations.seconds(2 * wanted))) : longer;
         return Optional.of((facts.sbd().outlasts(device) ? problem.as(Severity.WARNING) : problem
                 .withCase(facts.sbd().trustsSlowDevices() ? "old-sbd" : "no-start").because(facts.sbd().trustsSlowDevices()
-                ? "sbd before 1.4.2 trusts such a quorum: a node that has lost the others may go on after they count it as reset."
-                : "Since 1.4.2 sbd does not trust such a quorum, and its start waits for one that it trusts: Pacemaker does not start."))
+                ? "With sbd before 1.4.2, an isolated node can keep running after it is assumed fenced."
+                : "sbd 1.4.2 and later does not finish starting with this timeout, so Pacemaker does not start."))
                 .fix(all));
     }
 }

@@ -24,14 +24,15 @@ final class Fen45HardwareWatchdog implements Rule {
     @Override
     public Optional<String> missing(Facts facts) {
         return facts.sbd().isRunning() && facts.platform().isEmpty() && hosts(facts).allMatch(host -> host.watchdog().isEmpty())
-                ? Optional.of("The design does not say which watchdogs the nodes have.") : Optional.empty();
+                ? Optional.of("The design does not specify the watchdog devices of the hosts.") : Optional.empty();
     }
 
     @Override
     public Stream<Problem> check(Facts facts) {
         return !facts.sbd().isRunning() || facts.platform().isPresent() ? Stream.empty() : hosts(facts)
                 .filter(host -> host.watchdog().filter("softdog"::equals).isPresent())
-                .map(host -> Problem.of(host.name() + " has softdog as its watchdog.", host.id()).at("watchdog"));
+                .map(host -> Problem.of(host.name() + " uses softdog; expected a hardware watchdog.", host.id()).at("watchdog")
+                        .because("softdog cannot reset a kernel that hangs, so the node may not be fenced."));
     }
 
     private static Stream<Host> hosts(Facts facts) {

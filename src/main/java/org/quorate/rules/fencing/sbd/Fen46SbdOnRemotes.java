@@ -24,13 +24,15 @@ final class Fen46SbdOnRemotes implements Rule {
 
     /// The watchdog is there, and nobody says that sbd is.
     private static Problem unfinished(FencingMatrix.ByDevice row) {
-        return Problem.of("Remote node " + row.node().name() + " is fenced by SBD: sbd must be set up on it by hand.", row.node().element())
-                .because("pcs stonith sbd enable does it for cluster nodes only.");
+        return Problem.of("Remote node " + row.node().name() + " is fenced by SBD, so sbd must be set up on it manually.",
+                row.node().element())
+                .withCase("manual-setup").because("pcs stonith sbd enable configures only cluster nodes.");
     }
 
     private static Problem problem(FencingMatrix.ByDevice row) {
-        Problem problem = Problem.of("Remote node " + row.node().name() + " is fenced by SBD: sbd and a watchdog must be on it.", row.node().element());
+        Problem problem = Problem.of("Remote node " + row.node().name() + " is fenced by SBD, so it needs sbd and a watchdog.",
+                row.node().element()).withCase("no-watchdog");
         return !row.isByWatchdogOnly() ? problem : problem.as(Severity.WARNING)
-                .because("Pacemaker takes it for dead after stonith-watchdog-timeout. Without sbd there, what ran on it then runs twice.");
+                .because("The node is assumed fenced after stonith-watchdog-timeout. Without sbd, its resources can then run twice.");
     }
 }

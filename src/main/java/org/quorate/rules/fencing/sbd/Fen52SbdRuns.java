@@ -23,10 +23,10 @@ final class Fen52SbdRuns implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         if (isForgotten(facts) && facts.sbd().waits()) {
-            return Stream.of(Problem.of("%s is set, and the design has no sbd.".formatted(facts.sbd().option()))
+            return Stream.of(Problem.of("%s is set, but the design has no SBD configuration.".formatted(facts.sbd().option()))
                     .withCase("not-configured").at(facts.sbd().option())
-                    .because("Pacemaker counts on watchdogs then, and does not stay up without sbd.")
-                    .choice(Edit.of("Add sbd without disks", design -> Changes.cluster(design,
+                    .because("With this setting, Pacemaker exits on every node that does not run sbd.")
+                    .choice(Edit.of("Add diskless SBD", design -> Changes.cluster(design,
                             cluster -> cluster.withSbd(Optional.of(new Sbd(List.of(), Map.of(), Map.of())))))));
         }
         return !facts.sbd().isAbsent() ? Stream.empty()
@@ -41,8 +41,8 @@ final class Fen52SbdRuns implements Rule {
     }
 
     private static Problem problem(FenceDevice device) {
-        return Problem.of("%s fences by way of SBD disks, and sbd does not run.".formatted(device.name()), device.primitive().id())
+        return Problem.of("%s fences through SBD disks, but sbd is not running.".formatted(device.name()), device.primitive().id())
                 .withCase("not-running")
-                .because("have-watchdog is false: Pacemaker has found no sbd.");
+                .because("have-watchdog is false. Without sbd, the target never reads its fencing message and is not reset.");
     }
 }

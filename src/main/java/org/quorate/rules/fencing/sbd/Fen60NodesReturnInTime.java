@@ -47,23 +47,23 @@ final class Fen60NodesReturnInTime implements Rule {
         String written = sbd.options().getOrDefault(DELAY, "no");
         // of a cluster's sbd somebody may have told one value only
         String said = sbd.options().containsKey(DELAY) || facts.topology().cluster().validateWith().isEmpty()
-                ? ", and %s is %s:".formatted(DELAY, written) : ". Unless %s is set,".formatted(DELAY);
+                ? " and %s is %s, so".formatted(DELAY, written) : ". Unless %s is set,".formatted(DELAY);
         return waited.flatMap(wait -> {
             long fenced = facts.totem().detection() + facts.fenceDelays().longest() + wait;
             long own = known.hasDisks() ? wait : 2 * known.watchdogTimeout();
             long delay = CibBoolean.isTrue(written) ? own : Durations.millis(written).orElse(0L);
             return fenced - delay <= (mayBeVirtual ? VIRTUAL_BOOT : BOOT) ? Optional.empty() : Optional.of(Problem
-                    .of("Fencing takes %s%s a node that boots in less than %s is back before it has ended."
+                    .of("Fencing takes %s%s a node that boots in less than %s rejoins before fencing completes."
                             .formatted(Durations.seconds(fenced), said, Durations.seconds(fenced - delay)))
                     .withCase("early-return").at(DELAY)
-                    .because("It is then told that it has been fenced, and Pacemaker stops there.")
+                    .because("The node then learns of its own fencing, and Pacemaker exits on it.")
                     .as(isVirtual ? Severity.WARNING : Severity.INFO));
         });
     }
 
     private static Optional<Problem> clean(Facts facts, Sbd sbd) {
         return Optional.ofNullable(sbd.options().get("SBD_STARTMODE")).filter(mode -> mode.equals("clean") && facts.sbd().hasDisks())
-                .map(_ -> Problem.of("A fenced node stays out of the cluster until somebody clears its slot: SBD_STARTMODE is clean.")
+                .map(_ -> Problem.of("SBD_STARTMODE is clean, so a fenced node cannot rejoin until an administrator clears its SBD slot.")
                         .withCase("start-mode").at("SBD_STARTMODE")
                         .as(Severity.INFO));
     }

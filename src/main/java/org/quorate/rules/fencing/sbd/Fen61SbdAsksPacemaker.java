@@ -23,8 +23,8 @@ final class Fen61SbdAsksPacemaker implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.topology().cluster().sbd().flatMap(sbd -> Optional.ofNullable(sbd.options().get("SBD_PACEMAKER")))
                 .filter(_ -> !facts.sbd().asksPacemaker() && facts.sbd().hasDisks()).stream()
-                .map(value -> Problem.of("All nodes reset themselves when they lose the SBD disks: SBD_PACEMAKER is %s.".formatted(value))
+                .map(value -> Problem.of("SBD_PACEMAKER is %s, so all nodes reset themselves if they lose the SBD disks.".formatted(value))
                         .at("SBD_PACEMAKER")
-                        .because("sbd then does not ask whether a node is well and has quorum."));
+                        .because("sbd does not check whether a node is healthy and has quorum, so a storage failure stops the cluster."));
     }
 }

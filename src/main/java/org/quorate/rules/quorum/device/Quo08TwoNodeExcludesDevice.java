@@ -19,9 +19,9 @@ final class Quo08TwoNodeExcludesDevice implements Rule {
             return Stream.empty();
         }
         return facts.topology().quorumDevice().stream()
-                .map(device -> Problem.of("two_node is set beside the quorum device %s.".formatted(device.name()), device.id())
+                .map(device -> Problem.of("two_node is set together with quorum device %s.".formatted(device.name()), device.id())
                         .atCluster("two_node")
-                        .because("corosync does not start with both.")
+                        .because("Corosync does not start with this combination.")
                         .fix(Remedy.removeQuorumOption("two_node")));
     }
 }

@@ -18,9 +18,9 @@ final class Quo09DeviceExcludesOptions implements Rule {
         return facts.topology().quorumDevice().stream().flatMap(device ->
                 Stream.of("last_man_standing", "auto_tie_breaker", "allow_downscale")
                         .filter(facts.topology().cluster().corosync()::isQuorumOptionOn)
-                        .map(option -> Problem.of("%s is set beside the quorum device %s.".formatted(option, device.name()), device.id())
+                        .map(option -> Problem.of("%s is set together with quorum device %s.".formatted(option, device.name()), device.id())
                                 .atCluster(option)
-                                .because("corosync does not start with both.")
+                                .because("Corosync does not start with this combination.")
                                 .fix(Remedy.removeQuorumOption(option))));
     }
 }

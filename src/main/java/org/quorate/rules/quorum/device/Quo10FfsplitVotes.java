@@ -27,8 +27,11 @@ final class Quo10FfsplitVotes implements Rule {
         if (device.votes().equals(Optional.of(1))) {
             return Stream.empty();
         }
-        String votes = device.votes().map(number -> number + " votes").orElse("no votes written down");
-        return Stream.of(Problem.of("The quorum device %s uses ffsplit with %s.".formatted(device.name(), votes), device.id()).at("votes")
+        String votes = device.votes().map(number -> "votes: " + number).orElse("no votes setting");
+        return Stream.of(Problem.of("Quorum device %s uses ffsplit with %s; expected votes: 1.".formatted(device.name(), votes),
+                device.id()).at("votes")
+                .withCase(device.votes().isEmpty() ? "votes-unset" : "device-votes")
+                .because("corosync-qdevice does not run, so the cluster gets no vote from the quorum device.")
                 .fix(Remedy.deviceVotes(device.id(), Optional.of(1))));
     }
 
@@ -37,9 +40,10 @@ final class Quo10FfsplitVotes implements Rule {
         if (uneven.isEmpty()) {
             return Stream.empty();
         }
-        return Stream.of(Problem.of("The quorum device %s uses ffsplit, and %s has %d votes."
+        return Stream.of(Problem.of("Quorum device %s uses ffsplit, but %s has %d votes; expected 1 vote per node."
                         .formatted(device.name(), uneven.getFirst().name(), uneven.getFirst().votes().orElse(1)), device.id(),
                                 uneven.getFirst().id()).at("algorithm")
+                .because("corosync-qdevice does not run, so the cluster gets no vote from the quorum device.")
                 .fix(Remedy.oneVoteEach()));
     }
 }

@@ -19,10 +19,12 @@ final class Quo11FfsplitForEvenNumbers implements Rule {
     public Stream<Problem> check(Facts facts) {
         int nodes = facts.nodes().clusterNodes().size();
         return facts.topology().quorumDevice().filter(device -> device.isFfsplit() && nodes % 2 == 1).stream()
-                .map(device -> Problem.of("The quorum device %s uses ffsplit with %s.".formatted(device.name(), Count.of(nodes, "cluster node")), device.id())
+                .map(device -> Problem.of("Quorum device %s uses ffsplit with %s; expected an even number of nodes."
+                        .formatted(device.name(), Count.of(nodes, "cluster node")), device.id())
                         .at("algorithm")
-                        .because("No split of an odd number is half and half, and expected votes become even: %d.".formatted(nodes + 1))
-                        .fix("Use the algorithm lms, and leave the device's votes to it",
+                        .because("The device raises the expected votes to %d, but the cluster tolerates no additional node failure."
+                                .formatted(nodes + 1))
+                        .fix("Use the lms algorithm with its default votes",
                                 Remedy.algorithm(device.id(), "lms").then(Remedy.deviceVotes(device.id(), Optional.empty()))));
     }
 }

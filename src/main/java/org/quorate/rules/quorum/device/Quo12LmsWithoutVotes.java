@@ -18,9 +18,11 @@ final class Quo12LmsWithoutVotes implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.topology().quorumDevice().filter(device -> device.algorithm().equals(Optional.of("lms"))).stream()
                 .flatMap(device -> device.votes().stream().map(votes ->
-                        Problem.of("The quorum device %s uses lms with %d votes written down.".formatted(device.name(), votes), device.id())
+                        Problem.of("Quorum device %s uses lms with votes: %d; expected no votes setting.".formatted(device.name(), votes),
+                                device.id())
                                 .at("votes")
-                                .because("Without them it has one vote less than all cluster nodes together.")
+                                .because(
+                                        "The default is one vote less than all nodes together, which lets the last node keep quorum.")
                                 .fix(Remedy.deviceVotes(device.id(), Optional.empty()))));
     }
 }

@@ -17,9 +17,9 @@ final class Quo13UnevenVotesNeedDeviceVotes implements Rule {
     public Stream<Problem> check(Facts facts) {
         boolean uneven = facts.votes().nodes().values().stream().anyMatch(votes -> votes != 1);
         return facts.topology().quorumDevice().filter(device -> uneven && device.votes().isEmpty()).stream()
-                .map(device -> Problem.of("The quorum device %s has no votes written down, and cluster nodes have other than one vote."
+                .map(device -> Problem.of("Quorum device %s has no votes setting, but not every cluster node has exactly one vote."
                                 .formatted(device.name()), device.id())
-                        .because("corosync cannot derive the votes of the device and does not start.")
+                        .because("Corosync cannot calculate the votes of the device and does not start.")
                         .fix(Remedy.oneVoteEach()));
     }
 }

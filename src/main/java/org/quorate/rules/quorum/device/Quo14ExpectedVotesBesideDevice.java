@@ -20,11 +20,12 @@ final class Quo14ExpectedVotesBesideDevice implements Rule {
         Optional<Integer> expected = Numbers.integer(facts.topology().cluster().corosync().quorum().get("expected_votes"));
         return facts.topology().quorumDevice().stream()
                 .filter(device -> expected.isPresent() && device.votes().map(votes -> expected.get() - votes < 2).orElse(true))
-                .map(device -> Problem.of("expected_votes is %d beside the quorum device %s with %s."
+                .map(device -> Problem.of("expected_votes is %d, which conflicts with quorum device %s (%s)."
                         .formatted(expected.orElseThrow(), device.name(),
-                                device.votes().map(votes -> votes + " votes").orElse("no votes written down")), device.id())
-                        .atCluster("expected_votes")
-                        .because("corosync does not start.")
+                                device.votes().map(votes -> "votes: " + votes).orElse("no votes setting")), device.id())
+                        .withCase(device.votes().isEmpty() ? "votes-unset" : "too-few").atCluster("expected_votes")
+                        .because(
+                                "Corosync does not start unless the device has a votes setting that leaves at least 2 votes for the nodes.")
                         .fix(Remedy.removeQuorumOption("expected_votes")));
     }
 }

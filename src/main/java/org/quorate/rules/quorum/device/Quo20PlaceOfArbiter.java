@@ -36,7 +36,7 @@ final class Quo20PlaceOfArbiter implements Rule {
     @Override
     public Optional<String> missing(Facts facts) {
         return facts.topology().quorumDevice().filter(device -> device.place().isEmpty() && onClusterNode(facts, device).isEmpty())
-                .map(device -> "The design does not say where the qnetd host of %s stands.".formatted(device.name()));
+                .map(device -> "The design does not specify the location of the qnetd host of %s.".formatted(device.name()));
     }
 
     @Override
@@ -51,8 +51,9 @@ final class Quo20PlaceOfArbiter implements Rule {
         Optional<String> managed = device.place().filter(place -> facts.nodes().role(place).isManaged())
                 .flatMap(facts.topology()::find).map(Element::name);
         return member.or(() -> managed).stream()
-                .map(where -> Problem.of("The qnetd host of %s is %s, which belongs to this cluster."
-                        .formatted(device.name(), where), device.id()).at("host"));
+                .map(where -> Problem.of("The qnetd host of quorum device %s is %s, which is part of this cluster."
+                        .formatted(device.name(), where), device.id()).at("host")
+                        .because("If %s fails or is powered off, the cluster also loses the vote of the quorum device.".formatted(where)));
     }
 
     private static Optional<String> onClusterNode(Facts facts, QuorumDevice device) {
@@ -63,8 +64,10 @@ final class Quo20PlaceOfArbiter implements Rule {
     private static Stream<Problem> shared(Facts facts, QuorumDevice device) {
         return facts.failureDomains().around(device.id()).reversed().stream()
                 .filter(domain -> domain.kind() != FailureDomain.Kind.SITE)
-                .flatMap(domain -> voters(facts, domain).map(voter -> Problem.of("The qnetd host of %s shares %s with %s."
-                        .formatted(device.name(), domain, voter), device.id(), domain.element()).as(Severity.WARNING)).limit(1));
+                .flatMap(domain -> voters(facts, domain)
+                        .map(voter -> Problem.of("The qnetd host of quorum device %s shares %s with cluster node %s."
+                        .formatted(device.name(), domain, voter), device.id(), domain.element()).as(Severity.WARNING)
+                        .because("If %s fails, the cluster loses the node and the quorum device at once.".formatted(domain))).limit(1));
     }
 
     private static Stream<String> voters(Facts facts, FailureDomain domain) {

@@ -19,12 +19,14 @@ final class Quo21OneQuorumDevice implements Rule {
     public Stream<Problem> check(Facts facts) {
         List<QuorumDevice> devices = facts.topology().all(QuorumDevice.class).toList();
         Stream<Problem> surplus = devices.stream().skip(1)
-                .map(device -> Problem.of("%s is a second quorum device beside %s."
+                .map(device -> Problem.of("%s is a second quorum device, in addition to %s."
                         .formatted(device.name(), devices.getFirst().name()), device.id())
-                        .fix(Remedy.remove(device)));
+                        .withCase("second")
+                        .because("Corosync supports only one quorum device.").fix(Remedy.remove(device)));
         Stream<Problem> nameless = devices.stream().limit(facts.topology().cluster().name().isBlank() ? 1 : 0)
-                .map(device -> Problem.of("The quorum device %s needs a cluster name, and the cluster has none."
-                        .formatted(device.name()), device.id()));
+                .map(device -> Problem.of("Quorum device %s requires a cluster name, but cluster_name is not set."
+                        .formatted(device.name()), device.id()).withCase("no-cluster-name")
+                        .because("qnetd identifies the cluster by its name, so the device cannot vote."));
         return Stream.concat(surplus, nameless);
     }
 }

@@ -17,8 +17,9 @@ final class Rem07ConnectionNotInGroup implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.nodes().of(Node.Kind.REMOTE).flatMap(remote -> facts.resources().groupOf(remote.name()).stream()
-                .map(group -> Problem.of("The connection of remote node " + remote.name() + " stands in the group " + group.name() + ".",
+                .map(group -> Problem.of("The connection resource of remote node " + remote.name() + " is in group " + group.name() + ".",
                         remote.element(), group.id())
+                .because("Pacemaker does not create a remote node from a group member.")
                         .fix(ResourceRemedy.leaveGroup(group, remote.name()))));
     }
 }

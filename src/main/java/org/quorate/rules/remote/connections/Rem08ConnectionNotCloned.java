@@ -19,8 +19,9 @@ final class Rem08ConnectionNotCloned implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.nodes().of(Node.Kind.REMOTE)
                 .flatMap(remote -> facts.resources().parent(remote.name()).filter(Clone.class::isInstance).map(Clone.class::cast).stream()
-                .map(clone -> Problem.of("The connection of remote node " + remote.name() + " stands in the clone " + clone.name() + ".",
+                .map(clone -> Problem.of("The connection resource of remote node " + remote.name() + " is in clone " + clone.name() + ".",
                         remote.element(), clone.id())
+                .because("Pacemaker does not create a remote node from a cloned resource.")
                         .fix(ResourceRemedy.unclone(clone))));
     }
 }

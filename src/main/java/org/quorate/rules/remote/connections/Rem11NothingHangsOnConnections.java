@@ -22,9 +22,12 @@ final class Rem11NothingHangsOnConnections implements Rule {
         List<Node> remotes = facts.nodes().all().stream().filter(node -> !node.isClusterNode()).toList();
         return facts.topology().all(Constraint.class)
                 .flatMap(constraint -> remotes.stream().filter(node -> names(constraint, node.name())).limit(1)
-                .map(node -> Problem.of("The constraint " + constraint.name() + " names the connection of " + node.kind().term() + " "
+                .map(node -> Problem.of("Constraint " + constraint.name() + " refers to the connection resource of " + node.kind().term()
+                        + " "
                         + node.name() + ".",
-                        constraint.id(), node.element()).fix(ResourceRemedy.drop(List.of(constraint)))));
+                        constraint.id(), node.element())
+                .because("The constraint applies to the cluster node that runs the connection, and can cause an ordering loop.")
+                .fix(ResourceRemedy.drop(List.of(constraint)))));
     }
 
     private static boolean names(Constraint constraint, String connection) {

@@ -25,9 +25,11 @@ final class Rem14ConnectionsOnClusterNodes implements Rule {
         return facts.remotes().stream().map(Remote::resource).filter(Primitive::isRemoteConnection)
                 .flatMap(connection -> facts.locations().of(connection).stream()
                 .flatMap(constraint -> wrongNode(facts, constraint).stream()
-                        .map(node -> Problem.of(constraint.name() + " sends the connection of " + connection.name() + " to "
+                        .map(node -> Problem.of(constraint.name() + " places connection resource " + connection.name() + " on "
                                 + node.kind().term() + " " + node.name() + ".",
-                                connection.id(), constraint.id()).fix(ResourceRemedy.drop(List.of(constraint))))));
+                                connection.id(), constraint.id())
+                        .because("Pacemaker runs connection resources only on cluster nodes.")
+                        .fix(ResourceRemedy.drop(List.of(constraint))))));
     }
 
     private static Optional<Node> wrongNode(Facts facts, LocationConstraint constraint) {

@@ -24,11 +24,12 @@ final class Rem15ConnectionHasANode implements Rule {
         List<String> members = facts.nodes().clusterNodes().stream().map(Node::name).toList();
         return members.isEmpty() ? Stream.empty() : facts.remotes().stream().map(Remote::resource).filter(Primitive::isRemoteConnection)
                 .filter(connection -> facts.locations().allowedClusterNodes(connection).isEmpty())
-                .map(connection -> Problem.of("No cluster node may hold the connection of remote node " + connection.name() + ".",
+                .map(connection -> Problem.of("No cluster node may run the connection resource of remote node " + connection.name() + ".",
                         connection.id())
-                        .because(facts.locations().isSymmetric() ? "Constraints keep it off every cluster node."
-                                : "symmetric-cluster is false, so that it runs only where a constraint admits it.")
-                        .fix("Let " + connection.name() + " run on every cluster node", freed(facts, connection, members)));
+                .because("Pacemaker treats the remote node as failed and leaves it offline.")
+                        .because(facts.locations().isSymmetric() ? "Location constraints ban the connection from every cluster node."
+                                : "With symmetric-cluster=false, the connection needs a location constraint.")
+                        .fix("Allow " + connection.name() + " on every cluster node", freed(facts, connection, members)));
     }
 
     private static Edit freed(Facts facts, Primitive connection, List<String> members) {

@@ -28,9 +28,10 @@ final class Rem27RemotesAreNear implements Rule {
                 .filter(link -> facts.nodes().clusterNodes().stream().allMatch(member -> site(facts, member)
                         .filter(other -> !other.equals(own)
                                 && (link.from().equals(other.element()) || link.to().equals(other.element()))).isPresent()))
-                .map(link -> Problem.of("Remote node %s is %s ms away from every cluster node."
-                        .formatted(remote.name(), number(link.roundTrip().orElseThrow())),
-                        remote.element(), link.id()))));
+                .map(link -> Problem.of("The round-trip time from remote node %s to every cluster node is %s ms; expected at most %s ms."
+                        .formatted(remote.name(), number(link.roundTrip().orElseThrow()), number(FAR)),
+                        remote.element(), link.id())
+                .because("Operations on the remote node can time out."))));
     }
 
     private static Optional<FailureDomain> site(Facts facts, Node node) {

@@ -25,8 +25,9 @@ final class Rem29NotARemoteInsideAVm implements Rule {
     }
 
     private static Problem problem(Primitive connection, Primitive vm) {
-        Problem problem = Problem.of("Remote node " + connection.name() + " runs in the VM of " + vm.name()
-                + ", which the cluster manages.", connection.id(), vm.id());
+        Problem problem = Problem.of("Remote node " + connection.name() + " runs inside VM resource " + vm.name()
+                + ", which the cluster manages.", connection.id(), vm.id())
+                .because("If the VM fails, recovery of the remote node competes with the restart of the VM.");
         return vm.guestNode().isPresent() ? problem : problem
                 .fix("Make " + connection.name() + " the guest node of " + vm.name(), guest(connection, vm));
     }

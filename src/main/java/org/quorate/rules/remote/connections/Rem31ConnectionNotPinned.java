@@ -19,7 +19,8 @@ final class Rem31ConnectionNotPinned implements Rule {
         return facts.nodes().clusterNodes().size() < 2 ? Stream.empty() : facts.remotes().stream().map(Remote::resource)
                 .filter(Primitive::isRemoteConnection)
                 .filter(connection -> facts.locations().allowedClusterNodes(connection).size() == 1)
-                .map(connection -> Problem.of("The connection of remote node " + connection.name() + " may run on "
-                        + facts.locations().allowedClusterNodes(connection).getFirst().name() + " only.", connection.id()));
+                .map(connection -> Problem.of("The connection resource of remote node " + connection.name() + " can run only on "
+                        + facts.locations().allowedClusterNodes(connection).getFirst().name() + ".", connection.id())
+                .because("If that cluster node fails, the cluster loses the remote node and its resources."));
     }
 }

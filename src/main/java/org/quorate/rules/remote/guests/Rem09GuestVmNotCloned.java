@@ -26,8 +26,9 @@ final class Rem09GuestVmNotCloned implements Rule {
     /// Without its clone a VM that has the name of another node would stand beside that node.
     private static Problem problem(Facts facts, Primitive vm, Clone clone) {
         String guest = vm.guestNode().orElseThrow();
-        Problem problem = Problem.of("The VM %s of guest node %s stands in the clone %s.".formatted(vm.name(), guest, clone.name()), vm.id(),
-                clone.id());
+        Problem problem = Problem.of("VM resource %s of guest node %s is in clone %s.".formatted(vm.name(), guest, clone.name()), vm.id(),
+                clone.id())
+                .because("Pacemaker does not create the guest node, and can start two copies of the VM.");
         boolean alone = facts.nodes().all().stream().filter(node -> node.name().equals(guest)).count() == 1;
         return alone ? problem.fix(ResourceRemedy.unclone(clone)) : problem;
     }

@@ -8,6 +8,7 @@ import org.quorate.model.Group;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 final class Rem10GuestVmInGroup implements Rule {
 
@@ -20,13 +21,14 @@ final class Rem10GuestVmInGroup implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.remotes().stream().map(Remote::resource).filter(vm -> vm.guestNode().isPresent())
                 .flatMap(vm -> facts.resources().groupOf(vm.name()).filter(group -> !group.members().getLast().equals(vm.name())).stream()
-                        .map(group -> Problem.of("%s in the group %s after the VM of guest node %s: on the cluster node, not in the guest."
+                        .map(group -> Problem.of(
+                                "%s on the cluster node, not on guest node %s, because group %s places all members together."
                                 .formatted(
-                                after(group, vm.name()), group.name(), vm.guestNode().orElseThrow()), vm.id(), group.id())));
+                        after(group, vm.name()), vm.guestNode().orElseThrow(), group.name()), vm.id(), group.id())));
     }
 
     private static String after(Group group, String vm) {
         List<String> later = group.members().subList(group.members().indexOf(vm) + 1, group.members().size());
-        return String.join(", ", later) + Count.form(later.size(), " runs", " run");
+        return Names.listed(later) + Count.form(later.size(), " runs", " run");
     }
 }

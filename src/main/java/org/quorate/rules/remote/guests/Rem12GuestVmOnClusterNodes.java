@@ -28,14 +28,18 @@ final class Rem12GuestVmOnClusterNodes implements Rule {
     }
 
     private static Problem nowhere(Primitive vm) {
-        return Problem.of("No cluster node may run the VM " + vm.name() + " of guest node " + vm.guestNode().orElseThrow() + ".", vm.id());
+        return Problem.of("No cluster node may run VM resource " + vm.name() + " of guest node " + vm.guestNode().orElseThrow() + ".",
+                vm.id())
+                .because("The VM of a guest node runs only on cluster nodes, so it stays stopped.");
     }
 
     private static Stream<Problem> elsewhere(Facts facts, Primitive vm) {
         return facts.locations().of(vm).stream().flatMap(constraint -> drawn(facts, constraint).stream()
-                .map(node -> Problem.of(constraint.name() + " sends the VM of guest node " + vm.guestNode().orElseThrow() + " to "
+                .map(node -> Problem.of(constraint.name() + " places the VM of guest node " + vm.guestNode().orElseThrow() + " on "
                         + node.kind().term() + " " + node.name() + ".",
-                        vm.id(), constraint.id()).fix(ResourceRemedy.drop(List.of(constraint)))));
+                        vm.id(), constraint.id())
+                .because("Pacemaker runs the VM of a guest node only on cluster nodes.")
+                .fix(ResourceRemedy.drop(List.of(constraint)))));
     }
 
     private static Optional<Node> drawn(Facts facts, LocationConstraint constraint) {

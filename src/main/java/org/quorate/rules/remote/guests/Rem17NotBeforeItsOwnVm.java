@@ -3,7 +3,6 @@ package org.quorate.rules.remote.guests;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.model.OrderConstraint;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
@@ -21,6 +20,7 @@ final class Rem17NotBeforeItsOwnVm implements Rule {
                 .filter(remote -> remote.resource().name().equals(order.then()))
                 .map(remote -> Problem.of(order.name() + " starts " + order.first() + " before " + order.then()
                         + ", the VM that it runs in.", order.id(), remote.resource().id())
+                .because("The VM must start first, so Pacemaker silently ignores the constraint.")
                         .fix(ResourceRemedy.drop(List.of(order)))));
     }
 }

@@ -24,8 +24,10 @@ final class Rem19NotColocatedWithItsVm implements Rule {
 
     private static Stream<Problem> problem(Facts facts, ColocationConstraint colocation, String inner, String vm) {
         return facts.guests().of(inner).stream().filter(remote -> remote.resource().name().equals(vm))
-                .map(remote -> Problem.of(colocation.name() + " ties " + inner + " to the host of " + vm
-                        + ", and it is meant for guest node " + remote.node().name() + ".",
-                        colocation.id(), remote.resource().id()).fix(ResourceRemedy.drop(List.of(colocation))));
+                .map(remote -> Problem.of("%s colocates %s with VM resource %s, but %s should run on guest node %s."
+                .formatted(colocation.name(), inner, vm, inner, remote.node().name()),
+                        colocation.id(), remote.resource().id())
+                .because("Colocation with the VM selects the hypervisor, so the resource runs there or stays stopped.")
+                .fix(ResourceRemedy.drop(List.of(colocation))));
     }
 }

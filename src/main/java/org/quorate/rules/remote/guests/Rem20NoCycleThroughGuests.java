@@ -9,6 +9,7 @@ import org.quorate.model.Resource;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
+import org.quorate.text.Names;
 
 final class Rem20NoCycleThroughGuests implements Rule {
 
@@ -23,8 +24,9 @@ final class Rem20NoCycleThroughGuests implements Rule {
     }
 
     private static Problem problem(Facts facts, StartOrder.Cycle cycle) {
-        Problem problem = Problem.of("Each of these waits for the one before it: " + String.join(", ", cycle.resources()) + ".",
-                cycle.resources().stream().flatMap(name -> facts.resources().find(name).stream()).map(Resource::id).toList());
+        Problem problem = Problem.of(Names.listed(cycle.resources()) + " are in an ordering loop through guest nodes.",
+                cycle.resources().stream().flatMap(name -> facts.resources().find(name).stream()).map(Resource::id).toList())
+                .because("Each waits for the previous one, so Pacemaker's transition fails and none of them starts.");
         for (OrderConstraint order : cycle.constraints()) {
             problem = problem.fix(ResourceRemedy.drop(List.of(order)));
         }

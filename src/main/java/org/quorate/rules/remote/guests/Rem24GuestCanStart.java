@@ -12,7 +12,6 @@ import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
-import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 final class Rem24GuestCanStart implements Rule {
@@ -40,9 +39,9 @@ final class Rem24GuestCanStart implements Rule {
     private static Optional<Problem> waiting(Facts facts, Remote remote) {
         List<Resource> inner = facts.guests().inside(remote.node());
         String vm = remote.resource().name();
-        return inner.isEmpty() ? Optional.empty() : Optional.of(Problem.of("The VM " + vm + " is disabled, and " + Names.first(inner.stream().map(Resource::name).toList(), 1)
-                + Count.form(inner.size(), " is", " are") + " meant for its guest node " + remote
-                .node().name() + ".", remote.resource().id()).at("target-role")
+        return inner.isEmpty() ? Optional.empty() : Optional.of(Problem.of("VM resource %s is disabled, so %s cannot run on guest node %s."
+                .formatted(vm, Names.first(inner.stream().map(Resource::name).toList(), 1), remote.node().name()),
+                        remote.resource().id()).at("target-role")
                 .fix("Enable " + vm, Remedy.removeMeta(remote.resource(), "target-role")
                         .then(Remedy.removeMeta(facts.resources().outermost(remote.resource()), "target-role"))));
     }

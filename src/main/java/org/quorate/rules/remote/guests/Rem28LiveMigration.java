@@ -39,7 +39,7 @@ final class Rem28LiveMigration implements Rule {
     private static Stream<Problem> restarted(Facts facts) {
         List<Primitive> machines = facts.primitives(AgentTrait.LIBVIRT)
                 // containers cannot be moved live
-                .filter(each -> !facts.agent(each).is(AgentTrait.CONTAINER))
+                .filter(each -> !facts.agent(each).mayBe(AgentTrait.CONTAINER))
                 .filter(each -> NvSet.text(each.metaAttributes(), MIGRATE)
                         .or(() -> NvSet.text(facts.topology().cluster().resourceDefaults(), MIGRATE)).isEmpty())
                 .filter(each -> facts.resources().outermost(each).equals(each) && facts.locations().allowedClusterNodes(each).size() > 1)
@@ -47,7 +47,7 @@ final class Rem28LiveMigration implements Rule {
                         && colocation.resources().contains(each.name())))
                 .toList();
         return machines.isEmpty() ? Stream.empty() : Stream.of(Problem.alike(machines, some -> Problem.of(
-                "%s %s shut down and booted again when %s: allow-migrate is not set.".formatted(
+                "%s %s shut down and restarted when %s, because allow-migrate is not set.".formatted(
                         Names.listed(some.stream().map(Primitive::name).toList(), NAMED), Count.form(some.size(), "is", "are"),
                         Count.form(some.size(), "it moves", "they move")),
                 some.stream().map(Primitive::id).toList()).as(Severity.INFO)
@@ -62,13 +62,14 @@ final class Rem28LiveMigration implements Rule {
 
     private static Optional<Problem> problem(Primitive resource, VirtualMachine vm) {
         if (resource.meta(MIGRATE).filter(CibBoolean::isTrue).isEmpty()) {
-            return Optional.of(Problem.of("Live migration is asked for, and " + resource.name() + " does not allow it.", resource.id())
+            return Optional.of(Problem.of("The design requires live migration, but " + resource.name()
+                    + " does not have allow-migrate=true.", resource.id())
                     .at(MIGRATE)
                     .fix(Remedy.setMeta(resource, MIGRATE, "true")));
         }
         return vm.storage().isEmpty()
-                ? Optional.of(Problem.of("Live migration is asked for, and " + vm.name()
-                        + " is not said to have its disks on shared storage.",
+                ? Optional.of(Problem.of("The design requires live migration, but " + vm.name()
+                        + " has no shared storage specified for its disks.",
                 resource.id(), vm.id()).as(Severity.INFO)) : Optional.empty();
     }
 }

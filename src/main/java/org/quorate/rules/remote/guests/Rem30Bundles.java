@@ -31,20 +31,24 @@ final class Rem30Bundles implements Rule {
 
     private static Stream<Problem> inside(Facts facts, Bundle bundle) {
         return facts.resources().parent(bundle.name()).stream().map(parent -> Problem.of(
-                "The bundle %s stands in %s, where Pacemaker has no place for it.".formatted(bundle.name(), parent.name()), bundle.id(), parent.id()));
+                "Bundle %s is in %s, but groups and clones cannot contain bundles."
+                        .formatted(bundle.name(), parent.name()), bundle.id(), parent.id()));
     }
 
     private static Optional<Problem> reached(Facts facts, Bundle bundle, String child) {
         Map<String, String> network = bundle.network().map(Bundle.ContainerNetwork::options).orElse(Map.of());
         if (!network.containsKey("ip-range-start") && !network.containsKey(PORT)) {
-            return Optional.of(Problem.of("%s cannot run in the bundle %s: its replicas have neither an address nor a port of their own."
-                    .formatted(child, bundle.name()), bundle.id()).fix(port(bundle)));
+            return Optional.of(Problem.of("%s cannot run in bundle %s, which sets neither ip-range-start nor control-port."
+                    .formatted(child, bundle.name()), bundle.id())
+                    .because("The cluster cannot connect to the replicas.")
+                    .fix(port(bundle)));
         }
         boolean samePort = network.getOrDefault(PORT, Remote.DEFAULT_PORT).equals(Remote.DEFAULT_PORT);
         return Optional.of(bundle).filter(_ -> samePort).flatMap(each -> facts.locations().allowed(each).stream()
                 .filter(node -> node.kind() == Node.Kind.REMOTE).findFirst()
-                .map(remote -> Problem.of("A replica of %s may run on the remote node %s, where port %s is taken."
+                .map(remote -> Problem.of("A replica of %s can run on remote node %s, where pacemaker_remote already uses port %s."
                         .formatted(bundle.name(), remote.name(), Remote.DEFAULT_PORT), bundle.id(), remote.element())
+                .because("The cluster cannot connect to a replica on that node.")
                         .at(PORT).fix(port(bundle))));
     }
 

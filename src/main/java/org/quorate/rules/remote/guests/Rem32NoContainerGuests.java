@@ -18,6 +18,7 @@ final class Rem32NoContainerGuests implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.remotes().stream().map(Remote::resource).filter(vm -> vm.guestNode().isPresent())
                 .filter(vm -> facts.agent(vm).is(AgentTrait.CONTAINER))
-                .map(vm -> Problem.of("Guest node " + vm.guestNode().orElseThrow() + " is a container.", vm.id()).at("hypervisor"));
+                .map(vm -> Problem.of("Guest node " + vm.guestNode().orElseThrow()
+                        + " is a container; Pacemaker recommends bundles for containers.", vm.id()).at("hypervisor"));
     }
 }

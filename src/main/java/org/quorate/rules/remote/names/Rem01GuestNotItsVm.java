@@ -19,9 +19,10 @@ final class Rem01GuestNotItsVm implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.topology().all(Primitive.class).filter(vm -> vm.guestNode().filter(vm.name()::equals).isPresent())
-                .map(vm -> Problem.of("Guest node " + vm.name() + " and the resource of its VM have the same name.", vm.id())
+                .map(vm -> Problem.of("Guest node " + vm.name() + " has the same name as its VM resource.", vm.id())
+                .because("The VM can start on two nodes, which corrupts its disk.")
                         .at("remote-node")
-                        .fix("Rename the resource to vm-" + vm.name(), vmRenamed(facts, vm)));
+                        .fix("Rename the VM resource to vm-" + vm.name(), vmRenamed(facts, vm)));
     }
 
     /// whatever names the guest node keeps its name; a machine that is called after the resource follows it

@@ -23,7 +23,9 @@ final class Rem02GuestNotAResource implements Rule {
     }
 
     private static Problem problem(Facts facts, Primitive vm, String name) {
-        return Problem.of("Guest node " + name + " has the name of a resource.", vm.id(), facts.resources().find(name).orElseThrow().id())
+        return Problem.of("Guest node " + name + " has the same name as a resource.", vm.id(),
+                facts.resources().find(name).orElseThrow().id())
+                .because("The implicit connection resource of the guest node conflicts with that resource.")
                 .at("remote-node")
                 .fix(Renaming.guestNode(vm.id(), FreeName.of(facts, name + "-guest")));
     }

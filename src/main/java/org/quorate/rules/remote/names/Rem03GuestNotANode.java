@@ -18,8 +18,10 @@ final class Rem03GuestNotANode implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.nodes().of(Node.Kind.GUEST).flatMap(guest -> facts.nodes().clusterNodes().stream()
                 .filter(node -> node.name().equalsIgnoreCase(guest.name()))
-                .map(node -> Problem.of("Guest node " + guest.name() + " has the name of cluster node " + node.name() + ".",
-                        guest.element(), node.element()).at("remote-node"))
+                .map(node -> Problem.of("Guest node " + guest.name() + " has the same name as cluster node " + node.name() + ".",
+                        guest.element(), node.element())
+                .because("Pacemaker does not create the guest node, so its resources run elsewhere.")
+                .at("remote-node"))
                 .map(problem -> FreeName.rename(facts, problem, guest, guest.name() + "-guest")));
     }
 }

@@ -22,8 +22,9 @@ final class Rem04RemoteNameIsFree implements Rule {
         return facts.nodes().of(Node.Kind.REMOTE)
                 .filter(remote -> facts.nodes().clusterNodes().stream().anyMatch(node -> node.name().equalsIgnoreCase(remote.name()))
                         || others(facts, remote).findAny().isPresent())
-                .map(remote -> Problem.of("Remote node " + remote.name() + " has the name of a cluster node or of another resource.",
+                .map(remote -> Problem.of("Remote node " + remote.name() + " has the same name as a cluster node or another resource.",
                         remote.element())
+                .because("The connection to the remote node cannot start.")
                         .fix(Edit.rename(remote.element(), FreeName.of(facts, remote.name() + "-remote"))));
     }
 

@@ -30,8 +30,10 @@ final class Rem05NamesUnique implements Rule {
     private static Problem problem(Facts facts, List<Node> same) {
         Node last = same.getLast();
         String wanted = last.name() + "-" + same.size();
-        Problem problem = Problem.of(same.size() + " guest or remote nodes have the name " + same.getFirst().name() + ".", same.stream()
-                .map(Node::element).toList()).at("remote-node");
+        Problem problem = Problem.of(same.size() + " guest or remote nodes are named " + same.getFirst().name() + ".", same.stream()
+                .map(Node::element).toList())
+                .because("Pacemaker can start the node on two hosts at the same time.")
+                .at("remote-node");
         return switch (last.kind()) {
             case GUEST -> FreeName.rename(facts, problem, last, wanted);
             case REMOTE -> problem.fix(Edit.rename(last.element(), FreeName.of(facts, wanted)));

@@ -31,7 +31,9 @@ final class Rem06AddressesUnique implements Rule {
             byAddress.computeIfAbsent(address, _ -> new ArrayList<>()).add(remote.node().element());
         }));
         return ofRemotes.stream().filter(address -> byAddress.get(address).size() > 1)
-                .map(address -> Problem.of(byAddress.get(address).size() + " nodes are reached at " + address + ".",
-                        byAddress.get(address)).atValue(address));
+                .map(address -> Problem.of(byAddress.get(address).size() + " nodes have the same address, " + address + ".",
+                        byAddress.get(address))
+                .because("The cluster can connect to the wrong host.")
+                .atValue(address));
     }
 }

@@ -50,7 +50,7 @@ final class Rem25PortAndAddress implements Rule {
         if (remote.writtenAddress().isPresent()) {
             return other(facts, remote, remote.writtenAddress().get());
         }
-        Problem problem = Problem.of(capital(node) + " has no address: its name must resolve on every cluster node.", node.element())
+        Problem problem = Problem.of(capital(node) + " has no address, so its name must resolve on every cluster node.", node.element())
                 .withCase("no-address");
         return Stream.of(drawnAddress(facts, node).map(address -> problem.fix(set(remote, remote.addressOption(), address)))
                 .orElse(problem.as(Severity.INFO)));
@@ -64,8 +64,11 @@ final class Rem25PortAndAddress implements Rule {
                 || drawn.stream().map(Addresses::plain).anyMatch(Addresses.plain(written)::equals)) {
             return Stream.empty();
         }
-        Problem problem = Problem.of("%s is reached at %s, and its machine has %s.".formatted(capital(remote.node()), written, Names.listed(drawn)),
-                remote.node().element()).withCase("other-address").at(remote.addressOption());
+        Problem problem = Problem.of("%s is configured with address %s, but its host has %s."
+                .formatted(capital(remote.node()), written, Names.listed(drawn)),
+                remote.node().element())
+                .because("The cluster connects to the wrong host, or to none.")
+                .withCase("other-address").at(remote.addressOption());
         for (String address : drawn) {
             problem = problem.choice(set(remote, remote.addressOption(), Addresses.plain(address)));
         }
@@ -86,8 +89,9 @@ final class Rem25PortAndAddress implements Rule {
 
     private static Stream<Problem> port(Facts facts, Remote remote, String usual) {
         return remote.port().equals(usual) ? Stream.empty()
-                : Stream.of(Problem.of(capital(remote.node()) + " is reached at port " + remote.port()
-                + ", the others at " + usual + ".", remote.node().element())
+                : Stream.of(Problem.of(capital(remote.node()) + " uses port " + remote.port()
+                + ", but the other nodes use " + usual + ".", remote.node().element())
+                        .because("The connection fails unless PCMK_remote_port on that node specifies the same port.")
                         .withCase("other-port").at(remote.portOption()).fix(set(remote, remote.portOption(), usual)));
     }
 

@@ -21,7 +21,9 @@ final class Rem13OpaqueVmOnRemotes implements Rule {
                         && facts.topology().find(vm.machine(), VirtualMachine.class).isPresent())
                 .flatMap(vm -> facts.locations().preferred(vm).stream()
                         .filter(node -> node.kind() == Node.Kind.GUEST && facts.locations().allows(vm, node))
-                        .map(node -> Problem.of("The VM " + vm.name() + " may run inside guest node " + node.name() + ", a VM itself.",
-                                vm.id(), node.element())));
+                        .map(node -> Problem.of("VM resource " + vm.name() + " prefers guest node " + node.name()
+                                + ", which is itself a VM.",
+                                vm.id(), node.element())
+                        .because("The VM starts there only if nested virtualisation is enabled.")));
     }
 }

@@ -21,8 +21,8 @@ final class Rem16OptInGuests implements Rule {
         return facts.locations().isSymmetric() ? Stream.empty() : facts.topology().all(LocationConstraint.class)
                 .flatMap(constraint -> facts.nodes().of(Node.Kind.GUEST)
                         .filter(guest -> constraint.subject().equals(new LocationConstraint.Named(guest.name())))
-                        .map(guest -> Problem.of(constraint.name() + " admits the connection of guest node " + guest.name()
-                                + ", which is allowed everywhere.", constraint.id(), guest.element())
+                        .map(guest -> Problem.of(constraint.name() + " is unnecessary: the connection of guest node " + guest.name()
+                                + " is always allowed on every cluster node.", constraint.id(), guest.element())
                                 .fix(ResourceRemedy.drop(List.of(constraint)))));
     }
 }

@@ -49,8 +49,9 @@ final class Rem21PreferenceIsNotConfinement implements Rule {
         }
         List<LocationConstraint> wishes = facts.locations().of(resource);
         Problem problem = Problem.of(resource.name() + " prefers " + preferred.stream().map(Node::name).collect(Collectors.joining(", "))
-                + " and may start on "
-                + Names.first(others.stream().map(Node::name).toList(), 1) + ".", resource.id());
+                + " but can also start on "
+                + Names.first(others.stream().map(Node::name).toList(), 1) + ".", resource.id())
+                .because("If the guest node is down, the resource starts on a node that may lack its software and data.");
         // confined to one node, it would be down with that node
         return Optional.of(preferred.size() < 2 ? problem : problem.fix(ResourceRemedy.confine(resource.name(), wishes)));
     }

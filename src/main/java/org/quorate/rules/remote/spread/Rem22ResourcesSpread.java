@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Preferences;
+import org.quorate.analysis.StorageUse;
 import org.quorate.finding.Severity;
 import org.quorate.model.Clone;
 import org.quorate.model.LocationConstraint;
@@ -48,10 +49,17 @@ final class Rem22ResourcesSpread implements Rule {
         if (!stated.stream().allMatch(location -> leavesOthersOpen(facts, location)) || followsAnother(facts, resource)) {
             return Optional.empty();
         }
-        String open = resource.name() + " may start on any remote or guest node: ";
+        // RES-67 reports the same as a warning
+        if (!stated.isEmpty() && !StorageUse.of(facts).withoutAccess(resource, facts.locations().allowed(resource)).isEmpty()) {
+            return Optional.empty();
+        }
+        String open = resource.name() + " can start on any remote or guest node: ";
         return Optional.of(stated.isEmpty()
-                ? ClusterNodesOnly.offer(facts, Problem.of(open + "nothing says where it runs.", resource.id()), resource)
-                : ClusterNodesOnly.ask(facts, Problem.of(open + "it only prefers cluster nodes.", resource.id()).as(Severity.INFO), resource));
+                ? ClusterNodesOnly.offer(facts, Problem.of(open + "it has no location constraint.", resource.id())
+                        .because("Those nodes may lack its software and storage."), resource)
+                : ClusterNodesOnly.ask(facts, Problem.of(open + "it prefers cluster nodes but is not restricted to them.", resource.id())
+                        .because("Remote and guest nodes may lack its software and storage.")
+                        .as(Severity.INFO), resource));
     }
 
     /// a mere preference for a cluster node

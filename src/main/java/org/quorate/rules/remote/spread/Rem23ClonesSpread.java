@@ -27,6 +27,7 @@ final class Rem23ClonesSpread implements Rule {
                 .filter(clone -> clone.meta("clone-max").isEmpty() && facts.locations().of(clone).isEmpty()
                         && facts.resources().primitives(clone).noneMatch(Preferences::runsOnClusterNodesOnly))
                 .map(clone -> ClusterNodesOnly.offer(facts,
-                        Problem.of("The clone " + clone.name() + " runs on every remote and guest node too.", clone.id()), clone));
+                        Problem.of("Clone " + clone.name() + " also runs on every remote and guest node.", clone.id())
+                                .because("Those nodes do not run Corosync, and may lack the software."), clone));
     }
 }

@@ -5,10 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.compose.Offer;
+import org.quorate.compose.Repetition;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -99,6 +101,12 @@ final class Bench implements Chooser {
     public void choose(List<Offer> offers, double x, double y, Consumer<Offer> then) {
         asked.addAll(offers);
         answer = then;
+    }
+
+    /// Offers the numbers from one to three.
+    @Override
+    public void count(String question, List<Repetition> ways, double x, double y, Consumer<Offer> then) {
+        choose(Stream.of(1, 2, 3).flatMap(count -> ways.getFirst().verdict().apply(count).choices().stream()).toList(), x, y, then);
     }
 
     @Override

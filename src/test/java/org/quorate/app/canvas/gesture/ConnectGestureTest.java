@@ -41,7 +41,7 @@ class ConnectGestureTest {
         from(bench.id(Rack.class, "rack-a")).drag(bench.on(web));
         assertThat(bench.model.feedback().target()).get().satisfies(target -> {
             assertThat(target.legal()).isFalse();
-            assertThat(target.sentence()).isEqualTo("No link leads from a rack to a service");
+            assertThat(target.sentence()).isEqualTo("You cannot connect a rack to a service");
         });
         assertThat(bench.model.feedback().link()).isPresent();
     }

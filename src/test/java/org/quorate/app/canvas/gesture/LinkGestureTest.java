@@ -82,7 +82,7 @@ class LinkGestureTest {
         drag.drag(other);
         assertThat(bench.model.feedback().link().orElseThrow().targets()).contains(bench.bounds(bench.id(Primitive.class, "fence-node3")))
                 .doesNotContain(bench.bounds(bench.id(Host.class, "node2")));
-        assertThat(bench.model.feedback().target().orElseThrow().sentence()).isEqualTo("fl-node1-1 leads to fence-remote1");
+        assertThat(bench.model.feedback().target().orElseThrow().sentence()).isEqualTo("fl-node1-1 connects to fence-remote1");
         drag.finish(other);
         assertThat(bench.get(FencingLevel.class, "fl-node1-1").devices()).containsExactly("fence-remote1");
         assertThat(bench.model.session().steps()).hasSize(1);

@@ -58,7 +58,7 @@ class MoveGestureTest {
         bench.drag(bench.on(node1), Bench.moved(bench.on(rackB), 100, 0));
         assertThat(bench.model.feedback().target()).get().satisfies(target -> {
             assertThat(target.legal()).isTrue();
-            assertThat(target.sentence()).isEqualTo("node1 stands in rack-b");
+            assertThat(target.sentence()).isEqualTo("node1 moves to rack-b");
             assertThat(target.area()).contains(bench.bounds(rackB));
         });
         assertThat(bench.design()).isSameAs(before);
@@ -113,7 +113,7 @@ class MoveGestureTest {
         ElementId guest = bench.id(VirtualMachine.class, "guest1");
         bench.drop(bench.on(guest), bench.on(other(guest)));
         bench.answer(1);
-        assertThat(bench.model.session().steps()).singleElement().asString().startsWith("Confine guest1");
+        assertThat(bench.model.session().steps()).singleElement().asString().startsWith("Restrict guest1");
     }
 
     @Test

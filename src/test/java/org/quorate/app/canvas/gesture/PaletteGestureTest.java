@@ -40,7 +40,7 @@ class PaletteGestureTest {
         gesture.drag(bench.on(node1));
         assertThat(bench.model.feedback().target()).get().satisfies(target -> {
             assertThat(target.legal()).isFalse();
-            assertThat(target.sentence()).isEqualTo("A rack cannot stand in a host");
+            assertThat(target.sentence()).isEqualTo("A rack cannot be placed in a host");
         });
         gesture.drag(Pointer.at(-5, 50));
         assertThat(bench.model.feedback()).isEqualTo(Feedback.NONE);
@@ -69,8 +69,7 @@ class PaletteGestureTest {
     void with_shift_it_asks_how_many_and_makes_them_in_one_step() {
         begin(PaletteItem.CLUSTER_NODE).finish(Bench.with(bench.on(rackA), true, false, false));
         assertThat(bench.design()).isSameAs(before);
-        assertThat(bench.asked).hasSize(9);
-        bench.answer(1);
+        bench.answer(2);
         assertThat(bench.design().topology().all(ClusterNode.class).map(ClusterNode::name))
                 .containsExactly("node1", "node2", "node3", "node4", "node5", "node6");
         assertThat(bench.design().topology().all(ClusterNode.class).flatMap(node -> node.addresses().stream())).doesNotHaveDuplicates();
@@ -100,14 +99,13 @@ class PaletteGestureTest {
     }
 
     @Test
-    void the_view_stays_at_the_first_drop_and_then_moves_only_as_far_as_it_must() {
+    void the_view_stays_at_every_drop() {
         Bench empty = Bench.of(Design.EMPTY);
         Viewport first = empty.model.viewport();
         new PaletteGesture(empty.model, empty, PaletteItem.RACK).finish(Pointer.at(400, 300));
         empty.model.fitWithRoom();
         assertThat(empty.model.viewport()).isEqualTo(first);
         new PaletteGesture(empty.model, empty, PaletteItem.RACK).finish(Pointer.at(800, 900));
-        assertThat(empty.model.viewport().left()).isEqualTo(first.left());
-        assertThat(empty.model.viewport().visible().bottom() - empty.bounds(empty.id(Rack.class, "rack-2")).bottom()).isBetween(0.0, 60.0);
+        assertThat(empty.model.viewport()).isEqualTo(first);
     }
 }

@@ -35,16 +35,12 @@ class ViewGesturesTest {
     }
 
     @Test
-    void what_is_shown_whole_stays_so_when_the_window_changes() {
+    void panels_and_legends_change_neither_zoom_nor_place() {
         bench.model.fit();
-        double zoom = bench.model.viewport().zoom();
+        Viewport fitted = bench.model.viewport();
         bench.model.resize(800, 500);
-        assertThat(bench.model.viewport().zoom()).isLessThan(zoom);
-        assertThat(bench.model.viewport().visible().contains(bench.model.picture().arrangement().bounds())).isTrue();
-        bench.model.look(bench.model.viewport().panned(30, 0));
-        Viewport moved = bench.model.viewport();
-        bench.model.resize(1600, 1000);
-        assertThat(bench.model.viewport().zoom()).isEqualTo(moved.zoom());
+        bench.model.cover(68);
+        assertThat(bench.model.viewport()).isEqualTo(new Viewport(fitted.zoom(), fitted.left(), fitted.top(), 800, 500));
     }
 
     @Test
@@ -98,18 +94,15 @@ class ViewGesturesTest {
     }
 
     @Test
-    void a_legend_covers_nothing_of_the_whole_or_of_what_is_revealed() {
+    void a_legend_covers_nothing_of_what_is_fitted_or_of_what_is_revealed() {
         Bench large = Bench.of(Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of()));
         large.model.resize(790, 583);
         large.model.fit();
         assertThat(large.model.view().level()).as("in a window of 1280x720").isEqualTo(Level.NAMES);
         large.model.cover(68);
+        large.model.fit();
         Rect all = large.model.picture().arrangement().bounds();
         assertThat(large.model.viewport().screenY(all.bottom())).isLessThanOrEqualTo(583 - 68);
-        large.model.cover(0);
-        assertThat(large.model.view().level()).as("when it is closed").isEqualTo(Level.NAMES);
-
-        large.model.cover(68);
         large.model.look(Viewport.of(790, 583));
         Rect under = new Rect(100, 530, 40, 20);
         assertThat(large.model.shows(under)).isFalse();
@@ -118,14 +111,16 @@ class ViewGesturesTest {
     }
 
     @Test
-    void the_whole_stays_in_view_while_it_grows() {
+    void the_view_stays_while_the_design_grows() {
         Bench small = Bench.of(Design.EMPTY);
+        Viewport fitted = small.model.viewport();
         for (int i = 0; i < 6; i++) {
             small.model.session().commit(Edit.put("Add", new Rack(ElementId.of("rack" + i), "rack" + i, Optional.empty())));
             if (i == 0) {
                 small.model.fit();
+                fitted = small.model.viewport();
             }
-            assertThat(small.model.viewport().visible().contains(small.model.picture().arrangement().bounds())).as("rack " + i).isTrue();
+            assertThat(small.model.viewport()).as("rack " + i).isEqualTo(fitted);
         }
     }
 }

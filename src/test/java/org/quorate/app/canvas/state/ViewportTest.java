@@ -60,10 +60,8 @@ class ViewportTest {
     }
 
     @Test
-    void resizing_keeps_the_middle() {
-        Viewport resized = viewport.resized(400, 900);
-        assertThat(resized.worldX(200)).isCloseTo(viewport.worldX(400), within(1e-9));
-        assertThat(resized.worldY(450)).isCloseTo(viewport.worldY(300), within(1e-9));
+    void resizing_keeps_the_drawing_in_place() {
+        assertThat(viewport.resized(400, 900)).isEqualTo(new Viewport(viewport.zoom(), viewport.left(), viewport.top(), 400, 900));
     }
 
     @Test

@@ -47,7 +47,9 @@ class FormsTest {
         for (Class<?> type : records) {
             Set<String> fields = new TreeSet<>();
             forms.stream().filter(form -> form.type() == type).flatMap(Form::fields).map(Field::component).forEach(fields::add);
-            Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName)
+            // an object's id is internal: it would be a second name that no rename follows
+            Arrays.stream(type.getRecordComponents()).filter(part -> !(part.getName().equals("id") && part.getType() == ElementId.class))
+                    .map(RecordComponent::getName)
                     .filter(name -> !fields.contains(name) && !ELSEWHERE.getOrDefault(type, Set.of()).contains(name))
                     .forEach(name -> missing.add(type.getSimpleName() + "." + name));
         }
@@ -61,6 +63,12 @@ class FormsTest {
             assertThat(Arrays.stream(form.type().getRecordComponents()).map(RecordComponent::getName).toList())
                     .as(form.type().getSimpleName()).containsAll(form.fields().map(Field::component).toList());
         }
+    }
+
+    @Test
+    void noObjectShowsItsInternalId() {
+        assertThat(forms).filteredOn(form -> Element.class.isAssignableFrom(form.type())).isNotEmpty()
+                .allSatisfy(form -> assertThat(form.fields()).extracting(Field::component).doesNotContain("id"));
     }
 
     @Test

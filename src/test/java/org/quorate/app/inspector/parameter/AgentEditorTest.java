@@ -20,6 +20,6 @@ class AgentEditorTest {
     @Test
     void anUnknownOneSaysWhereToFindIt() {
         assertThatIllegalArgumentException().isThrownBy(() -> AgentEditor.read("webserver", AgentCatalogue.bundled()))
-                .withMessage("No agent is known as webserver. The magnifier finds one by what it does.");
+                .withMessage("Unknown agent webserver. Click the search button to find an agent.");
     }
 }

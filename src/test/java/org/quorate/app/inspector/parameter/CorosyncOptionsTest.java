@@ -37,13 +37,13 @@ class CorosyncOptionsTest {
 
     @Test
     void saysWhatAnOptionMeans(FxRobot robot) {
-        assertThat(meanings(robot)).singleElement().asString().contains("Takes: milliseconds. Default: 3000.");
+        assertThat(meanings(robot)).singleElement().asString().contains("Values: milliseconds. Default: 3000.");
     }
 
     @Test
     void saysThatAnOptionIsNotKnownAndTakesItAllTheSame(FxRobot robot) {
         Frames.after(() -> editor.show(Map.of("tokn", "5000")));
-        assertThat(meanings(robot)).containsExactly("corosync is not known to have this option.");
+        assertThat(meanings(robot)).containsExactly("Unknown Corosync option. Check the spelling.");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javafx.css.PseudoClass;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
@@ -21,6 +22,7 @@ import org.quorate.agents.Parameter;
 import org.quorate.app.Frames;
 import org.quorate.app.Stages;
 import org.quorate.app.inspector.editor.Editor;
+import org.quorate.app.inspector.editor.FoldingSection;
 import org.quorate.app.inspector.editor.FormContext;
 import org.quorate.app.inspector.editor.RecordEditor;
 import org.quorate.app.inspector.form.Forms;
@@ -60,7 +62,7 @@ class KnownParametersTest {
     @Test
     void whatTheAgentNeedsIsAskedForAndMarked(FxRobot robot) {
         show(primitive("ocf:heartbeat:IPaddr2"));
-        assertThat(field(robot, "ip").getPromptText()).isEqualTo("needed");
+        assertThat(field(robot, "ip").getPromptText()).isEqualTo("required");
         assertThat(robot.lookup(".field-label").queryAllAs(Label.class)).extracting(Label::getText).contains("Address");
         type(robot, "ip", "10.0.0.1");
         assertThat(changes.getLast().parameter("ip")).contains("10.0.0.1");
@@ -129,14 +131,41 @@ class KnownParametersTest {
     }
 
     @Test
+    void onlyOneNameOfAParameterIsRequired() {
+        Primitive pdu = primitive("stonith:fence_apc_snmp");
+
+        assertThat(required(pdu)).contains("ip").doesNotContain("ipaddr");
+        assertThat(required(with(pdu, Nv.of("ipaddr", "10.0.0.9")))).doesNotContain("ip", "ipaddr");
+    }
+
+    private static List<String> required(Primitive primitive) {
+        return KnownOptions.parameters(primitive, AgentCatalogue.bundled()).stream().filter(Parameter::required).map(Parameter::name).toList();
+    }
+
+    @Test
+    void typingAnInvalidValueMovesNoField(FxRobot robot) {
+        show(with(primitive("stonith:fence_ipmilan"), Nv.of("ipport", "623")));
+        TextField below = field(robot, "pcmk_delay_base");
+        double place = below.localToScene(0, 0).getY();
+
+        Frames.after(() -> {
+            field(robot, "ipport").requestFocus();
+            field(robot, "ipport").setText("62x");
+        });
+
+        assertThat(field(robot, "ipport").getPseudoClassStates()).contains(PseudoClass.getPseudoClass("refused"));
+        assertThat(below.localToScene(0, 0).getY()).isEqualTo(place);
+    }
+
+    @Test
     void aFenceDeviceIsAskedForItsTargetAndItsAccess(FxRobot robot) {
         show(primitive("stonith:fence_ipmilan"));
         assertThat(robot.lookup(".section-heading").queryAllAs(Button.class)).extracting(Button::getText)
-                .startsWith("Whom it fences", "How it is reached", "How it works").doesNotContain("Takes up");
-        assertThat(field(robot, "pcmk_host_list").getPromptText()).isEqualTo("needed");
+                .startsWith("Targets", "Connection", "Behaviour").doesNotContain("Utilization");
+        assertThat(field(robot, "pcmk_host_list").getPromptText()).isEqualTo("required");
         Frames.after(field(robot, "ip")::requestFocus);
         Frames.after(field(robot, "username")::requestFocus);
-        assertThat(robot.lookup("#parameter-ip .field-error").queryAs(Label.class).getText()).isEqualTo("It does not work without this.");
+        assertThat(robot.lookup("#parameter-ip .field-error").queryAs(Label.class).getText()).isEqualTo("This value is required.");
     }
 
     @Test
@@ -154,7 +183,7 @@ class KnownParametersTest {
     @Test
     void timesAndScoresAreJudged() {
         Parameter timeout = org.quorate.agents.OptionCatalogue.PRIMITIVE_META.find("failure-timeout").orElseThrow();
-        assertThat(ParameterEditor.meaning(timeout)).contains("How long a failure counts").contains("time").contains("default 0");
+        assertThat(ParameterEditor.meaning(timeout)).contains("failures expire").contains("time").contains("default 0");
     }
 
     private static Primitive primitive(String agent) {
@@ -175,6 +204,7 @@ class KnownParametersTest {
     }
 
     private static void add(FxRobot robot, String section, String name) {
+        Frames.after(() -> FoldingSection.reveal(robot.lookup("#" + section).query()));
         Frames.after(robot.lookup("#" + section + " .add-row").queryAs(Button.class)::fire);
         Frames.after(() -> robot.lookup("#" + section + " .parameter-search").queryAs(TextField.class).setText(name));
         robot.push(KeyCode.ENTER);

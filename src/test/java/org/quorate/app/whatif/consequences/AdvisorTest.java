@@ -38,7 +38,7 @@ class AdvisorTest {
         assertThat(advisor.advice()).as("not yet").isEmpty();
         background.remove().run();
         assertThat(advisor.advice()).hasValueSatisfying(box -> assertThat(box.hints()).isNotEmpty().allSatisfy(hint -> assertThat(hint.sentence()).isNotBlank()));
-        assertThat(advisor.advice().orElseThrow().spoken()).startsWith("What would prevent this. ");
+        assertThat(advisor.advice().orElseThrow().spoken()).startsWith("How to prevent this. ");
     }
 
     @Test

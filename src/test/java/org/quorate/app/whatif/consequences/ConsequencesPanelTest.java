@@ -30,15 +30,15 @@ class ConsequencesPanelTest {
         window.open(TestWindow.threeNodes());
         window.fail("rack:rack-b");
         window.run(Command.WHAT_IF_END);
-        assertThat(consequences(window)).contains("The rest keeps quorum")
-                .anyMatch(text -> text.matches("\\d+ others stay where they are"));
+        assertThat(consequences(window)).contains("The remaining nodes keep quorum")
+                .anyMatch(text -> text.matches("\\d+ unaffected resources"));
         Frames.after(() -> {
             for (int i = 0; i < 20; i++) {
                 window.actions().run(Command.WHAT_IF_BACK);
             }
         });
-        assertThat(consequences(window)).contains("Nothing is noticed yet", "node2 is lost, and not noticed yet")
-                .doesNotContain("The rest keeps quorum");
+        assertThat(consequences(window)).contains("The failure is not detected yet", "node2 is lost; not detected yet")
+                .doesNotContain("The remaining nodes keep quorum");
     }
 
     @Test
@@ -59,9 +59,9 @@ class ConsequencesPanelTest {
     void whatWouldPreventItLeadsToTheInspector(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
         window.fail("rack:rack-b");
-        assertThat(consequences(window)).as("before anybody knows what happens").doesNotContain("What would prevent this");
+        assertThat(consequences(window)).as("before anybody knows what happens").doesNotContain("How to prevent this");
         window.run(Command.WHAT_IF_END);
-        assertThat(consequences(window)).contains("What would prevent this");
+        assertThat(consequences(window)).contains("How to prevent this");
         window.fire(".prevention .hyperlink");
         assertThat(window.lookup("#what-if-bar").tryQuery()).isEmpty();
         assertThat(window.selection().primary()).isPresent();
@@ -72,7 +72,7 @@ class ConsequencesPanelTest {
         NamedText cib = new NamedText("cib.xml", Files.readString(Path.of("samples/review-me/cib.xml")));
         window.open(Importer.read(List.of(cib), false).design());
         window.fail("node:shop1");
-        assertThat(window.labels(".assumption")).containsExactly("token is not known: taken as 3000 ms");
+        assertThat(window.labels(".assumption")).containsExactly("token is unknown: assuming 3000 ms");
         window.fire("#tell-token");
         window.enter(window.lookup("#assume-token").queryAs(TextField.class), "soon");
         assertThat(window.labels(".assumptions .field-error")).singleElement().asString().contains("a whole number");
@@ -97,6 +97,6 @@ class ConsequencesPanelTest {
         window.fail("host:node1");
         window.fire("#compare");
         Frames.until(() -> consequences(window).stream()
-                .anyMatch(text -> text.matches("crm_simulate ([0-9.]+ (agrees|puts .*)|is not installed .*)")));
+                .anyMatch(text -> text.matches("crm_simulate [0-9.]+ (agrees|places) .*|crm_simulate is not installed.*")));
     }
 }

@@ -2,6 +2,9 @@ package org.quorate.app.whatif.consequences;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,8 +16,12 @@ import org.quorate.app.whatif.consequences.Row.Fold;
 import org.quorate.app.whatif.consequences.Row.Instance;
 import org.quorate.app.whatif.consequences.Row.Sign;
 import org.quorate.app.whatif.consequences.Row.Verdict;
+import org.quorate.app.whatif.play.ImpactSummary;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.drawing.StandingsReading;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.importing.Importer;
+import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ScenarioRun;
@@ -42,7 +49,7 @@ class ConsequencesTest {
     }
 
     private static List<Row> rows(Snapshot snapshot, boolean unfolded) {
-        return new Consequences(snapshot, Optional.empty(), Optional.empty(), unfolded).rows();
+        return new Consequences(snapshot, Optional.of(ImpactSummary.of(WhatIf.of(snapshot.facts()), snapshot.outcome())), Optional.empty(), Optional.empty(), unfolded).rows();
     }
 
     private static <R extends Row> List<R> all(List<Row> rows, Class<R> kind) {
@@ -56,11 +63,27 @@ class ConsequencesTest {
 
     @Test
     void theDeadAreCountedByKindWithNamesAndWhatTookThemAlong() throws UnclearEventException {
-        Verdict dead = verdict(rows(template("three-node-remotes-guests"), END, "rack-b"), "Dead");
+        Verdict dead = verdict(rows(template("three-node-remotes-guests"), END, "rack-b"), "Down:");
         assertThat(dead.sign()).isEqualTo(Sign.DEAD);
-        assertThat(dead.text()).startsWith("Dead: 1 rack, ").contains("host", "PDU").doesNotContain("node:");
-        assertThat(dead.lines().getFirst()).startsWith("rack-b took along ").contains("pdu-b1", "node2");
-        assertThat(dead.lines().getLast()).startsWith("Dead with them: ").contains("power supplies", "management controller");
+        assertThat(dead.text()).startsWith("Down: 1 rack, ").contains("host", "PDU").doesNotContain("node:");
+        assertThat(dead.lines().getFirst()).startsWith("Down because of rack-b: ").contains("pdu-b1", "node2");
+        assertThat(dead.lines().getLast()).startsWith("Components also down: ").contains("power supplies", "BMC");
+    }
+
+    @Test
+    void aLostBundleReplicaIsOneRow() throws IOException, UnusableFileException, UnclearEventException {
+        String cib = Files.readString(Path.of("src/test/resources/cib-examples/04-bundles.xml"));
+        Facts facts = Facts.of(Importer.read(List.of(new NamedText("cib.xml", cib)), false).design().topology());
+        List<Outcome> outcomes = play(facts, "node1");
+        List<Row> rows = rows(Snapshot.of(facts, outcomes, END), false);
+        String replica = outcomes.getLast().fate("httpd:2").orElseThrow().replica().orElseThrow().label();
+
+        assertThat(outcomes.getLast().lost()).as("JSON lists every part").hasSize(4);
+        assertThat(all(rows, Row.Instance.class)).filteredOn(row -> row.sign() == Sign.LOST).extracting(Row.Instance::name)
+                .containsExactly(replica);
+        assertThat(verdict(rows, replica).sign()).isEqualTo(Sign.ERROR);
+        assertThat(outcomes.getLast().timeline()).filteredOn(step -> step.text().contains("b-http")).hasSize(2)
+                .allSatisfy(step -> assertThat(step.text()).contains(replica).doesNotContain("b-http-"));
     }
 
     @Test
@@ -79,40 +102,41 @@ class ConsequencesTest {
     @Test
     void whatRunsAgainDoesSoWhenItHasStartedAndNotWhenAllIsOver() throws UnclearEventException {
         assertThat(rows(template("three-node-remotes-guests"), END, "rack-a").getFirst()).isInstanceOfSatisfying(Verdict.class,
-                end -> assertThat(end.lines()).contains("vm-guest2 and web-2 run again at 1:41."));
+                end -> assertThat(end.text()).endsWith("web-2 is down for about 101 s."));
     }
 
     @Test
     void theEndSaysWhatRunsAgainAndWhatItWaitedFor() throws UnclearEventException {
         Design design = template("scale-out-16-64-64");
         assertThat(rows(design, END, "rack-b").getFirst()).isInstanceOfSatisfying(Verdict.class, end -> {
-            assertThat(end.sign()).isEqualTo(Sign.OK);
-            assertThat(end.text()).isEqualTo("In the end 32 resources run again at 8:35");
-            assertThat(end.lines()).containsExactly("Nothing started before 7:53: Pacemaker waits until all 4 lost nodes are fenced.");
+            assertThat(end.sign()).as("the goal is missed").isEqualTo(Sign.WARNING);
+            assertThat(end.text()).startsWith("If rack-b fails, ").endsWith(" 515 s.");
+            assertThat(end.lines()).contains("Failover within 300 s is not met: failover takes about 515 s.",
+                    "No resource starts before 7:53: Pacemaker waits until all 4 lost nodes are fenced.");
         });
-        assertThat(all(rows(design, 60_000, "rack-b"), Verdict.class)).noneMatch(row -> row.text().startsWith("In the end"));
+        assertThat(rows(design, 60_000, "rack-b").getFirst().spoken()).as("at any moment").startsWith("If rack-b fails, ");
     }
 
     @Test
     void theEndNamesWhatIsNotRecovered() throws UnclearEventException {
         Design design = Designs.cluster().hosts(3).fenceEach().resource("web").location("web", "node2", "-INFINITY")
                 .location("web", "node3", "-INFINITY").design();
-        assertThat(verdict(rows(design, END, "node:node1"), "In the end").text()).isEqualTo("In the end web is not recovered");
+        assertThat(verdict(rows(design, END, "node:node1"), "If ").text()).isEqualTo("If node1 fails, web stays stopped.");
     }
 
     @Test
     void theRestKeepsQuorumWithItsVotesAndWhatItCanStillLose() throws UnclearEventException {
         List<Row> rows = rows(template("three-node-remotes-guests"), END, "host:node3");
-        Verdict quorum = verdict(rows, "The rest keeps quorum");
+        Verdict quorum = verdict(rows, "The remaining nodes keep quorum");
         assertThat(quorum.sign()).isEqualTo(Sign.OK);
-        assertThat(quorum.lines()).containsExactly("node1 + node2: 2 votes, quorum 2. No further node may fail.");
+        assertThat(quorum.lines()).containsExactly("node1 + node2: 2 votes, 2 required. Another node failure would lose quorum.");
         assertThat(quorum.votes()).hasValueSatisfying(tally -> assertThat(tally.down()).hasSize(1));
     }
 
     @Test
     void theQuorumDevicesPartIsTold() throws UnclearEventException {
-        Verdict quorum = verdict(rows(template("two-node-qdevice"), END, "host:node1"), "The rest keeps quorum");
-        assertThat(quorum.lines()).contains("2 votes with the quorum device's 1, needed: 2");
+        Verdict quorum = verdict(rows(template("two-node-qdevice"), END, "host:node1"), "The remaining nodes keep quorum");
+        assertThat(quorum.lines()).contains("2 votes including 1 from the quorum device, 2 required");
         assertThat(quorum.votes()).hasValueSatisfying(tally -> assertThat(tally.device()).isEqualTo(1));
     }
 
@@ -120,16 +144,16 @@ class ConsequencesTest {
     void lostQuorumIsToldOfEachPartition() throws UnclearEventException {
         Verdict lost = verdict(rows(Designs.cluster().nodes(3).design(), END, "node:node1", "node:node2"), "Quorum is lost");
         assertThat(lost.sign()).isEqualTo(Sign.ERROR);
-        assertThat(lost.lines()).containsExactly("node3: 1 vote, quorum 2.", "It does not go on.");
+        assertThat(lost.lines()).containsExactly("node3: 1 vote, 2 required.", "This partition cannot start resources.");
         List<Row> without = rows(Designs.cluster().nodes(3).design(), END, "node:node1", "node:node2");
-        assertThat(all(without, Verdict.class)).extracting(Verdict::text).doesNotContain("Nothing has to be fenced");
+        assertThat(all(without, Verdict.class)).extracting(Verdict::text).doesNotContain("No node needs fencing");
         List<Row> parted = rows(Designs.cluster().nodes(5).design(), END, "split:node1+node2/node3+node4+node5");
-        assertThat(verdict(parted, "has parted").sign()).isEqualTo(Sign.OK);
+        assertThat(verdict(parted, "is split").sign()).isEqualTo(Sign.OK);
         assertThat(verdict(parted, "node1 + node2")).satisfies(row -> {
             assertThat(row.sign()).isEqualTo(Sign.ERROR);
             assertThat(row.votes()).hasValueSatisfying(tally -> assertThat(tally.apart()).hasSize(3));
         });
-        assertThat(verdict(parted, "node3 + node4 + node5").lines()).containsExactly("3 votes, quorum 3. No further node may fail.");
+        assertThat(verdict(parted, "node3 + node4 + node5").lines()).containsExactly("3 votes, 3 required. Another node failure would lose quorum.");
     }
 
     @Test
@@ -146,18 +170,18 @@ class ConsequencesTest {
         List<Row> rows = rows(Designs.cluster().nodes(3).design(), END, "node:node3");
         assertThat(verdict(rows, "node3 cannot be fenced")).satisfies(row -> {
             assertThat(row.sign()).isEqualTo(Sign.ERROR);
-            assertThat(row.lines()).containsExactly("no device covers node3");
+            assertThat(row.lines()).containsExactly("no fence device targets node3");
         });
     }
 
     @Test
     void beforeItIsNoticedNothingOfItIsTold() throws UnclearEventException {
         List<Row> rows = rows(template("three-node-remotes-guests"), 0, "host:node3");
-        assertThat(all(rows, Verdict.class)).extracting(Verdict::text).contains("Nothing is noticed yet", "node3 is lost, and not noticed yet")
+        assertThat(all(rows, Verdict.class)).extracting(Verdict::text).contains("The failure is not detected yet", "node3 is lost; not detected yet")
                 .noneMatch(text -> text.contains("keeps quorum") || text.contains("is fenced"));
         assertThat(all(rows, Instance.class)).isNotEmpty().allSatisfy(row -> {
             assertThat(row.to()).isEqualTo("down");
-            assertThat(row.why()).isEqualTo("not noticed yet");
+            assertThat(row.why()).isEqualTo("not detected yet");
         });
     }
 
@@ -168,7 +192,7 @@ class ConsequencesTest {
         long fenced = outcomes.getLast().timeline().stream().filter(step -> step.kind() == TimelineStep.Kind.FENCING).mapToLong(TimelineStep::typical).max().orElseThrow();
         List<Row> waiting = rows(Snapshot.of(facts, outcomes, fenced - 1), false);
         assertThat(verdict(waiting, "node3 waits for fencing until ").sign()).isEqualTo(Sign.WAITING);
-        assertThat(all(waiting, Instance.class)).isNotEmpty().allSatisfy(row -> assertThat(row.turn() + " " + row.why()).isEqualTo("waits for fencing of node3"));
+        assertThat(all(waiting, Instance.class)).isNotEmpty().allSatisfy(row -> assertThat(row.turn() + " " + row.why()).isEqualTo("waiting for fencing of node3"));
         assertThat(all(rows(Snapshot.of(facts, outcomes, fenced), false), Instance.class)).extracting(Instance::turn).contains("starting");
     }
 
@@ -179,11 +203,11 @@ class ConsequencesTest {
         List<Row> folded = rows(snapshot, false);
         assertThat(all(folded, Instance.class)).isNotEmpty().noneMatch(row -> row.sign() == Sign.STAYS);
         Fold fold = all(folded, Fold.class).getFirst();
-        assertThat(fold.text()).isEqualTo(fold.count() + " others stay where they are");
+        assertThat(fold.text()).isEqualTo(fold.count() + " unaffected resources");
         List<Row> unfolded = rows(snapshot, true);
         assertThat(all(unfolded, Instance.class)).hasSize(all(folded, Instance.class).size() + fold.count());
         assertThat(all(unfolded, Instance.class).subList(all(folded, Instance.class).size(), all(unfolded, Instance.class).size()))
-                .allSatisfy(row -> assertThat(row.turn()).isEqualTo("stays"));
+                .allSatisfy(row -> assertThat(row.turn()).isEqualTo("unchanged"));
         assertThat(all(unfolded, Instance.class)).extracting(Instance::name).doesNotContainAnyElementsOf(facts.topology().fenceDevices().map(device -> device.name()).toList());
     }
 
@@ -194,13 +218,13 @@ class ConsequencesTest {
         assertThat(moved.from()).isEqualTo("node3");
         assertThat(moved.to()).startsWith("node").isNotEqualTo("node3");
         assertThat(moved.changed()).isTrue();
-        assertThat(moved.why()).isEqualTo("its node node3 is gone");
-        assertThat(moved.spoken()).isEqualTo("Resource of a virtual machine %s: node3 to %s, moved: its node node3 is gone".formatted(moved.name(), moved.to()));
+        assertThat(moved.why()).isEqualTo("node3 is down");
+        assertThat(moved.spoken()).isEqualTo("VM resource %s: node3 to %s, moved: node3 is down".formatted(moved.name(), moved.to()));
     }
 
     @Test
     void warningsSayWhatKindOfDangerTheyAreOf() throws UnclearEventException {
-        Verdict twice = verdict(rows(Designs.cluster().nodes(3).property("stonith-enabled", "false").design(), END, "node:node3"), "Data is in danger");
+        Verdict twice = verdict(rows(Designs.cluster().nodes(3).property("stonith-enabled", "false").design(), END, "node:node3"), "Risk of data corruption");
         assertThat(twice.sign()).isEqualTo(Sign.ERROR);
         assertThat(twice.lines()).singleElement().asString().contains("Fencing is disabled");
     }
@@ -211,7 +235,7 @@ class ConsequencesTest {
         List<Outcome> outcomes = play(facts, "host:node3");
         long started = outcomes.getLast().timeline().stream().filter(step -> step.kind() == TimelineStep.Kind.MACHINES).mapToLong(TimelineStep::typical).max().orElseThrow();
         assertThat(all(rows(Snapshot.of(facts, outcomes, started), false), Instance.class)).filteredOn(row -> row.sign() == Sign.WAITING)
-                .isNotEmpty().allSatisfy(row -> assertThat(row.why()).startsWith("for guest"));
+                .isNotEmpty().allSatisfy(row -> assertThat(row.why()).startsWith("to start on guest"));
     }
 
     @Test
@@ -229,7 +253,7 @@ class ConsequencesTest {
         Facts facts = Facts.of(template("three-node-remotes-guests").topology());
         Verdict opinion = new Verdict(Sign.OK, "crm_simulate agrees", List.of());
         Row.Prevention prevention = new Row.Prevention(List.of(new Row.Prevention.Hint("Add a watchdog.", Optional.empty())));
-        List<Row> rows = new Consequences(Snapshot.of(facts, play(facts, "host:node3"), END), Optional.of(opinion), Optional.of(prevention), false).rows();
+        List<Row> rows = new Consequences(Snapshot.of(facts, play(facts, "host:node3"), END), Optional.empty(), Optional.of(opinion), Optional.of(prevention), false).rows();
         assertThat(rows.indexOf(opinion)).isPositive().isLessThan(rows.indexOf(all(rows, Row.Heading.class).getFirst()));
         assertThat(rows).containsSequence(opinion, prevention);
     }

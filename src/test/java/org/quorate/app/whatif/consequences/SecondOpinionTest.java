@@ -35,14 +35,14 @@ class SecondOpinionTest {
 
         Row.Verdict same = SecondOpinion.of(engine -> WhatIf.of(facts, Info.EMPTY, engine), instants, ours);
         assertThat(same.sign()).isEqualTo(Row.Sign.OK);
-        assertThat(same.text()).matches("crm_simulate [0-9.]+ agrees");
-        assertThat(same.lines()).containsExactly("It puts all %d instances where they are here.".formatted(ours.getLast().fates().size()));
+        assertThat(same.text()).matches("crm_simulate [0-9.]+ agrees with Quorate");
+        assertThat(same.lines()).containsExactly("All %d resource instances have the same placement.".formatted(ours.getLast().fates().size()));
 
         Outcome wrong = Components.with(ours.getLast(), "fates", ours.getLast().fates().stream()
                 .map(fate -> fate.instance().equals("vm-guest1") ? Components.with(fate, "to", Optional.of("nodeX")) : fate).toList());
         Row.Verdict other = SecondOpinion.of(engine -> WhatIf.of(facts, Info.EMPTY, engine), instants, List.of(wrong));
         assertThat(other.sign()).isEqualTo(Row.Sign.WARNING);
-        assertThat(other.lines()).singleElement().asString().startsWith("vm-guest1: nodeX here, node");
+        assertThat(other.lines()).singleElement().asString().startsWith("vm-guest1: nodeX (Quorate), node");
     }
 
     @Test
@@ -53,7 +53,7 @@ class SecondOpinionTest {
         List<List<Event>> instants = List.of(List.of(own.words().event("standby:node3")));
 
         assertThat(SecondOpinion.of(engine -> WhatIf.of(looped, Info.EMPTY, engine), instants, own.play(instants)).text())
-                .endsWith("(ordering loops by Quorate's estimate) agrees");
+                .endsWith("(ordering loops estimated by Quorate) agrees with Quorate");
     }
 
     @Test

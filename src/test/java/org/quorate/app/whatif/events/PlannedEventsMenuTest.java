@@ -24,14 +24,14 @@ class PlannedEventsMenuTest {
         MenuButton planned = window.lookup("#what-if-event").queryAs(MenuButton.class);
         Frames.after(planned::show);
         assertThat(planned.getItems()).extracting(MenuItem::getText).contains("Standby", "Split the cluster network…")
-                .doesNotContain("Join the cluster network");
+                .doesNotContain("End the network split");
         window.dialogs().willAnswer("Split");
         Frames.after(() -> planned.getItems().stream().filter(item -> item.getText().startsWith("Split")).forEach(MenuItem::fire));
         window.settle();
         assertThat(window.lookup(".what-if-chip").queryAllAs(Button.class)).singleElement().extracting(Button::getText)
-                .isEqualTo("the cluster network parts node1 and node2 from node3?");
+                .isEqualTo("a network split separates node1 and node2 from node3?");
         Frames.after(planned::hide);
         Frames.after(planned::show);
-        assertThat(planned.getItems()).extracting(MenuItem::getText).contains("Join the cluster network");
+        assertThat(planned.getItems()).extracting(MenuItem::getText).contains("End the network split");
     }
 }

@@ -50,42 +50,42 @@ class PlannedEventsTest {
     @Test
     void atTheBeginningNothingReturnsAndNothingJoins() throws Exception {
         assertThat(texts(after().all())).contains("Standby > node1", "Standby > guest1", "Maintenance > remote1", "Clean shutdown > node3", "Split the cluster network…")
-                .noneMatch(text -> text.startsWith("Unstandby") || text.startsWith("Return") || text.startsWith("Join") || text.startsWith("End") || text.startsWith("Ticket"))
+                .noneMatch(text -> text.startsWith("Unstandby") || text.startsWith("Restore") || text.startsWith("Join") || text.startsWith("End") || text.startsWith("Ticket"))
                 .doesNotContain("Clean shutdown > remote1");
     }
 
     @Test
     void whatWasDoneCanBeUndone() throws Exception {
-        assertThat(texts(after("standby:node1", "maintenance:node2").all())).contains("Unstandby > node1", "End of maintenance > node2")
+        assertThat(texts(after("standby:node1", "maintenance:node2").all())).contains("Unstandby > node1", "End maintenance > node2")
                 .doesNotContain("Standby > node1", "Maintenance > node2");
-        assertThat(texts(after("split:node1+node2/node3").all())).contains("Join the cluster network");
+        assertThat(texts(after("split:node1+node2/node3").all())).contains("End the network split");
     }
 
     @Test
     void aFailedRackReturnsFirstAndTheNodesThatWereFencedThen() throws Exception {
-        assertThat(texts(after("fail:rack-b").all())).contains("Return > rack-b").doesNotContain("Standby > node2", "Clean shutdown > node2", "Return > node:node2");
-        assertThat(texts(after("fail:rack-b", "return:rack-b").all())).contains("Return > node:node2").doesNotContain("Return > rack-b");
+        assertThat(texts(after("fail:rack-b").all())).contains("Restore > rack-b").doesNotContain("Standby > node2", "Clean shutdown > node2", "Restore > node:node2");
+        assertThat(texts(after("fail:rack-b", "return:rack-b").all())).contains("Restore > node:node2").doesNotContain("Restore > rack-b");
     }
 
     @Test
     void aHostOffersItselfItsPartsAndItsNode() throws Exception {
         ElementId host = id(Host.class, "node1");
-        assertThat(texts(after().of(host))).contains("Fail", "Fail a part of it > management controller", "Standby", "Maintenance", "Clean shutdown", "Split from the rest")
-                .doesNotContain("Crash", "Return", "Unstandby");
-        assertThat(texts(after("fail:host:node1").of(host))).contains("Return").doesNotContain("Fail", "Standby", "Clean shutdown");
+        assertThat(texts(after().of(host))).contains("Fail", "Fail component > BMC", "Standby", "Maintenance", "Clean shutdown", "Isolate from other nodes")
+                .doesNotContain("Crash", "Restore", "Unstandby");
+        assertThat(texts(after("fail:host:node1").of(host))).contains("Restore").doesNotContain("Fail", "Standby", "Clean shutdown");
         assertThat(texts(after("shutdown:node1").of(host))).contains("Start node1").doesNotContain("Clean shutdown");
     }
 
     @Test
     void aVirtualMachineCanCrash() throws Exception {
-        assertThat(texts(after().of(id(VirtualMachine.class, "guest1")))).contains("Fail", "Crash", "Standby").doesNotContain("Clean shutdown", "Split from the rest");
+        assertThat(texts(after().of(id(VirtualMachine.class, "guest1")))).contains("Fail", "Crash", "Standby").doesNotContain("Clean shutdown", "Isolate from other nodes");
     }
 
     @Test
     void aSplitByRackHasAGroupForEachRackAndTellsItsVotes() {
         SplitGroups groups = new SplitGroups(facts);
         assertThat(groups.event().groups()).extracting(List::copyOf).containsExactly(List.of("node1", "node2"), List.of("node3"));
-        assertThat(groups.votes(0)).isEqualTo("2 of 3 votes, quorum 2");
+        assertThat(groups.votes(0)).isEqualTo("2 of 3 votes, 2 required");
         assertThat(groups.canDivide(FailureDomain.Kind.SITE)).isFalse();
         groups.divide(FailureDomain.Kind.RACK);
         assertThat(groups.event().groups()).extracting(List::copyOf).containsExactly(List.of("node1"), List.of("node2"), List.of("node3"));

@@ -39,14 +39,15 @@ class ScenariosPanelTest {
         window.open(TestWindow.threeNodes().withScenarios(List.of(wrong)));
         window.run(Command.SCENARIOS);
         window.settle();
-        assertThat(state(window)).isEqualTo("0 of 1 hold.");
-        assertThat(window.labels("#scenarios .label")).contains("lose rack-b", "1. rack-b fails", "Expected: quorum is lost; it is kept.");
+        assertThat(state(window)).isEqualTo("Scenarios passed: 0 of 1.");
+        assertThat(window.labels("#scenarios .label")).contains("lose rack-b", "1. rack-b fails",
+                "Expected: quorum is lost. Actual: it is kept.");
         window.fire(".scenario-play");
         window.settle();
         assertThat(window.lookup(".what-if-chip").queryAll()).hasSize(1);
         window.fire(".scenario-expect");
         window.settle();
-        assertThat(state(window)).isEqualTo("1 of 1 hold.");
+        assertThat(state(window)).isEqualTo("Scenarios passed: 1 of 1.");
         assertThat(window.design().scenarios()).singleElement().extracting(each -> each.expected().quorate()).isEqualTo(Optional.of(true));
         window.fire(".scenario-delete");
         assertThat(window.design().scenarios()).isEmpty();

@@ -46,7 +46,7 @@ class WeakPointGroupTest {
             assertThat(group.points()).extracting(WeakPoint::gravity)
                     .containsExactly(WeakPoint.Gravity.QUORUM, WeakPoint.Gravity.FENCING, WeakPoint.Gravity.SERVICES);
             assertThat(group.points()).extracting(WeakPoint::effect)
-                    .containsExactly("Quorum is lost. web, db, a and 2 more run nowhere.", "node3 cannot be fenced.", "web runs nowhere.");
+                    .containsExactly("Quorum is lost. web, db, a and 2 more stay stopped.", "node3 cannot be fenced.", "web stays stopped.");
         });
     }
 
@@ -54,8 +54,8 @@ class WeakPointGroupTest {
     void ofPairsTheSmallestSetsAreGroupedByWhatTheyTakeAlong() {
         SweepResult result = new SweepResult(List.of(failure(true, List.of(), List.of(), HOST), failure(false, List.of(), List.of(), HOST, SWITCH)), 2, 2,
                 List.of(List.of(RACK), List.of(HOST, SWITCH)), Map.of("node3", List.of(List.of(SWITCH)), "node4", List.of()), Map.of("web", List.of(List.of(HOST))));
-        assertThat(groups(result)).extracting(WeakPointGroup::title).containsExactly(WeakPointGroup.SINGLE, "Smallest sets that lose quorum",
-                "… after which node3 cannot be fenced", "… after which web has nowhere to run");
+        assertThat(groups(result)).extracting(WeakPointGroup::title).containsExactly(WeakPointGroup.SINGLE, "Smallest combinations that lose quorum",
+                "Combinations that prevent fencing of node3", "Combinations that leave web stopped");
         assertThat(names(groups(result).get(1))).containsExactly("rack-a", "host-1+switch-1");
         assertThat(groups(result).get(1).points().get(1).events()).hasSize(2);
     }
@@ -70,16 +70,16 @@ class WeakPointGroupTest {
     @Test
     void whatIsSoWithoutAnyFailureSaysSo() {
         SweepResult result = new SweepResult(List.of(failure(true, List.of(), List.of(), HOST, SWITCH)), 1, 1, List.of(), Map.of("node3", List.of(List.of())), Map.of());
-        assertThat(groups(result).getLast().points()).singleElement().extracting(WeakPoint::effect).isEqualTo("It is so without any failure.");
+        assertThat(groups(result).getLast().points()).singleElement().extracting(WeakPoint::effect).isEqualTo("The design has this weak point even when nothing has failed.");
     }
 
     @Test
     void aClosedGroupShowsItsHeadOnlyAndAnEmptyOneSaysSo() {
         SweepResult result = new SweepResult(List.of(failure(true, List.of(), List.of(), HOST), failure(true, List.of(), List.of(), HOST, SWITCH)), 2, 2,
                 List.of(List.of(RACK)), Map.of(), Map.of());
-        List<WeakPointLine> lines = WeakPointLine.of(groups(result), Set.of("Smallest sets that lose quorum"), Set.of());
+        List<WeakPointLine> lines = WeakPointLine.of(groups(result), Set.of("Smallest combinations that lose quorum"), Set.of());
         assertThat(lines).hasSize(3);
-        assertThat(lines.get(1)).isEqualTo(new WeakPointLine.None("No single failure takes quorum or a service along, or holds up a recovery."));
+        assertThat(lines.get(1)).isEqualTo(new WeakPointLine.None("No single failure loses quorum, leaves a service stopped or blocks recovery."));
         assertThat(lines.get(2)).isInstanceOfSatisfying(WeakPointLine.Head.class, head -> assertThat(head.open()).isFalse());
     }
 
@@ -101,7 +101,7 @@ class WeakPointGroupTest {
         assertThat(folded.get(1)).as("the worst comes first").isInstanceOf(WeakPointLine.Point.class);
         AlikePoints alike = ((WeakPointLine.Fold) folded.getLast()).points();
         assertThat(alike.title()).isEqualTo("64 hosts");
-        assertThat(alike.effect()).isEqualTo("guest0, guest1, guest2 and 61 more: each takes 2 resources of its own with it.");
+        assertThat(alike.effect()).isEqualTo("guest0, guest1, guest2 and 61 more: each stops 2 resources of its own.");
         assertThat(lines(failures, Set.of(alike))).hasSize(3 + 64).last().isEqualTo(new WeakPointLine.Point(alike.points().getLast(), true));
     }
 
@@ -113,11 +113,11 @@ class WeakPointGroupTest {
 
     @Test
     void oneLineForSeveralClaimsNoMoreThanIsSoOfEach() {
-        assertThat(((WeakPointLine.Fold) lines(guests(4, _ -> List.of("web")), Set.of()).getLast()).points().effect()).isEqualTo("guest0, guest1, guest2 and guest3: each has the same effect. web runs nowhere.");
+        assertThat(((WeakPointLine.Fold) lines(guests(4, _ -> List.of("web")), Set.of()).getLast()).points().effect()).isEqualTo("guest0, guest1, guest2 and guest3: each has the same effect. web stays stopped.");
         assertThat(((WeakPointLine.Fold) lines(guests(4, i -> List.of(i < 2 ? "web" : "db")), Set.of()).getLast()).points().effect())
-                .isEqualTo("guest0, guest1, guest2 and guest3: each takes 1 resource with it.");
+                .isEqualTo("guest0, guest1, guest2 and guest3: each stops 1 resource.");
         List<Failure> unfenceable = IntStream.range(0, 4).mapToObj(i -> failure(false, List.of("node" + i), List.of(), part("rack" + i))).toList();
         assertThat(((WeakPointLine.Fold) lines(unfenceable, Set.of()).getLast()).points().effect())
-                .isEqualTo("rack0, rack1, rack2 and rack3: each loses quorum and leaves 1 node that cannot be fenced.");
+                .isEqualTo("rack0, rack1, rack2 and rack3: each causes loss of quorum and leaves 1 node that cannot be fenced.");
     }
 }

@@ -2,6 +2,7 @@ package org.quorate.app.whatif.weakpoints;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
@@ -52,7 +53,15 @@ class WeakPointsPanelTest {
         push(window, KeyCode.ENTER);
         assertThat(list.getItems()).hasSize(1 + points - 3);
         assertThat(window.lookup("#weak-points-state").queryAs(Label.class).getText())
-                .matches("[0-9,]+ failures tried, [0-9,]+ distinct effects\\.");
+                .matches("[0-9,]+ failures simulated, [0-9,]+ distinct effects\\.");
+    }
+
+    @Test
+    void aStorageWithUnknownImpactIsNamed(TestWindow window) throws Exception {
+        window.open(TestWindow.read(Path.of("src/test/resources/cases/window/rooms-final.yaml")));
+        window.run(Command.WEAK_POINTS);
+        window.settle();
+        assertThat(window.lookup("#weak-points-state").queryAs(Label.class).getText()).contains("san-1");
     }
 
     @Test

@@ -56,7 +56,7 @@ class Fen03ClusterNodesCoveredTest {
     @Test
     void aNodeWithoutItsHost() {
         RuleVerdict.of(rule, Designs.cluster().hosts(2).fenceEach().node("new"))
-                .because("It names no machine, and no host is called new.");
+                .cites("new");
     }
 
     @Test

@@ -38,6 +38,6 @@ class Fen04RemoteNodesCoveredTest {
     void aHostOfTheSameName() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().host("far")
                         .with(Primitive.of(Designs.id("connection"), "far", AgentName.ocf("pacemaker", "remote"))))
-                .because("Nothing says that it runs on the host of its name: its connection lacks machine: far.");
+                .cites("machine", "far");
     }
 }

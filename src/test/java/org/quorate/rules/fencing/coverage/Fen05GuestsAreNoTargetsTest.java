@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,20 +13,20 @@ class Fen05GuestsAreNoTargetsTest {
     @Test
     void aDeviceNamesAGuest() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).guest("vm1", "g1").fence("f1", "fence_ipmilan", "node1", "g1"))
-                .finds("f1 names the guest node g1 as a target.").about("f1", "vm1").everyFixRemoves();
+                .finds(on("f1", "vm1").stating("g1")).everyFixRemoves();
     }
 
     @Test
     void aMapNamesAGuest() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).guest("vm1", "g1").fence("f1", "fence_apc_snmp")
                 .param("f1", "pcmk_host_map", "node1:1;g1:2"))
-                .finds("f1 names the guest node g1 as a target.").everyFixRemoves();
+                .finds(on("f1", "vm1").stating("g1")).everyFixRemoves();
     }
 
     @Test
     void aLevelIsForAGuest() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).guest("vm1", "g1").fence("f1", "fence_ipmilan", "node1").level("g1", 1, "f1"))
-                .finds("The fencing level fl-g1-1 is for the guest node g1.").everyFixRemoves();
+                .finds(on("fl-g1-1", "vm1").stating("g1")).everyFixRemoves();
     }
 
     @Test

@@ -13,7 +13,7 @@ class Fen06HostsOfGuestsCoveredTest {
     @Test
     void aHostWithoutDevice() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().node("node3").guest("vm1", "g1").guest("vm2", "g2"))
-                .finds(on("node3", "vm1", "vm2").stating("g1", "1")).about("node3", "vm1", "vm2");
+                .finds(on("node3", "vm1", "vm2").stating("2")).cites("g1", "g2").about("node3", "vm1", "vm2");
     }
 
     @Test

@@ -34,8 +34,11 @@ class Fen09TargetsExistTest {
     void anAddressOrADomain() {
         String address = "192.0.2.2";
         Designs nodes = Designs.cluster().nodes(2).change(ClusterNode.class, "node2", node -> Components.with(node, "addresses", List.of(address)));
-        assertThat(offers(nodes.fence("f2", "fence_ipmilan", address)).getFirst().label()).startsWith("Write node2 instead of " + address);
-        assertThat(offers(Designs.cluster().nodes(2).fence("f2", "fence_ipmilan", "node2.example.com")).getFirst().label()).startsWith("Write node2 instead");
+        for (Designs designs : List.of(nodes.fence("f2", "fence_ipmilan", address),
+                Designs.cluster().nodes(2).fence("f2", "fence_ipmilan", "node2.example.com"))) {
+            assertThat(offers(designs).getFirst().edit().apply(designs.design()).topology().named(Primitive.class, "f2").orElseThrow()
+                    .parameter("pcmk_host_list")).contains("node2");
+        }
     }
 
     /// a second device for a node that has one: removing it is no remedy to apply unasked

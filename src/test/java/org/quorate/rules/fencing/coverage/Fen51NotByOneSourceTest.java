@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -23,8 +25,8 @@ class Fen51NotByOneSourceTest {
 
     @Test
     void theControllerHasOneSourceOfItsOwn() {
-        RuleVerdict.of(rule, controllerOn("pdu-a")).finds("Nobody can fence node1 while PDU pdu-a has failed.").about("pdu-a", "node1");
-        RuleVerdict.of(rule, controllerOn("B")).finds("Nobody can fence node1 while power feed B has failed.");
+        RuleVerdict.of(rule, controllerOn("pdu-a")).finds(on("pdu-a", "node1"));
+        RuleVerdict.of(rule, controllerOn("B")).finds(on("B", "node1"));
     }
 
     @Test
@@ -35,7 +37,7 @@ class Fen51NotByOneSourceTest {
     @Test
     void onePduOfWhichOnlyTheCibTells() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("pdu", "fence_apc_snmp", "node1", "node2"))
-                .finds("Nobody can fence node1 and node2 while the PDU behind pdu has failed.").about("pdu", "node1", "node2");
+                .finds(on("pdu", "node1", "node2"));
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().fence("pdu", "fence_apc_snmp", "node1", "node2")).findsNothing();
     }
 }

@@ -1,11 +1,10 @@
 package org.quorate.rules.fencing.delays;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedFix.changing;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.analysis.Facts;
-import org.quorate.finding.Fix;
 import org.quorate.rules.RuleVerdict;
 
 class Fen28TwoNodesNeedDelayTest {
@@ -15,23 +14,21 @@ class Fen28TwoNodesNeedDelayTest {
     @Test
     void noDelay() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach())
-                .finds("node1 and node2 may fence each other at the same time: no fence device has a delay.")
-                .about("node1", "node2").everyFixRemoves();
+                .finds(on("node1", "node2").omitting("fence-node1", "fence-node2")).everyFixRemoves();
     }
 
     @Test
     void oneDeviceForBoth() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("vc", "fence_vmware_rest", "node1", "node2"))
-                .finds("node1 and node2 may fence each other at the same time: no fence device has a delay.").everyFixRemoves();
+                .finds(on("node1", "node2").omitting("fence-node1", "fence-node2")).everyFixRemoves();
     }
 
     /// pcmk_delay_base has one value for each node since Pacemaker 2.1.2
     @Test
     void oneDeviceForBothOfAnOlderPacemaker() {
         Designs designs = Designs.cluster().nodes(2).fence("vc", "fence_vmware_rest", "node1", "node2");
-        Facts facts = designs.property("dc-version", "1.1.18+20180430.b12c320f5").facts();
-        assertThat(rule.check(facts).flatMap(problem -> problem.fixes().stream()).map(Fix::label))
-                .containsExactly("Fence after a random delay of up to 15s");
+        RuleVerdict.of(rule, designs.property("dc-version", "1.1.18+20180430.b12c320f5"))
+                .offers(changing("vc").writing("pcmk_delay_max", "15s"));
     }
 
     @Test
@@ -44,7 +41,7 @@ class Fen28TwoNodesNeedDelayTest {
     void aDelayOfAnotherDevice() {
         Designs both = Designs.cluster().nodes(2).fence("azure", "fence_azure_arm", "node1", "node2")
                 .fence("sbd", "external/sbd", "node1", "node2").param("sbd", "pcmk_delay_max", "15");
-        RuleVerdict.of(rule, both).finds("node1 and node2 may fence each other at the same time: azure has no delay.").everyFixRemoves();
+        RuleVerdict.of(rule, both).finds(on("node1", "node2").stating("azure")).everyFixRemoves();
         RuleVerdict.of(rule, both.level("node1", 1, "sbd").level("node2", 1, "sbd")).findsNothing();
     }
 

@@ -33,7 +33,7 @@ class Fen11OneOutletOneNodeTest {
     @Test
     void oneReservationKeyForTwoNodes() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("f", "fence_mpath", "node1", "node2").param("f", "key", "1"))
-                .finds("node1 and node2 are mapped to the reservation key 1.").about("f");
+                .finds(on("f").ofCase("reservation-key").at("key").stating("node1", "node2", "1"));
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("f1", "fence_mpath", "node1").param("f1", "key", "1")
                 .fence("f2", "fence_mpath", "node2").param("f2", "key", "2")).findsNothing();
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("f", "fence_mpath").param("f", "pcmk_host_map", "node1:1;node2:2")).findsNothing();
@@ -41,8 +41,10 @@ class Fen11OneOutletOneNodeTest {
 
     @Test
     void aKeyOrUuidCountsInsteadOfTheMap() {
-        RuleVerdict.of(rule, mapped("fence_mpath").param("f", "key", "abc")).finds("node1 and node2 are mapped to the reservation key abc.");
-        RuleVerdict.of(rule, mapped("fence_vmware_soap").param("f", "uuid", "42")).finds("node1 and node2 are mapped to the plug 42 of f.");
+        RuleVerdict.of(rule, mapped("fence_mpath").param("f", "key", "abc"))
+                .finds(on("f").ofCase("reservation-key").at("key").stating("node1", "node2", "abc"));
+        RuleVerdict.of(rule, mapped("fence_vmware_soap").param("f", "uuid", "42"))
+                .finds(on("f").ofCase("plug").at("plug").stating("node1", "node2", "42"));
     }
 
     private static Designs mapped(String agent) {
@@ -53,6 +55,6 @@ class Fen11OneOutletOneNodeTest {
     void aFixedPlugIsSwitchedForEachTarget() {
         Designs design = Designs.cluster().nodes(2).fence("f", "fence_virsh", "node1", "node2").param("f", "ip", "kvm");
         RuleVerdict.of(rule, design.param("f", "plug", "vm1"))
-.finds("node1 and node2 are mapped to the plug vm1 of kvm.");
+.finds(on("f").ofCase("plug").at("plug").stating("node1", "node2", "vm1"));
     }
 }

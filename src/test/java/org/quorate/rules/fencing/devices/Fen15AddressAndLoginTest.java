@@ -1,8 +1,11 @@
 package org.quorate.rules.fencing.devices;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.FenceLogin;
 import org.quorate.model.Network;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -10,12 +13,16 @@ import org.quorate.rules.RuleVerdict;
 
 class Fen15AddressAndLoginTest {
 
+    private static final String ADDRESS = FenceLogin.ADDRESS.word();
+    private static final String USER = FenceLogin.USER.word();
+    private static final String PASSWORD = FenceLogin.PASSWORD.word();
+
     private final Fen15AddressAndLogin rule = new Fen15AddressAndLogin();
 
     @Test
     void nothingButAList() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).fence("f1", "fence_ipmilan", "node1"))
-                .finds("f1 has no address and no user and no password.").about("f1").everyFixRemoves();
+                .finds(on("f1").stating(ADDRESS, USER, PASSWORD)).everyFixRemoves();
     }
 
     @Test
@@ -24,7 +31,7 @@ class Fen15AddressAndLoginTest {
                 "10.8.0.1", "m", "s")
                 .fenceEach().change(Primitive.class, "fence-node1", device -> device.withInstanceAttributes(
                         NvSet.with(device.instanceAttributes(), "ip", Optional.empty()))))
-                .finds("fence-node1 has no address.").everyFixRemoves();
+                .finds(on("fence-node1").stating(ADDRESS).omitting(USER, PASSWORD)).everyFixRemoves();
     }
 
     @Test
@@ -41,7 +48,8 @@ class Fen15AddressAndLoginTest {
     @Test
     void anAgentThatTheCatalogueKnowsAndOneOfItsKind() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).fence("m", "fence_cisco_ucs", "node1").fence("s", "fence_ilo5_ssh", "node1"))
-                .finds("m has no address and no user and no password.", "s has no address and no user and no password.");
+                .finds(on("m").stating(ADDRESS, USER, PASSWORD),
+                        on("s").stating(ADDRESS, USER, PASSWORD));
     }
 
     @Test

@@ -14,19 +14,19 @@ class Fen19DevicesStandAloneTest {
     @Test
     void inAGroup() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().resource("A").group("G", "A", "fence-node1"))
-                .finds("Fence device fence-node1 stands in the group G.").about("fence-node1", "G").everyFixRemoves();
+                .finds(on("fence-node1", "G")).everyFixRemoves();
     }
 
     @Test
     void inAGroupOfItsOwn() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().group("G", "fence-node1"))
-                .finds("Fence device fence-node1 stands in the group G.").everyFixRemoves();
+                .finds(on("fence-node1", "G")).everyFixRemoves();
     }
 
     @Test
     void inAClone() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().clone("C", "fence-node1"))
-                .finds("Fence device fence-node1 stands in the clone C.").everyFixRemoves();
+                .finds(on("fence-node1", "C")).everyFixRemoves();
     }
 
     @Test

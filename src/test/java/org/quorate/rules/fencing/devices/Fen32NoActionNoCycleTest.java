@@ -14,16 +14,15 @@ class Fen32NoActionNoCycleTest {
     void aFixedAction() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).fenceEach().param("fence-node1", "action", "off"))
                 .finds(
-                        on("fence-node1").at("action"))
-                .because("A node that is to be rebooted stays off.").about("fence-node1").everyFixRemoves();
+                        on("fence-node1").ofCase("stays-off").at("action"))
+                .about("fence-node1").everyFixRemoves();
     }
 
     @Test
     void cycle() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).fenceEach().param("fence-node1", "method", "cycle"))
                 .finds(on("fence-node1").at("method").stating("method=cycle"))
-                .because("The agent can report success before the power is off, and services start elsewhere while the node still writes.",
-                        "Many controllers refuse to cycle a machine that is off, which then cannot be fenced.")
+                .hasReasons(2)
                 .everyFixRemoves();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.model.VirtualMachine;
@@ -17,14 +19,13 @@ class Fen34VirtualMembersFencedTest {
 
     @Test
     void ipmiForAVm() {
-        RuleVerdict.of(rule, inVm(false).fenceEach()).finds("node1 runs in VM vm1, and its devices are for physical machines.")
-                .about("node1", "vm1");
+        RuleVerdict.of(rule, inVm(false).fenceEach()).finds(on("node1", "vm1").ofCase("physical-device"));
     }
 
     @Test
     void oneHypervisorForADriftingVm() {
         RuleVerdict.of(rule, inVm(true).fence("x", "fence_xvm", "node1"))
-                .finds("node1 runs in VM vm1, which is moved between hypervisors, and its device asks only one of them.").everyFixRemoves();
+                .finds(on("node1", "vm1").ofCase("one-hypervisor")).everyFixRemoves();
     }
 
     @Test

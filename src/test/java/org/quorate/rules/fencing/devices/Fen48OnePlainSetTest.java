@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,15 +25,14 @@ class Fen48OnePlainSetTest {
 
     @Test
     void twoSets() {
-        RuleVerdict.of(rule, with(NvSet.of(Nv.of("lanplus", "1")))).finds("fence-node1 has more than one set of attributes of a kind.")
-                .about("fence-node1").everyFixRemoves();
+        RuleVerdict.of(rule, with(NvSet.of(Nv.of("lanplus", "1")))).finds(on("fence-node1").ofCase("several-sets")).everyFixRemoves();
     }
 
     @Test
     void aRule() {
         CibRule rule = new CibRule(Optional.empty(), Optional.of("100"), Optional.empty(), Optional.empty(), Optional.empty(), List.of());
         RuleVerdict.of(this.rule, with(NvSet.of(Nv.of("lanplus", "1")).withRule(Optional.of(rule))))
-                .finds("fence-node1 has a set of attributes with a rule.");
+                .finds(on("fence-node1").ofCase("rule"));
     }
 
     @Test

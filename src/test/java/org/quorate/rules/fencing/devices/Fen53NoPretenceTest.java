@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,8 +16,7 @@ class Fen53NoPretenceTest {
     @ValueSource(strings = {"null", "fence_dummy", "fence_heuristics_ping"})
     void aDeviceThatDoesNothing(String agent) {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("f1", agent, "node1"))
-                .finds("Nothing fences node1: f1 only reports that it did.")
-                .about("node1");
+                .finds(on("node1").ofCase("only-device").stating("f1"));
     }
 
     @Test
@@ -24,7 +25,7 @@ class Fen53NoPretenceTest {
                 .of(rule,
                         Designs.cluster().nodes(2).fenceEach().fence("f1", "null", "node1").level("node1", 1, "f1").level("node1", 2,
                                 "fence-node1"))
-                .finds("f1 reports that node1 is fenced, and does nothing; what else fences node1 is not tried after that.");
+                .finds(on("node1").ofCase("before-others").stating("f1"));
     }
 
     @Test

@@ -21,7 +21,7 @@ class Fen54MeasuredMonitorsTest {
     @Test
     void everyFewSeconds() {
         RuleVerdict.of(rule, device("fence_ipmilan").operation("f1", "monitor", "5s"))
-                .finds("The monitor of f1 asks its unit 12 times a minute whether it is well.").about("f1").everyFixRemoves();
+                .finds(on("f1").ofCase("too-often").at("op").stating("12")).everyFixRemoves();
     }
 
     @Test
@@ -30,7 +30,7 @@ class Fen54MeasuredMonitorsTest {
         for (int i = 1; i <= 4; i++) {
             designs.fence("f" + i, "fence_apc_snmp", "node" + i).param("f" + i, "ip", "10.9.0.1").operation("f" + i, "monitor", "20s");
         }
-        RuleVerdict.of(rule, designs).finds("The monitors of f1, f2, f3 and f4 ask one unit 12 times a minute whether it is well.")
+        RuleVerdict.of(rule, designs).finds(on("f1", "f2", "f3", "f4").ofCase("too-often").at("op").stating("12"))
                 .everyFixRemoves();
     }
 

@@ -17,8 +17,7 @@ class Fen55TimeToFenceTest {
     @Test
     void theDefaultIsTooShort() {
         RuleVerdict.of(rule, azure()).finds(on("f").ofCase("cloud").at("stonith-timeout").stating("60s", "900s"))
-                .because("stonith-timeout ends it.",
-                        "A machine that the cloud is still switching off counts as not fenced, and nothing is recovered.")
+                .cites("stonith-timeout")
                 .everyFixRemoves();
     }
 

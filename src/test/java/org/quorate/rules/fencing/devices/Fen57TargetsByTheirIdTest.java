@@ -1,9 +1,11 @@
 package org.quorate.rules.fencing.devices;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
 
 class Fen57TargetsByTheirIdTest {
@@ -12,13 +14,13 @@ class Fen57TargetsByTheirIdTest {
 
     @Test
     void theNamesInACloudAreNotKnown() {
-        assertThat(rule.missing(by("fence_azure_arm").facts())).get().asString().contains("f needs pcmk_host_map");
+        RuleVerdict.of(rule, by("fence_azure_arm")).lacks(MissingData.OTHER, "f", "pcmk_host_map");
     }
 
     @Test
     void namesDoNotDo() {
         RuleVerdict.of(rule, by("fence_pve"))
-                .finds("f cannot fence node1 and node2: fence_pve needs the number of the virtual machine.");
+                .finds(on("f").stating("node1", "node2", "fence_pve"));
         assertThat(by("fence_pve").facts().fencingMatrix().byDevice().flatMap(row -> row.ways().stream())).isNotEmpty()
                 .noneMatch(way -> way.verdict().isPossible());
     }
@@ -26,7 +28,7 @@ class Fen57TargetsByTheirIdTest {
     @Test
     void oneIsLeftOutOfTheMap() {
         RuleVerdict.of(rule, by("fence_aws").param("f", "pcmk_host_map", "node1:i-01"))
-                .finds("f cannot fence node2: fence_aws needs the id of the instance, which begins with i-.");
+                .finds(on("f").stating("node2", "fence_aws", "i-").omitting("node1"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.quorate.rules.fencing.devices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,9 +23,9 @@ class Fen59DevicesAnswerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"fence_ipmilan, lanplus", "fence_vmware_rest, ssl_insecure", "fence_azure_arm, msi"})
-    void aDefaultThatDevicesRefuse(String agent, String parameter) {
-        assertThat(rule.check(device(agent).facts())).singleElement().extracting(Problem::message).asString().contains(parameter);
+    @CsvSource({"fence_ipmilan, lanplus, no-lanplus", "fence_vmware_rest, ssl_insecure, plain-http", "fence_azure_arm, msi, no-login"})
+    void aDefaultThatDevicesRefuse(String agent, String parameter, String caseId) {
+        assertThat(rule.check(device(agent).facts())).singleElement().extracting(Problem::caseId).isEqualTo(Optional.of(caseId));
         RuleVerdict.of(rule, device(agent).param("f", parameter, "1")).findsNothing();
     }
 

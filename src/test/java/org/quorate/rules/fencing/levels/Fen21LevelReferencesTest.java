@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.levels;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,20 +13,19 @@ class Fen21LevelReferencesTest {
     @Test
     void noSuchDevice() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).fenceEach().level("node1", 1, "fence-node2"))
-                .finds("The fencing level fl-node1-1 uses fence-node2, which is no fence device.")
-                .about("fl-node1-1").everyFixRemoves();
+                .finds(on("fl-node1-1").stating("fence-node2")).everyFixRemoves();
     }
 
     @Test
     void oneOfTwo() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).fenceEach().level("node1", 1, "fence-node1", "nosuch"))
-                .finds("The fencing level fl-node1-1 uses nosuch, which is no fence device.").everyFixRemoves();
+                .finds(on("fl-node1-1").stating("nosuch")).everyFixRemoves();
     }
 
     @Test
     void noSuchNode() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).fenceEach().level("elsewhere", 1, "fence-node1"))
-                .finds("The fencing level fl-elsewhere-1 is for elsewhere, which is no node.")
+                .finds(on("fl-elsewhere-1").stating("elsewhere"))
                 .everyFixRemoves();
     }
 
@@ -36,7 +37,7 @@ class Fen21LevelReferencesTest {
     @Test
     void aDeviceForTheWatchdogWithAnotherNameIsAsGoodAsMissing() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).fenceEach().sbd().property("stonith-watchdog-timeout", "10").fence("own", "fence_watchdog", "node1")
-                .level("node1", 1, "own")).finds("The fencing level fl-node1-1 uses own. Pacemaker ignores own: a device of fence_watchdog has to be named watchdog.");
+                .level("node1", 1, "own")).finds(on("fl-node1-1", "own")).cites("fence_watchdog");
         RuleVerdict.of(rule, Designs.cluster().nodes(1).fenceEach().sbd().property("stonith-watchdog-timeout", "10").fence("watchdog", "fence_watchdog", "node1")
                 .level("node1", 1, "watchdog")).findsNothing();
     }
@@ -44,9 +45,9 @@ class Fen21LevelReferencesTest {
     @Test
     void soIsOneWithoutATimeAndOneOfAnotherAgent() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).fenceEach().fence("watchdog", "fence_watchdog", "node1").level("node1", 1, "watchdog"))
-                .finds("The fencing level fl-node1-1 uses watchdog. Pacemaker ignores watchdog: stonith-watchdog-timeout is not set.");
+                .finds(on("fl-node1-1", "watchdog")).cites("stonith-watchdog-timeout");
         RuleVerdict.of(rule, Designs.cluster().nodes(1).fenceEach().property("stonith-watchdog-timeout", "10").fence("watchdog", "fence_ipmilan", "node1").level("node1", 1, "watchdog"))
-                .finds("The fencing level fl-node1-1 uses watchdog. Pacemaker ignores watchdog: the agent of a device named watchdog has to be fence_watchdog.");
+                .finds(on("fl-node1-1", "watchdog")).cites("fence_watchdog");
     }
 
     @Test

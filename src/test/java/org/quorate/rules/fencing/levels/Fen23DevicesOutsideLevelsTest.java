@@ -1,12 +1,13 @@
 package org.quorate.rules.fencing.levels;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedFix.adding;
+import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.finding.Fix;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
@@ -23,7 +24,7 @@ class Fen23DevicesOutsideLevelsTest {
     void aReserveThatIsNone() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).fenceEach().fence("pdu1", "fence_apc_snmp", "node1")
                 .level("node1", 1, "fence-node1"))
-                .finds("pdu1 names node1 and stands in none of its fencing levels.").about("pdu1", "node1").everyFixRemoves();
+                .finds(on("pdu1", "node1")).everyFixRemoves();
     }
 
     @Test
@@ -33,14 +34,14 @@ class Fen23DevicesOutsideLevelsTest {
                 .then(ResourceRemedy.removeParameter(sample.topology().named(Primitive.class, "fence-pdu-n11").orElseThrow(), "pcmk_host_map"))
                 .apply(sample);
 
-        assertThat(rule.check(Facts.of(design.topology())).flatMap(problem -> problem.fixes().stream()).map(Fix::label))
-                .containsOnly("Add fence-pdu-s21 and fence-pdu-s22 as level 4 of node4");
+        assertThat(rule.check(Facts.of(design.topology())).flatMap(problem -> problem.fixes().stream())).isNotEmpty()
+                .allSatisfy(fix -> adding("node4", "index=4", "[fence-pdu-s21, fence-pdu-s22]").asChoice().verify(design, fix));
     }
 
     @Test
     void aDeviceThatFindsItsTargetsItself() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).fenceEach().resource("disk", "stonith:fence_sbd").level("node1", 1, "fence-node1"))
-                .finds("disk is never tried: every node has fencing levels, and it stands in none.");
+                .finds(on("disk"));
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().resource("disk", "stonith:fence_sbd").level("node1", 1, "fence-node1"))
                 .findsNothing();
     }

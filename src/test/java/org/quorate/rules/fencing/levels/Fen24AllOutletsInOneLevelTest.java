@@ -4,6 +4,7 @@ import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
 
 class Fen24AllOutletsInOneLevelTest {
@@ -42,6 +43,6 @@ class Fen24AllOutletsInOneLevelTest {
     @Test
     void withoutPowerFactsItCannotJudge() {
         RuleVerdict.of(rule, Designs.cluster().hosts(1)
-                .fence("pa", "fence_apc_snmp", "node1")).lacks("No host says what feeds its power supplies.");
+                .fence("pa", "fence_apc_snmp", "node1")).lacks(MissingData.POWER_SUPPLIES);
     }
 }

@@ -4,6 +4,7 @@ import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
 
 class Fen25ControllerSharesPowerTest {
@@ -32,6 +33,6 @@ class Fen25ControllerSharesPowerTest {
 
     @Test
     void withoutPowerFactsItCannotJudge() {
-        RuleVerdict.of(rule, Designs.cluster().hosts(1).fenceEach()).lacks("No host says what feeds its power supplies.");
+        RuleVerdict.of(rule, Designs.cluster().hosts(1).fenceEach()).lacks(MissingData.POWER_SUPPLIES);
     }
 }

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
 import org.quorate.model.Network;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
 
 class Fen26PathApartFromLinksTest {
@@ -22,13 +23,13 @@ class Fen26PathApartFromLinksTest {
     @Test
     void oneSwitchForAll() {
         RuleVerdict.of(rule, room().controller("host1", "10.8.0.1", "cluster", "switch-a"))
-                .finds(on("node1").as(Severity.ERROR).stating("cluster")).about("node1");
+                .finds(on("node1").as(Severity.ERROR)).cites("switch-a").about("node1");
     }
 
     @Test
     void twoLinksOnOneSwitch() {
         RuleVerdict.of(rule, room().link(1, "second").controller("host1", "10.8.0.1", "cluster", "switch-a"))
-                .finds(on("node1").stating("cluster"));
+                .finds(on("node1")).cites("switch-a");
     }
 
     @Test
@@ -38,6 +39,6 @@ class Fen26PathApartFromLinksTest {
 
     @Test
     void withoutLinksItCannotJudge() {
-        RuleVerdict.of(rule, Designs.cluster().hosts(1).fenceEach()).lacks("No cluster link says which network it runs over.");
+        RuleVerdict.of(rule, Designs.cluster().hosts(1).fenceEach()).lacks(MissingData.LINK_NETWORKS);
     }
 }

@@ -14,6 +14,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
 
 class Fen38DiskCountTest {
@@ -58,7 +59,7 @@ class Fen38DiskCountTest {
     void whatIsToldOfTheWatchdogSaysNothingOfDisks() throws IOException, UnusableFileException {
         String cib = Files.readString(Path.of("src/test/resources/cases/sbd-external.xml"));
         Design design = Importer.read(List.of(new NamedText("cib.xml", cib)), true).design();
-        RuleVerdict.of(rule, Assumption.SBD_WATCHDOG_TIMEOUT.of("5").apply(design)).lacks("Which disks sbd has is not known (SBD_DEVICE).");
+        RuleVerdict.of(rule, Assumption.SBD_WATCHDOG_TIMEOUT.of("5").apply(design)).lacks(MissingData.SBD_DEVICE);
         RuleVerdict.of(rule, Assumption.SBD_DEVICE.of("").apply(design))
                 .finds(on().ofCase("no-disk").at("SBD_DEVICE").as(Severity.ERROR).stating("A", "fence_sbd"));
         RuleVerdict.of(rule, Assumption.SBD_DEVICE.of("/dev/sdb").apply(design)).findsNothing();

@@ -15,17 +15,18 @@ class Fen39DiskPlacementTest {
 
     @Test
     void aMirror() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).sbd("/dev/drbd0")).finds("The SBD disk /dev/drbd0 is a mirror.");
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).sbd("/dev/drbd0")).finds(on().ofCase("mirror").stating("/dev/drbd0"));
     }
 
     @Test
     void aLogicalVolume() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).sbd("/dev/vg0/sbd")).finds("The SBD disk /dev/vg0/sbd is a logical volume.");
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).sbd("/dev/vg0/sbd")).finds(on().ofCase("logical-volume").stating("/dev/vg0/sbd"));
     }
 
     @Test
     void aFile() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).sbd("/srv/sbd.img")).finds("The SBD disk /srv/sbd.img is no block device.");
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).sbd("/srv/sbd.img"))
+                .finds(on().ofCase("no-block-device").stating("/srv/sbd.img"));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.quorate.rules.ExpectedProblem.on;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RuleVerdict;
 
@@ -63,6 +64,6 @@ class Fen40DiskTimeoutsTest {
     @Test
     void nobodyTellsTheHeader() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).sbd("/dev/sdb"))
-                .lacks("What stands in the header of the SBD disks is not known (msgwait).");
+                .lacks(MissingData.SBD_MSGWAIT);
     }
 }

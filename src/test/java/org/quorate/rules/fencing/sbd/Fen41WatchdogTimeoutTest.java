@@ -5,6 +5,7 @@ import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.Stated;
 import org.quorate.finding.Severity;
 import org.quorate.rules.RuleVerdict;
 import org.quorate.simulate.whatif.WhatIf;
@@ -58,6 +59,6 @@ class Fen41WatchdogTimeoutTest {
 
         assertThat(WhatIf.of(design.property("stonith-watchdog-timeout", "5s").facts()).refusal()).isEmpty();
         assertThat(WhatIf.of(design.property("stonith-watchdog-timeout", "4s").facts()).refusal())
-                .contains("Pacemaker does not start: stonith-watchdog-timeout is shorter than SBD_WATCHDOG_TIMEOUT");
+                .hasValueSatisfying(refusal -> Stated.assertIn(refusal, "stonith-watchdog-timeout", "SBD_WATCHDOG_TIMEOUT"));
     }
 }

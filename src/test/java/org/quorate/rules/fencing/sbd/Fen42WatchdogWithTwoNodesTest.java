@@ -27,8 +27,9 @@ class Fen42WatchdogWithTwoNodesTest {
     void powerFencingBesides() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().sbd().property("stonith-watchdog-timeout", "10"))
                 .finds(on("node1", "node2").ofCase("beside-devices"));
-        assertThat(QuorumTable.of(Designs.cluster().nodes(2).fenceEach().sbd().facts()).allowance())
-                .isEqualTo("no cluster node may fail, since sbd resets the last of two");
+        QuorumTable table = QuorumTable.of(Designs.cluster().nodes(2).fenceEach().sbd().facts());
+        assertThat(table.tolerated()).hasValue(0);
+        assertThat(table.lastIsReset()).isTrue();
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().sbd("/dev/sdb")).findsNothing();
     }
 }

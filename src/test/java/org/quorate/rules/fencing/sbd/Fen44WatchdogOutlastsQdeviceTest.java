@@ -10,6 +10,7 @@ import org.quorate.Designs;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.Sbd;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
 
 class Fen44WatchdogOutlastsQdeviceTest {
@@ -44,7 +45,7 @@ class Fen44WatchdogOutlastsQdeviceTest {
     @Test
     void withDisksOnlyTheirHeaderTells() {
         RuleVerdict.of(rule, withDisk(Map.of()))
-                .lacks("How long sbd's watchdog waits is not known: it stands in the header of the disks (sbd -d DISK dump).");
+                .lacks(MissingData.SBD_HEADER);
         RuleVerdict.of(rule, withDisk(Map.of("watchdog", 35))).findsNothing();
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.sbd;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -13,14 +15,14 @@ class Fen46SbdOnRemotesTest {
     @Test
     void noWatchdogThere() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").sbd("/dev/sdb").fence("s", "fence_sbd", "node1", "node2", "r1"))
-                .finds("Remote node r1 is fenced by SBD: sbd and a watchdog must be on it.").about("r1");
+                .finds(on("r1").ofCase("no-watchdog"));
     }
 
     @Test
     void aWatchdogThere() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").sbd("/dev/sdb").fence("s", "fence_sbd", "node1", "node2", "r1")
                 .change(Host.class, "r1-host", host -> host.withWatchdog(Optional.of("/dev/watchdog"))))
-                .finds("Remote node r1 is fenced by SBD: sbd must be set up on it by hand.");
+                .finds(on("r1").ofCase("manual-setup"));
     }
 
     @Test

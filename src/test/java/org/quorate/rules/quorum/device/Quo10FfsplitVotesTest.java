@@ -13,9 +13,9 @@ class Quo10FfsplitVotesTest {
     @Test
     void theDeviceNeedsOneVote() {
         RuleVerdict.of(rule, Designs.cluster().nodes(4).qdevice("ffsplit"))
-                .finds("The quorum device qdevice uses ffsplit with no votes written down.").about("qdevice").everyFixRemoves();
+                .finds(on("qdevice").ofCase("votes-unset").at("votes")).everyFixRemoves();
         RuleVerdict.of(rule, Designs.cluster().nodes(4).qdevice("ffsplit", "votes", "3"))
-                .finds("The quorum device qdevice uses ffsplit with 3 votes.").everyFixRemoves();
+                .finds(on("qdevice").ofCase("device-votes").at("votes").stating("3")).everyFixRemoves();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum.device;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,13 +13,13 @@ class Quo14ExpectedVotesBesideDeviceTest {
     @Test
     void theDeviceHasNoVotes() {
         RuleVerdict.of(rule, Designs.cluster().nodes(4).quorum("expected_votes", "5").qdevice("ffsplit"))
-                .finds("expected_votes is 5 beside the quorum device qdevice with no votes written down.").everyFixRemoves();
+                .finds(on("qdevice").ofCase("votes-unset").at("expected_votes").stating("5")).everyFixRemoves();
     }
 
     @Test
     void tooFewAreLeftForNodes() {
         RuleVerdict.of(rule, Designs.cluster().nodes(4).quorum("expected_votes", "2").qdevice("ffsplit", "votes", "1"))
-                .finds("expected_votes is 2 beside the quorum device qdevice with 1 votes.").everyFixRemoves();
+                .finds(on("qdevice").ofCase("too-few").at("expected_votes").stating("2", "1")).everyFixRemoves();
     }
 
     @Test

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
 import org.quorate.model.QuorumDevice;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
 
 class Quo20PlaceOfArbiterTest {
@@ -44,7 +45,7 @@ class Quo20PlaceOfArbiterTest {
     @Test
     void nobodySaysWhere() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).qdevice("ffsplit"))
-                .lacks("The design does not say where the qnetd host of qdevice stands.");
+                .lacks(MissingData.QNETD_LOCATION, "qdevice");
     }
 
     private static Designs at(Designs designs, String place) {

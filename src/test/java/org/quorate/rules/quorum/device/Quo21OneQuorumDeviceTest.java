@@ -1,5 +1,7 @@
 package org.quorate.rules.quorum.device;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,13 +13,13 @@ class Quo21OneQuorumDeviceTest {
     @Test
     void two() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).qdevice("ffsplit").qdevice("lms"))
-                .finds("qdevice is a second quorum device beside qdevice.").about("qdevice-2").everyFixRemoves();
+                .finds(on("qdevice-2").ofCase("second").stating("qdevice")).everyFixRemoves();
     }
 
     @Test
     void withoutAClusterName() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).qdevice("ffsplit").named(""))
-                .finds("The quorum device qdevice needs a cluster name, and the cluster has none.");
+                .finds(on("qdevice").ofCase("no-cluster-name"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.connections;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,13 +13,13 @@ class Rem11NothingHangsOnConnectionsTest {
     @Test
     void anOrder() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").resource("A").order("A", "r1"))
-                .finds("The constraint ord-A-r1 names the connection of remote node r1.").about("ord-A-r1", "r1").everyFixRemoves();
+                .finds(on("ord-A-r1", "r1")).everyFixRemoves();
     }
 
     @Test
     void aColocationWithAGuest() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").resource("A").colocation("A", "g1", "INFINITY"))
-                .finds("The constraint col-A-g1 names the connection of guest node g1.").everyFixRemoves();
+                .finds(on("col-A-g1", "vm1").stating("g1")).everyFixRemoves();
     }
 
     @Test

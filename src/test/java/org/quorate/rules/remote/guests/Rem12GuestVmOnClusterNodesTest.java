@@ -1,5 +1,7 @@
 package org.quorate.rules.remote.guests;
 
+import static org.quorate.rules.ExpectedProblem.on;
+
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
@@ -11,13 +13,13 @@ class Rem12GuestVmOnClusterNodesTest {
     @Test
     void bannedFromEveryClusterNode() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).remote("r1").guest("vm1", "g1").location("vm1", "node1", "-INFINITY"))
-                .finds("No cluster node may run the VM vm1 of guest node g1.").about("vm1");
+                .finds(on("vm1").stating("g1"));
     }
 
     @Test
     void sentToARemoteNode() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).remote("r1").guest("vm1", "g1").location("vm1", "r1", "100"))
-                .finds("loc-vm1-r1 sends the VM of guest node g1 to remote node r1.").about("vm1", "loc-vm1-r1").everyFixRemoves();
+                .finds(on("vm1", "loc-vm1-r1").stating("g1", "r1")).everyFixRemoves();
     }
 
     @Test

@@ -22,13 +22,13 @@ class Rem28LiveMigrationTest {
     @Test
     void noSharedStorage() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).liveMigration().guest("vm1", "g1").meta("vm1", "allow-migrate", "true"))
-                .finds("Live migration is asked for, and vm1 is not said to have its disks on shared storage.").as(Severity.INFO);
+                .finds(on("vm1", "vm1-machine").as(Severity.INFO));
     }
 
     @Test
     void nobodySaysWhetherItIsAskedFor() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1"))
-                .finds("vm1 is shut down and booted again when it moves: allow-migrate is not set.").as(Severity.INFO).everyFixRemoves();
+                .finds(on("vm1").as(Severity.INFO).stating("allow-migrate")).everyFixRemoves();
     }
 
     @Test

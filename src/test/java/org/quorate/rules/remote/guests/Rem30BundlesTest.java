@@ -18,7 +18,7 @@ class Rem30BundlesTest {
     @Test
     void nothingToReachItBy() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("web").with(bundle(Map.of(), Optional.of("web"))))
-                .finds("web cannot run in the bundle httpd: its replicas have neither an address nor a port of their own.").about("httpd").everyFixRemoves();
+                .finds(on("httpd").stating("web")).everyFixRemoves();
     }
 
     @Test
@@ -30,7 +30,7 @@ class Rem30BundlesTest {
     @Test
     void inAGroup() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("web").with(bundle(Map.of(), Optional.empty())).group("g", "web", "httpd"))
-                .finds("The bundle httpd stands in g, where Pacemaker has no place for it.").about("httpd", "g");
+                .finds(on("httpd", "g"));
     }
 
     @Test

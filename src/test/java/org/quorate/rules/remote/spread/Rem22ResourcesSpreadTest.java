@@ -1,14 +1,11 @@
 package org.quorate.rules.remote.spread;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.rules.ExpectedFix.adding;
 import static org.quorate.rules.ExpectedProblem.on;
 
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.analysis.Facts;
-import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.rules.RuleVerdict;
@@ -33,9 +30,7 @@ class Rem22ResourcesSpreadTest {
     void whereAServiceIsToRunIsForAPersonToSay() {
         Design design = Designs.cluster().nodes(2).guest("vm1", "g1").opaque("vm2").resource("A").design();
 
-        assertThat(rule.check(Facts.of(design.topology())).flatMap(problem -> problem.fixes().stream())
-                .collect(Collectors.toMap(Fix::label, Fix::choice)))
-                .containsExactlyInAnyOrderEntriesOf(Map.of("Keep vm2 on cluster nodes", false, "Keep A on cluster nodes", true));
+        RuleVerdict.of(rule, design).offers(adding("vm2"), adding("A").asChoice());
     }
 
     @Test

@@ -1,0 +1,92 @@
+package org.quorate.app.canvas.paint;
+
+import java.util.List;
+import javafx.scene.canvas.GraphicsContext;
+import javafx.scene.shape.StrokeLineCap;
+import javafx.scene.shape.StrokeLineJoin;
+import org.quorate.app.canvas.state.Viewport;
+import org.quorate.drawing.Shape;
+import org.quorate.layout.Rect;
+import org.quorate.model.Diagram.Point;
+
+/// Paints cards and polylines. It uses filled rectangles where it can, because the software renderer rasterises other shapes slowly.
+final class RoundShapes {
+
+    private final GraphicsContext gc;
+
+    RoundShapes(GraphicsContext gc) {
+        this.gc = gc;
+    }
+
+    /// Fills a rectangle with round corners, or only a border of it.
+    ///
+    /// @param rect   on whole pixels
+    /// @param border the depth to which the edge is filled
+    void rounded(Rect rect, double radius, double border) {
+        int rows = (int) Math.min(Math.rint(radius), Math.floor(Math.min(rect.width(), rect.height()) / 2));
+        int row = 0;
+        for (; row < rows; row++) {
+            double rise = rows - row - 0.5;
+            double inset = rows - Math.sqrt(rows * rows - rise * rise);
+            if (inset < 0.15) {
+                break;
+            }
+            gc.fillRect(rect.x() + inset, rect.y() + row, rect.width() - 2 * inset, 1);
+            gc.fillRect(rect.x() + inset, rect.bottom() - row - 1, rect.width() - 2 * inset, 1);
+        }
+        double height = rect.height() - 2 * row;
+        if (2 * border >= Math.min(rect.width(), rect.height())) {
+            gc.fillRect(rect.x(), rect.y() + row, rect.width(), height);
+            return;
+        }
+        gc.fillRect(rect.x(), rect.y() + row, border, height);
+        gc.fillRect(rect.right() - border, rect.y() + row, border, height);
+        if (row < border) {
+            gc.fillRect(rect.x(), rect.y() + row, rect.width(), border - row);
+            gc.fillRect(rect.x(), rect.bottom() - border, rect.width(), border - row);
+        }
+    }
+
+    /// Paints the visible parts of a polyline in the present fill colour.
+    void polyline(Shape.Polyline line, Viewport viewport) {
+        double width = Math.max(1, line.width() * viewport.zoom());
+        Rect visible = viewport.visible().grown(width / viewport.zoom());
+        List<Point> points = line.points();
+        boolean open = false;
+        for (int i = 1; i < points.size(); i++) {
+            Point from = points.get(i - 1);
+            Point to = points.get(i);
+            // A dashed line is painted whole, because its pattern begins at its first point.
+            boolean seen =
+                    !line.dash().isSolid() || (Math.max(from.x(), to.x()) > visible.x() && Math.min(from.x(), to.x()) < visible.right()
+                            && Math.max(from.y(), to.y()) > visible.y() && Math.min(from.y(), to.y()) < visible.bottom());
+            boolean level = from.y() == to.y() && line.dash().isSolid();
+            if (seen && !level) {
+                if (!open) {
+                    begin(width, line.dash());
+                    gc.moveTo(viewport.screenX(from.x()), viewport.screenY(from.y()));
+                }
+                gc.lineTo(viewport.screenX(to.x()), viewport.screenY(to.y()));
+            } else if (open) {
+                gc.stroke();
+            }
+            open = seen && !level;
+            if (seen && level) {
+                gc.fillRect(viewport.screenX(Math.min(from.x(), to.x())) - 0.5, viewport.screenY(from.y()) - width / 2,
+                        Math.abs(to.x() - from.x()) * viewport.zoom() + 1, width);
+            }
+        }
+        if (open) {
+            gc.stroke();
+        }
+    }
+
+    private void begin(double width, Shape.Dash dash) {
+        gc.setStroke(gc.getFill());
+        gc.setLineWidth(width);
+        gc.setLineCap(StrokeLineCap.BUTT);
+        gc.setLineJoin(StrokeLineJoin.BEVEL);
+        gc.setLineDashes(dash.isSolid() ? new double[0] : new double[] {dash.on(), dash.off()});
+        gc.beginPath();
+    }
+}

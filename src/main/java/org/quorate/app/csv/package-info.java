@@ -1,0 +1,5 @@
+/// Imports host tables into the window's design, and exports tables as CSV.
+@NullMarked
+package org.quorate.app.csv;
+
+import org.jspecify.annotations.NullMarked;

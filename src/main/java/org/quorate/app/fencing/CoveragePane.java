@@ -1,0 +1,135 @@
+package org.quorate.app.fencing;
+
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javafx.css.PseudoClass;
+import javafx.geometry.Insets;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.quorate.analysis.Node;
+import org.quorate.app.control.Icons;
+import org.quorate.app.control.Labels;
+import org.quorate.compose.fencing.Coverage;
+import org.quorate.compose.fencing.Coverage.Failure;
+import org.quorate.compose.fencing.Coverage.Status;
+import org.quorate.compose.fencing.PlannedLevel;
+import org.quorate.text.Count;
+
+/// The verdict above the coverage columns, and the times and notes below them.
+final class CoveragePane {
+
+    private final HBox verdict = new HBox();
+    private final HBox times = new HBox();
+    private final VBox notes = new VBox();
+    private final VBox head = new VBox();
+    private final VBox foot = new VBox();
+
+    private final Hyperlink addSbd = new Hyperlink("Add an SBD level");
+
+    CoveragePane(Runnable addSbdLevel) {
+        addSbd.setId("fencing-add-sbd");
+        addSbd.setOnAction(_ -> addSbdLevel.run());
+        VBox.setMargin(addSbd, new Insets(0, 0, 0, 24));
+    }
+
+    Region head() {
+        Label title = Labels.of("Coverage", "strong");
+        title.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(title, Priority.ALWAYS);
+        verdict.setId("fencing-verdict");
+        showVerdict("unknown", "mdi2s-shield-outline", "Simulating failures…", "");
+        Region gap = new Region();
+        VBox.setVgrow(gap, Priority.ALWAYS);
+        head.getChildren().addAll(new HBox(title, Labels.of("Updates as you type", "muted")), verdict, gap,
+                Labels.of("The level that fences the node if:", "muted"));
+        head.getStyleClass().addAll("coverage-side", "coverage-head");
+        return head;
+    }
+
+    Region foot() {
+        notes.getStyleClass().add("coverage-notes");
+        foot.getChildren().addAll(times, Labels.of("Typical time to fence one node", "level-note"));
+        foot.getStyleClass().addAll("coverage-side", "coverage-foot");
+        return foot;
+    }
+
+    /// In a low window, the notes move above the table, where they take no room from its rows.
+    void setCompact(boolean compact) {
+        head.pseudoClassStateChanged(PseudoClass.getPseudoClass("compact"), compact);
+        head.getChildren().remove(notes);
+        foot.getChildren().remove(notes);
+        (compact ? head : foot).getChildren().add(2, notes);
+    }
+
+    void show(Forecast forecast) {
+        Coverage coverage = forecast.coverage();
+        int nodes = coverage.cells().size();
+        long unfenced = coverage.nodesWith(Status.NOT_FENCED);
+        long unknown = coverage.nodesWith(Status.UNKNOWN);
+        if (unfenced > 0) {
+            long cases = Stream.of(Failure.values())
+                    .filter(failure -> coverage.column(failure).anyMatch(cell -> cell.status() == Status.NOT_FENCED)).count();
+            showVerdict("error", "mdi2s-shield-alert", unfenced + " of " + Count.of(nodes, "node") + " cannot be fenced",
+                    "in " + cases + " of the " + Failure.values().length + " cases below");
+        } else if (unknown > 0) {
+            showVerdict("unknown", "mdi2h-help-circle-outline", "Coverage of " + Count.of(unknown, "node") + " is not fully known",
+                    "Click a grey cell to see what is missing.");
+        } else {
+            showVerdict("ok", "mdi2s-shield-check", nodes + " of " + Count.of(nodes, "node") + " can be fenced",
+                    "in each of the four cases below");
+        }
+        times.getChildren()
+                .setAll(Stream.of(Failure.values()).map(failure -> Labels.of(time(coverage, failure), "coverage-time")).toList());
+        notes.getChildren().clear();
+        rackNote(forecast).ifPresent(text -> {
+            note("mdi2i-information", "info-icon", text);
+            forecast.result().setup().sbdMethod().ifPresent(_ -> notes.getChildren().add(addSbd));
+        });
+        if (forecast.result().needsRestart()) {
+            note("mdi2w-wrench-outline", "unknown-icon", "Changing SBD requires a cluster restart.");
+        }
+    }
+
+    static Region explanation(Node node, Failure failure, Coverage.Cell cell) {
+        VBox content = new VBox(Labels.wrapped("If " + failure.clause(node), "strong"));
+        cell.reasons().forEach(reason -> content.getChildren().add(Labels.wrapped(reason)));
+        content.setId("coverage-reason");
+        content.getStyleClass().add("explanation");
+        content.setPrefWidth(340);
+        return content;
+    }
+
+    private static Optional<String> rackNote(Forecast forecast) {
+        List<PlannedLevel> levels = forecast.result().setup().levels();
+        boolean poweredByRack = forecast.coverage().column(Failure.RACK).anyMatch(Coverage.Cell::unitIsDown);
+        return !poweredByRack ? Optional.empty()
+                : Optional.of("BMCs and PDUs lose power with their rack. " + IntStream.range(0, levels.size())
+                        .filter(index -> levels.get(index).method().isSbd())
+                        .mapToObj(index -> "Nodes in a lost rack need level " + (index + 1) + ".")
+                        .findFirst().orElse("They cannot fence the nodes of a lost rack."));
+    }
+
+    private static String time(Coverage coverage, Failure failure) {
+        LongSummaryStatistics seconds = coverage.column(failure).flatMap(cell -> cell.millis().stream())
+                .mapToLong(millis -> Math.round(millis / 1000.0)).summaryStatistics();
+        return seconds.getCount() == 0 ? "–"
+                : seconds.getMin() + (seconds.getMin() == seconds.getMax() ? "" : "–" + seconds.getMax()) + " s";
+    }
+
+    private void showVerdict(String style, String icon, String headline, String detail) {
+        verdict.getStyleClass().setAll("coverage-verdict", style);
+        VBox text = new VBox(2, Labels.of(headline, "coverage-headline"), Labels.of(detail, "muted"));
+        verdict.getChildren().setAll(Icons.of(icon, style + "-icon"), text);
+    }
+
+    private void note(String icon, String style, String text) {
+        notes.getChildren().add(new HBox(8, Icons.of(icon, style), Labels.wrapped(text)));
+    }
+}

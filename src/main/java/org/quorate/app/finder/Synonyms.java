@@ -1,0 +1,83 @@
+package org.quorate.app.finder;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.quorate.agents.AgentDescriptions;
+import org.quorate.app.action.Command;
+import org.quorate.model.Clone;
+import org.quorate.model.Element;
+import org.quorate.model.Primitive;
+import org.quorate.model.Term;
+
+/// Provides the other words that administrators type for a search target. They are listed in `synonyms.txt`.
+public final class Synonyms {
+
+    private static final Map<String, List<String>> WORDS = read();
+
+    private Synonyms() {
+    }
+
+    public static List<String> of(Command command) {
+        return of("command " + command.id());
+    }
+
+    public static List<String> of(InspectorField field) {
+        return of("field " + id(field));
+    }
+
+    /// The words for the object's type, and for its agent if it has one.
+    static List<String> of(Element element) {
+        List<String> words = new ArrayList<>(of("object " + id(Term.of(element))));
+        if (element instanceof Clone clone && clone.isPromotable()) {
+            words.addAll(of("object promotable-clone"));
+        }
+        if (element instanceof Primitive primitive) {
+            words.addAll(AgentDescriptions.bundled().describe(primitive.agent()).searchWords());
+        }
+        return words;
+    }
+
+    public static List<String> ofRule(String id) {
+        return of("rule " + id);
+    }
+
+    public static List<String> ofLessons() {
+        return of("lessons");
+    }
+
+    static Set<String> targets() {
+        return Set.copyOf(WORDS.keySet());
+    }
+
+    static String id(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private static List<String> of(String target) {
+        return List.copyOf(WORDS.getOrDefault(target, List.of()));
+    }
+
+    private static Map<String, List<String>> read() {
+        try (InputStream stream = Objects.requireNonNull(Synonyms.class.getResourceAsStream("synonyms.txt"))) {
+            Map<String, List<String>> words = new HashMap<>();
+            new String(stream.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .map(line -> line.split(": ", 2)).forEach(parts -> {
+                        for (String target : parts[0].split(", ", -1)) {
+                            words.computeIfAbsent(target, _ -> new ArrayList<>()).addAll(List.of(parts[1].split(", ", -1)));
+                        }
+                    });
+            return words;
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+}

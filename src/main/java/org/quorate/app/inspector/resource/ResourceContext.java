@@ -1,0 +1,81 @@
+package org.quorate.app.inspector.resource;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.quorate.app.control.Hints;
+import org.quorate.app.control.Icons;
+import org.quorate.app.control.Labels;
+import org.quorate.app.document.DesignSession;
+import org.quorate.app.document.Selection;
+import org.quorate.app.inspector.editor.Editor;
+import org.quorate.app.inspector.editor.Editors;
+import org.quorate.app.inspector.editor.FormContext;
+import org.quorate.app.inspector.editor.RowButtons;
+import org.quorate.app.kind.Kinds;
+import org.quorate.compose.Advice;
+import org.quorate.compose.Setting;
+
+/// The parts of the window that the resource controls use.
+public record ResourceContext(DesignSession session, Selection selection, FormContext forms) {
+
+    /// A text field for the setting that a supplier returns at the time of the edit.
+    Editor<String> field(String prompt, Supplier<Setting> setting) {
+        return Editors.text(prompt).create(forms, change -> session.commit(setting.get().change(change.apply(""))));
+    }
+
+    static void show(Editor<String> field, Setting setting) {
+        setting.value().ifPresentOrElse(field::show, () -> field.showNothing(Editor.MIXED));
+    }
+
+    Optional<Node> nodeIcon(String name) {
+        return session.facts().nodes().find(name).flatMap(node -> session.design().topology().find(node.machine().orElse(node.element())))
+                .map(element -> Kinds.icon(Kinds.of(element, session.facts()), 14));
+    }
+
+    /// Shows warnings, each with the button of its fix.
+    void show(VBox box, List<Advice> advice) {
+        box.getChildren().setAll(advice.stream().map(this::card).toList());
+        showIf(box, !advice.isEmpty());
+    }
+
+    private Node card(Advice advice) {
+        Label text = Labels.wrapped(advice.text());
+        text.setGraphic(Icons.of("mdi2a-alert", "warning-icon"));
+        VBox card = new VBox(text);
+        card.getStyleClass().add("advice");
+        advice.fix().ifPresent(fix -> card.getChildren().add(RowButtons.of(fix.label(), "mdi2p-plus", () -> session.commit(fix))));
+        return card;
+    }
+
+    static void showIf(Node node, boolean shown) {
+        node.setVisible(shown);
+        node.setManaged(shown);
+    }
+
+    /// The label at the start of a control's line.
+    static Label title(String text, String help) {
+        Label label = Labels.of(text, "control-title");
+        label.setMinWidth(Region.USE_PREF_SIZE);
+        Hints.on(label, help);
+        return label;
+    }
+
+    static HBox line(Node... parts) {
+        HBox line = new HBox(parts);
+        line.getStyleClass().add("control-line");
+        return line;
+    }
+
+    static Region gap() {
+        Region gap = new Region();
+        HBox.setHgrow(gap, Priority.ALWAYS);
+        return gap;
+    }
+}

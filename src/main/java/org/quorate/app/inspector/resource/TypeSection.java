@@ -1,0 +1,189 @@
+package org.quorate.app.inspector.resource;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyCode;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+import org.quorate.agents.OptionCatalogue;
+import org.quorate.agents.Parameter;
+import org.quorate.agents.ParameterType;
+import org.quorate.app.control.Buttons;
+import org.quorate.app.control.Hints;
+import org.quorate.app.control.Labels;
+import org.quorate.app.inspector.editor.Controls;
+import org.quorate.app.inspector.editor.Editor;
+import org.quorate.compose.ResourceType;
+import org.quorate.compose.Setting;
+import org.quorate.compose.TypeChoice;
+import org.quorate.model.Term;
+import org.quorate.text.Count;
+
+/// "Type": the three types, the preview of a change, and the options of a clone or bundle.
+final class TypeSection {
+
+    private static final int PREVIEW_LINES = 12;
+
+    private final ResourceContext context;
+    private final Map<ResourceType, ToggleButton> buttons = new EnumMap<>(ResourceType.class);
+    private final HBox segments = new HBox();
+    private final Hyperlink container = new Hyperlink();
+    private final Label mixed = Labels.of(Editor.MIXED, "muted");
+    private final HBox line;
+    private final VBox preview = new VBox();
+    private final FlowPane options = new FlowPane();
+    private final VBox node;
+    private final List<Runnable> shows = new ArrayList<>();
+    private List<Setting> settings = List.of();
+    private @Nullable TypeChoice choice;
+
+    TypeSection(ResourceContext context) {
+        this.context = context;
+        for (ResourceType type : ResourceType.values()) {
+            ToggleButton button = new ToggleButton(type.title());
+            button.setId("type-" + type.name().toLowerCase(Locale.ROOT));
+            button.getStyleClass().setAll("segment");
+            button.setMaxWidth(Double.MAX_VALUE);
+            button.setOnAction(_ -> request(type));
+            HBox.setHgrow(button, Priority.ALWAYS);
+            buttons.put(type, button);
+            segments.getChildren().add(button);
+        }
+        segments.getStyleClass().add("segments");
+        HBox.setHgrow(segments, Priority.ALWAYS);
+        Hints.on(segments, () -> choice().refusal(ResourceType.PROMOTABLE)
+                .orElse("A clone runs on several nodes. A promotable clone also has a promoted instance."));
+        container.setId("type-container");
+        container.setMnemonicParsing(false);
+        Label title = ResourceContext.title("Type", "Whether the resource runs once or on several nodes");
+        VBox titles = new VBox(title, mixed);
+        titles.getStyleClass().add("type-title");
+        line = ResourceContext.line(titles, segments, container);
+        preview.setId("type-preview");
+        preview.getStyleClass().addAll("card", "finding-card", "info");
+        options.getStyleClass().add("clone-options");
+        node = new VBox(line, preview, options);
+        node.setId("resource-type");
+        node.getStyleClass().add("control-rows");
+    }
+
+    Region node() {
+        return node;
+    }
+
+    void show(TypeChoice present) {
+        choice = present;
+        boolean applies = present.applies();
+        buttons.forEach((type, button) -> {
+            button.setSelected(present.value().equals(Optional.of(type)));
+            button.setDisable(present.refusal(type).isPresent());
+        });
+        present.container().ifPresent(parent -> {
+            container.setText("Member of %s %s".formatted(Term.of(parent).one(), parent.name()));
+            container.setOnAction(_ -> context.forms().go().accept(parent.id()));
+        });
+        showOptions(present.options());
+        ResourceContext.showIf(segments, applies);
+        ResourceContext.showIf(mixed, applies && present.value().isEmpty());
+        ResourceContext.showIf(container, present.container().isPresent());
+        ResourceContext.showIf(line, applies || present.container().isPresent());
+        ResourceContext.showIf(preview, false);
+        ResourceContext.showIf(node, line.isVisible() || options.isVisible());
+    }
+
+    /// Changes the type at once if only the clone changes. Otherwise shows a preview first.
+    void request(ResourceType type) {
+        show(choice());
+        TypeChoice.Change change = choice().change(type);
+        if (change.preview().isEmpty()) {
+            apply(change);
+            return;
+        }
+        preview.getChildren().setAll(Labels.wrapped(change.edit().label() + "?", "strong"));
+        change.preview().stream().limit(PREVIEW_LINES).forEach(text -> preview.getChildren().add(Labels.wrapped(text, "preview-line")));
+        if (change.preview().size() > PREVIEW_LINES) {
+            preview.getChildren().add(Labels.of(Count.of(change.preview().size() - PREVIEW_LINES, "more change"), "muted"));
+        }
+        Button apply = Buttons.of("Change type", () -> {
+            buttons.getOrDefault(type, buttons.values().iterator().next()).requestFocus();
+            apply(change);
+        });
+        apply.setId("type-apply");
+        apply.getStyleClass().add("accent");
+        Button cancel = Buttons.of("Cancel", () -> show(choice()));
+        cancel.setId("type-cancel");
+        preview.setOnKeyPressed(event -> {
+            if (event.getCode() == KeyCode.ESCAPE) {
+                cancel.fire();
+                event.consume();
+            }
+        });
+        preview.getChildren().add(ResourceContext.line(apply, cancel));
+        ResourceContext.showIf(preview, true);
+        apply.requestFocus();
+    }
+
+    private void apply(TypeChoice.Change change) {
+        int selected = context.selection().ids().size();
+        if (context.session().commit(change.edit()) && context.selection().ids().size() < selected) {
+            context.selection().set(change.shows());
+        }
+    }
+
+    private void showOptions(List<Setting> present) {
+        boolean same = settings.stream().map(Setting::attribute).toList().equals(present.stream().map(Setting::attribute).toList());
+        settings = present;
+        if (!same) {
+            shows.clear();
+            options.getChildren().setAll(IntStream.range(0, present.size()).mapToObj(index -> option(() -> settings.get(index))).toList());
+        }
+        shows.forEach(Runnable::run);
+        ResourceContext.showIf(options, !present.isEmpty());
+    }
+
+    private Node option(Supplier<Setting> setting) {
+        String name = setting.get().attribute();
+        Optional<Parameter> known = OptionCatalogue.CLONE_META.find(name);
+        Region option = known.filter(each -> each.type() == ParameterType.BOOLEAN).isPresent() ? flag(setting)
+                : number(setting, known.map(each -> each.preset().orElse("all")).orElse("default"));
+        option.setId("type-option-" + name);
+        known.ifPresent(each -> Hints.on(option, each.text()));
+        return option;
+    }
+
+    private Region flag(Supplier<Setting> setting) {
+        Editor<Boolean> box = Controls.flag(setting.get().attribute()).create(context.forms(),
+                change -> context.session().commit(setting.get().change(change.apply(false).toString())));
+        shows.add(() -> setting.get().value().map(Boolean::valueOf).ifPresentOrElse(box::show, () -> box.showNothing(Editor.MIXED)));
+        return box.node();
+    }
+
+    private Region number(Supplier<Setting> setting, String prompt) {
+        Editor<String> field = context.field(prompt, setting);
+        shows.add(() -> ResourceContext.show(field, setting.get()));
+        Label label = Labels.of(setting.get().attribute(), "field-label");
+        label.setLabelFor(field.node());
+        field.node().getStyleClass().add("clone-number");
+        return ResourceContext.line(label, field.node());
+    }
+
+    private TypeChoice choice() {
+        return Objects.requireNonNull(choice);
+    }
+}

@@ -1,0 +1,96 @@
+package org.quorate.app.shell;
+
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
+import javafx.geometry.Pos;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.RadioMenuItem;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.layout.HBox;
+import org.controlsfx.control.SegmentedButton;
+import org.kordamp.ikonli.javafx.FontIcon;
+import org.quorate.app.action.Action;
+import org.quorate.app.action.Actions;
+import org.quorate.app.action.Command;
+import org.quorate.app.control.Hints;
+import org.quorate.app.control.Labels;
+
+/// The toolbar's buttons for the views, and the drop-down with the choices of the present view.
+public final class ViewSwitch extends HBox {
+
+    private static final double CHOICE_WIDTH = 194;
+
+    private final Actions actions;
+    private final MenuButton choices = new MenuButton();
+    private final Label title = Labels.of("", "muted");
+
+    /// @param views  the commands that switch views
+    /// @param choice the submenu whose commands the drop-down lists
+    public ViewSwitch(Actions actions, List<Command> views, ObservableValue<String> choice) {
+        super(12);
+        this.actions = actions;
+        setAlignment(Pos.CENTER_LEFT);
+        SegmentedButton buttons = new SegmentedButton();
+        buttons.getStyleClass().add("segments");
+        buttons.setMinWidth(USE_PREF_SIZE);
+        views.forEach(command -> buttons.getButtons().add(button(actions.get(command))));
+        choices.setId("tool-choice");
+        choices.setGraphic(title);
+        choices.setGraphicTextGap(8);
+        choices.setPrefWidth(CHOICE_WIDTH);
+        choices.setMinWidth(CHOICE_WIDTH * 0.7);
+        title.setMinWidth(USE_PREF_SIZE);
+        getChildren().addAll(buttons, choices);
+        actions.all().stream().filter(Action::isToggle).forEach(action -> action.onProperty().subscribe(this::showChosen));
+        choice.subscribe(this::list);
+    }
+
+    /// One button is on, and stays on at a second click. The arrow keys go to the next one.
+    private static ToggleButton button(Action action) {
+        ToggleButton button = new ToggleButton(action.command().text(), new FontIcon(action.command().icon().orElseThrow()));
+        button.setId("tool-" + action.command().id());
+        button.getStyleClass().setAll("segment", "view-segment");
+        Hints.on(button, () -> (action.command().text() + " view  " + action.keyText()).strip());
+        button.disableProperty().bind(action.enabledProperty().not());
+        action.onProperty().subscribe(on -> button.setSelected(on || button.isSelected()));
+        button.selectedProperty().subscribe(selected -> {
+            if (selected && !action.onProperty().get()) {
+                action.run();
+            }
+        });
+        button.setOnAction(_ -> button.setSelected(true));
+        return button;
+    }
+
+    private Stream<Action> listed() {
+        return actions.all().stream().filter(action -> action.isToggle() && action.command().submenu().equals(title.getText()));
+    }
+
+    private void list(String submenu) {
+        title.setText(submenu);
+        choices.getItems().setAll(listed().map(action -> {
+            RadioMenuItem item = new RadioMenuItem(action.command().text());
+            item.setId("tool-" + action.command().id());
+            item.disableProperty().bind(action.enabledProperty().not());
+            item.setUserData(action);
+            item.setOnAction(_ -> {
+                action.run();
+                showChosen();
+            });
+            return item;
+        }).toList());
+        showChosen();
+    }
+
+    private void showChosen() {
+        for (MenuItem item : choices.getItems()) {
+            if (item instanceof RadioMenuItem radio && item.getUserData() instanceof Action action) {
+                radio.setSelected(action.onProperty().get());
+            }
+        }
+        listed().filter(action -> action.onProperty().get()).findFirst().ifPresent(action -> choices.setText(action.command().text()));
+    }
+}

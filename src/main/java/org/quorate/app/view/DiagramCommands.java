@@ -1,0 +1,31 @@
+package org.quorate.app.view;
+
+import java.util.Set;
+import java.util.stream.Stream;
+import org.quorate.app.action.Actions;
+import org.quorate.app.action.Command;
+import org.quorate.app.action.Handler;
+import org.quorate.app.action.MenuName;
+import org.quorate.app.canvas.Lens;
+
+/// Replaces the zoom and legend commands of Hardware while a diagram is shown, and disables manual layout.
+public record DiagramCommands(DiagramView<?> view, Actions actions) {
+
+    /// @param arranging the commands of the Arrange menu that work in the view
+    public void bind(Set<Command> arranging) {
+        Lens lens = view.lens();
+        replace(Command.ZOOM_IN, Handler.always(() -> lens.look(lens.viewport().zoomedTo(lens.viewport().step(true)))));
+        replace(Command.ZOOM_OUT, Handler.always(() -> lens.look(lens.viewport().zoomedTo(lens.viewport().step(false)))));
+        replace(Command.ZOOM_100, Handler.always(() -> lens.look(lens.viewport().zoomedTo(1))));
+        replace(Command.FIT, Handler.always(lens::fit));
+        replace(Command.FIT_SELECTION, Handler.when(() -> !view.model().selection().isEmpty(), view::fitSelection));
+        replace(Command.LEGEND, Handler.toggle(view::hasLegend, () -> view.setLegend(!view.hasLegend())));
+        Stream.concat(Stream.of(Command.GRID, Command.MINIMAP),
+                Stream.of(Command.values()).filter(command -> command.menu() == MenuName.ARRANGE))
+                .filter(command -> !arranging.contains(command)).forEach(command -> replace(command, Handler.when(() -> false, () -> {})));
+    }
+
+    public void replace(Command command, Handler handler) {
+        actions.replaceWhile(view.model()::isActive, command, handler);
+    }
+}

@@ -1,0 +1,103 @@
+package org.quorate.app.view;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import javafx.beans.property.ReadOnlyDoubleProperty;
+import javafx.beans.property.ReadOnlyDoubleWrapper;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.scene.layout.StackPane;
+import org.quorate.app.action.Actions;
+import org.quorate.app.action.Command;
+import org.quorate.app.action.Handler;
+import org.quorate.app.canvas.state.Probe;
+import org.quorate.app.document.Selection;
+import org.quorate.model.ElementId;
+
+/// Shows one view at a time. A view that is not shown leaves the scene, so it paints nothing.
+public final class Views extends StackPane {
+
+    private final List<DesignView> all;
+    private final Selection selection;
+    private final ReadOnlyObjectWrapper<DesignView> shown;
+    private final ReadOnlyDoubleWrapper zoom = new ReadOnlyDoubleWrapper(1);
+    private boolean pinned;
+
+    /// @param all the first one is shown at the start
+    public Views(List<DesignView> all, Selection selection) {
+        this.all = List.copyOf(all);
+        this.selection = selection;
+        shown = new ReadOnlyObjectWrapper<>(all.getFirst());
+        all.forEach(view -> view.node().setMinSize(0, 0));
+        shown.subscribe(view -> {
+            getChildren().setAll(view.node());
+            zoom.bind(view.zoomProperty());
+        });
+    }
+
+    public List<DesignView> all() {
+        return all;
+    }
+
+    public DesignView shown() {
+        return shown.get();
+    }
+
+    public javafx.beans.property.ReadOnlyObjectProperty<DesignView> shownProperty() {
+        return shown.getReadOnlyProperty();
+    }
+
+    public ReadOnlyDoubleProperty zoomProperty() {
+        return zoom.getReadOnlyProperty();
+    }
+
+    /// Switches to a view and reveals the selection there.
+    public void show(DesignView view) {
+        if (view != shown() && !pinned) {
+            shown().cancelGesture();
+            shown.set(view);
+            Optional.ofNullable(getScene()).ifPresent(scene -> {
+                scene.getRoot().applyCss();
+                scene.getRoot().layout();
+            });
+            view.reveal(selection.ids());
+            requestFocus();
+        }
+    }
+
+    /// Switches to the first view and stays there, or allows the others again.
+    public void pin(boolean on) {
+        if (on) {
+            show(all.getFirst());
+        }
+        pinned = on;
+    }
+
+    /// Switches the view if a command does not work in the present one.
+    public void prepare(Command command) {
+        if (!shown().runs(command)) {
+            all.stream().filter(view -> view.runs(command)).findFirst().ifPresent(this::show);
+        }
+    }
+
+    public void bind(Actions actions) {
+        for (DesignView view : all) {
+            actions.bind(view.command(), new Handler(() -> show(view), () -> !pinned, Optional::empty, Optional.of(() -> shown() == view)));
+            view.bind(actions);
+        }
+        shown.subscribe(actions::refresh);
+    }
+
+    public void reveal(Collection<ElementId> ids) {
+        shown().reveal(ids);
+    }
+
+    public void probe(Optional<Probe> probe) {
+        all.forEach(view -> view.probe(probe));
+    }
+
+    @Override
+    public void requestFocus() {
+        shown().node().requestFocus();
+    }
+}

@@ -1,0 +1,25 @@
+package org.quorate.app.whatif.play;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.ServiceImpact;
+import org.quorate.simulate.whatif.WhatIf;
+
+/// The text of a [ServiceImpact], computed in the background together with its outcome.
+///
+/// @param details the worst case, the goals and the lost redundancy, a sentence each
+public record ImpactSummary(String verdict, List<String> details, boolean isRecovered, boolean needsAttention) {
+
+    public ImpactSummary {
+        details = List.copyOf(details);
+    }
+
+    public static ImpactSummary of(WhatIf whatIf, Outcome outcome) {
+        ServiceImpact impact = ServiceImpact.of(whatIf, outcome);
+        List<String> redundancy = impact.isRecovered() ? impact.lostRedundancy() : List.of();
+        List<String> details = Stream.of(impact.longest().map(time -> "Worst-case downtime: %d s.".formatted(time.worstSeconds())).stream(),
+                impact.goals().stream().map(ServiceImpact.Goal::text), redundancy.stream()).flatMap(each -> each).toList();
+        return new ImpactSummary(impact.verdict(), details, impact.isRecovered(), impact.needsAttention());
+    }
+}

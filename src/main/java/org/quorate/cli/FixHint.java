@@ -1,0 +1,42 @@
+package org.quorate.cli;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.cli.output.Checked;
+import org.quorate.export.pcs.command.ShellQuoting;
+
+/// Builds the `fix` command that `check` suggests.
+final class FixHint {
+
+    private FixHint() {
+    }
+
+    /// Returns nothing if `fix` could not read the same design from these inputs.
+    ///
+    /// @param options the options of `check` that `fix` needs too
+    static Optional<String> command(List<String> inputs, List<String> options, List<Checked> designs) {
+        boolean areFiles = !inputs.contains(DesignFiles.STANDARD) && inputs.stream().skip(1).map(Path::of).allMatch(Files::isRegularFile);
+        if (designs.size() != 1 || !areFiles) {
+            return Optional.empty();
+        }
+        List<String> words = new ArrayList<>(List.of("quorate", "fix"));
+        words.addAll(inputs);
+        words.addAll(options);
+        if (designs.getFirst().isImported()) {
+            words.addAll(List.of("-o", unusedFile(designs.getFirst().design().topology().cluster().name())));
+        }
+        return Optional.of(words.stream().map(ShellQuoting::word).collect(Collectors.joining(" ")));
+    }
+
+    /// `fix -o` overwrites an existing design.
+    private static String unusedFile(String cluster) {
+        String name = cluster.matches("\\w[\\w.-]{0,63}") ? cluster : "design";
+        return Stream.iterate(1, number -> number + 1).map(number -> name + (number == 1 ? "" : "-" + number) + ".yaml")
+                .filter(file -> !Files.exists(Path.of(file))).findFirst().orElseThrow();
+    }
+}

@@ -1,0 +1,144 @@
+package org.quorate.cli.output;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.diff.Comparison;
+import org.quorate.diff.Consequence;
+import org.quorate.diff.Hazard;
+import org.quorate.export.change.ObjectChange;
+import org.quorate.export.change.ObjectChange.Kind;
+import org.quorate.finding.Severity;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// Prints a comparison for people: the verdict, then everything to review before the change is applied.
+///
+/// `--verbose` adds the improvements, long lists of causes, and the settings of removed objects.
+record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> causes, TextOutput out) {
+
+    private static final int NAMED = 3;
+    /// A longer list of causes may not have been narrowed down.
+    private static final int MOST_CAUSES = 20;
+
+    void print() {
+        if (comparison.isSame()) {
+            out.line(Style.GOOD, comparison.sameness());
+        } else {
+            verdict();
+        }
+        heading("Risks during the change", comparison.hazards());
+        comparison.hazards().forEach(hazard -> out.field("  - ", hazard.told()));
+        consequences("Worse after the change", consequences(false));
+        actions();
+        changes("Changes", comparison.changes());
+        changes("Design only (no effect on the cluster)", comparison.paperwork());
+        List<Consequence> gains = consequences(true);
+        if (out.isVerbose()) {
+            consequences("Better after the change", gains);
+        } else if (!gains.isEmpty()) {
+            out.paragraph();
+            out.line(Style.DIM, Count.of(gains.size(), "improvement") + " not shown. Use --verbose for details.");
+        }
+    }
+
+    private void verdict() {
+        String counts = "%d to add, %d to change, %d to remove.".formatted(count(Kind.ADDED), count(Kind.CHANGED), count(Kind.REMOVED));
+        if (!comparison.hazards().isEmpty()) {
+            out.line(Style.BAD, "Unsafe change: " + counts);
+        } else if (addsErrors()) {
+            out.line(Style.BAD, "This change adds errors: " + counts);
+        } else if (!consequences(false).isEmpty() || comparison.interrupted() > 0 || !comparison.errors().isEmpty()) {
+            out.line(Style.WARNING, "Review before applying: " + counts);
+        } else {
+            out.line(Style.GOOD, "No risks found: " + counts);
+        }
+        List<String> sentences = new ArrayList<>();
+        if (!comparison.hazards().isEmpty()) {
+            sentences.add(Count.of(comparison.hazards().size(), "risk") + " during the change.");
+        }
+        sentences.add(regressions());
+        sentences.add(interruption());
+        out.line(String.join(" ", sentences));
+        if (!comparison.errors().isEmpty()) {
+            out.line("The new design has %s in total. Run quorate check for details."
+                    .formatted(Count.of(comparison.errors().size(), "error")));
+        }
+    }
+
+    private long count(Kind kind) {
+        return comparison.changes().stream().filter(change -> change.kind() == kind).count();
+    }
+
+    private String regressions() {
+        List<Severity> worse = consequences(false).stream().flatMap(each -> each.severity().stream()).toList();
+        return worse.isEmpty() ? "Nothing gets worse."
+                : Stream.of(Severity.values()).filter(worse::contains)
+                        .map(severity -> Count.of(worse.stream().filter(severity::equals).count(),
+                                severity == Severity.INFO ? "info finding" : severity.word()))
+                        .collect(Collectors.joining(", ", "Worse afterwards: ", "."));
+    }
+
+    private String interruption() {
+        long interrupted = comparison.interrupted();
+        return comparison.hazards().stream().anyMatch(Hazard::isStop) ? "The whole cluster must be stopped."
+                : interrupted > 0 ? Count.of(interrupted, "resource is", "resources are") + " interrupted."
+                : addsErrors() ? "The new errors may stop services." : "No service is interrupted.";
+    }
+
+    /// The scheduler's plan does not show what an error does, such as keeping Pacemaker from starting.
+    private boolean addsErrors() {
+        return consequences(false).stream().anyMatch(each -> each.severity().filter(Severity.ERROR::equals).isPresent());
+    }
+
+    private void heading(String title, List<?> content) {
+        if (!content.isEmpty()) {
+            out.paragraph();
+            out.line(Style.BOLD, title);
+        }
+    }
+
+    private List<Consequence> consequences(boolean gains) {
+        return comparison.consequences().stream().filter(each -> each.isGain() == gains).toList();
+    }
+
+    private void consequences(String title, List<Consequence> consequences) {
+        heading(title, consequences);
+        consequences.forEach(this::consequence);
+    }
+
+    private void consequence(Consequence consequence) {
+        boolean hasBoth = !consequence.before().isEmpty() && !consequence.now().isEmpty();
+        String label = consequence.severity().map(Severity::word).orElse(hasBoth ? "improved" : "resolved");
+        out.hanging("  " + out.styled(consequence.severity().map(Style::of).orElse(Style.GOOD), label) + " ", label.length() + 3,
+                consequence.topic() + (hasBoth ? "" : ": " + consequence.before() + consequence.now()), Style.PLAIN);
+        if (hasBoth) {
+            out.field("    Before: ", consequence.before());
+            out.field("    After:  ", consequence.now());
+        }
+        List<String> titles = causes.getOrDefault(consequence, List.of()).stream().map(ObjectChange::title).toList();
+        if (!titles.isEmpty()) {
+            out.field("    Cause:  ", (titles.size() > MOST_CAUSES ? "some or all of " : "")
+                    + Names.listed(titles, out.isVerbose() ? titles.size() : NAMED));
+        }
+    }
+
+    private void actions() {
+        TextTable table = new TextTable("ACTION", "RESOURCE", "NODES");
+        comparison.moves().forEach(move -> table.row(move.kind().word(), move.resource(),
+                move.places() + move.why().map(" (because of %s)"::formatted).orElse("")));
+        out.paragraph();
+        table.print(out);
+    }
+
+    /// Values are not wrapped, so that they can be copied.
+    private void changes(String title, List<ObjectChange> changes) {
+        heading(title, changes);
+        for (ObjectChange change : changes) {
+            DiffReport.lines(change).stream().limit(change.kind() == Kind.REMOVED && !out.isVerbose() ? 1 : Long.MAX_VALUE)
+                    .forEach(line -> out.unwrapped("  ", Style.PLAIN, line, ""));
+        }
+    }
+}

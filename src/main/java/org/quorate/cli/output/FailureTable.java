@@ -1,0 +1,98 @@
+package org.quorate.cli.output;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.quorate.analysis.Facts;
+import org.quorate.model.Primitive;
+import org.quorate.model.Term;
+import org.quorate.simulate.sweep.SweepResult.Failure;
+import org.quorate.simulate.whatif.EventWords;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// Prints the harmful single failures of a sweep, the worst first. Failures with the same impact share a row.
+///
+/// @param services all top-level resources that run without a failure
+record FailureTable(Facts facts, EventWords words, Set<String> services, TextOutput out) {
+
+    /// More rows of one pattern become a single row, except with `--verbose`.
+    private static final int MOST_ALIKE = 6;
+    private static final int NAMED = 8;
+    /// A shorter list is clearer than "all".
+    private static final int LEAST_FOR_ALL = 3;
+
+    private record Pattern(Optional<Term> kind, boolean quorate, int unfenceable, int lost) {
+    }
+
+    void print(List<Failure> singles) {
+        List<Failure> harmful = singles.stream().filter(failure -> !failure.isHarmless())
+                .sorted(Comparator.comparing(Failure::quorate)
+                        .thenComparingInt(failure -> -failure.lost().size() - failure.unfenceable().size()))
+                .toList();
+        Collection<List<Failure>> rows = grouped(harmful, failure -> List.of(failure.quorate(), failure.unfenceable(), failure.lost()));
+        TextTable table = new TextTable("FAILURE", "QUORUM", "STOPPED RESOURCES");
+        for (List<List<Failure>> alike : grouped(rows, row -> pattern(row.getFirst()))) {
+            if (alike.size() > MOST_ALIKE && !out.isVerbose()) {
+                row(table, alike.getFirst());
+                table.row("%d similar failures".formatted(alike.stream().skip(1).mapToInt(List::size).sum()),
+                        quorum(alike.getFirst().getFirst()),
+                        Count.of(alike.getFirst().getFirst().lost().size(), "resource") + " each. Use --verbose to list them.");
+            } else {
+                alike.forEach(row -> row(table, row));
+            }
+        }
+        table.print(out);
+    }
+
+    private static <T> Collection<List<T>> grouped(Collection<T> all, Function<T, Object> key) {
+        return all.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList())).values();
+    }
+
+    private Pattern pattern(Failure failure) {
+        return new Pattern(facts.topology().find(failure.failed().getFirst().element()).map(Term::of), failure.quorate(),
+                failure.unfenceable().size(), failure.lost().size());
+    }
+
+    private void row(TextTable table, List<Failure> same) {
+        Failure first = same.getFirst();
+        String unfenced = first.unfenceable().isEmpty() ? "" : " (%s cannot be fenced)".formatted(listed(first.unfenceable()));
+        table.row(same.stream().map(failure -> words.of(failure.failed().getFirst())).collect(Collectors.joining(" or ")), quorum(first),
+                stopped(first.lost()) + unfenced);
+    }
+
+    private static String quorum(Failure failure) {
+        return failure.quorate() ? "kept" : "LOST";
+    }
+
+    private String stopped(List<String> lost) {
+        List<String> parts = new ArrayList<>();
+        List<String> rest = new ArrayList<>(lost);
+        for (boolean vms : List.of(true, false)) {
+            List<String> all = services.stream().filter(name -> isVm(name) == vms).toList();
+            if (all.size() >= LEAST_FOR_ALL && lost.containsAll(all)) {
+                parts.add("all %d %s".formatted(all.size(), vms ? "VMs" : "services"));
+                rest.removeAll(all);
+            }
+        }
+        if (!rest.isEmpty()) {
+            parts.add(listed(rest));
+        }
+        return parts.isEmpty() ? "none" : String.join(", ", parts);
+    }
+
+    private String listed(List<String> names) {
+        return Names.first(names, out.isVerbose() ? names.size() : NAMED);
+    }
+
+    private boolean isVm(String name) {
+        return facts.resources().find(name).orElse(null) instanceof Primitive primitive
+                && (primitive.machine().isPresent() || primitive.guestNode().isPresent());
+    }
+}

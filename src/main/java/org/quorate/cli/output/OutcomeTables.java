@@ -1,0 +1,122 @@
+package org.quorate.cli.output;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.analysis.FenceAvailability.Attempt;
+import org.quorate.analysis.FenceFailure;
+import org.quorate.model.FencingLevel;
+import org.quorate.simulate.whatif.Downtime;
+import org.quorate.simulate.whatif.FateReason;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Outcome.Fate;
+import org.quorate.simulate.whatif.Outcome.Fencing;
+import org.quorate.simulate.whatif.Outcome.Turn;
+import org.quorate.simulate.whatif.ServiceImpact;
+import org.quorate.simulate.whatif.ServiceImpact.Entry;
+import org.quorate.simulate.whatif.TimelineStep;
+import org.quorate.text.Names;
+
+/// Prints the tables of one outcome: resources, fencing and timeline.
+record OutcomeTables(Outcome outcome, ServiceImpact impact, TextOutput out) {
+
+    private static final String NONE = "-";
+    private static final int NAMED = 12;
+
+    void print() {
+        out.paragraph();
+        resources();
+        out.paragraph();
+        fencing();
+        out.paragraph();
+        timeline();
+    }
+
+    private void resources() {
+        TextTable table = new TextTable("RESOURCE", "BEFORE", "AFTER", "DOWNTIME", "WORST CASE", "REASON");
+        for (Entry entry : impact.changes()) {
+            row(table, entry.fate(), entry.isStopped() ? "indefinite" : entry.downtime().map(time -> time.seconds() + " s").orElse("none"),
+                    entry.downtime().map(time -> time.worstSeconds() + " s").orElse(NONE));
+        }
+        if (out.isVerbose()) {
+            Set<String> listed = impact.changes().stream().map(entry -> entry.fate().instance()).collect(Collectors.toSet());
+            outcome.fates().stream()
+                    .filter(fate -> fate.isListed() && fate.turn() != Turn.KEPT && fate.turn() != Turn.IDLE
+                            && !listed.contains(fate.instance()))
+                    .forEach(fate -> row(table, fate, NONE, NONE));
+        }
+        table.print(out);
+        List<String> unaffected = impact.unaffected();
+        if (!impact.changes().isEmpty() && !unaffected.isEmpty()) {
+            out.field("Unaffected services: ", Names.first(unaffected, out.isVerbose() ? unaffected.size() : NAMED));
+        }
+    }
+
+    private void row(TextTable table, Fate fate, String downtime, String worst) {
+        table.row(fate.label(), place(fate.from(), fate.role().before()),
+                fate.turn() == Turn.BLOCKED ? "blocked" : place(fate.to(), fate.role().after()), downtime, worst, reason(fate));
+    }
+
+    private static String place(Optional<String> node, boolean isPromoted) {
+        return node.map(name -> isPromoted ? name + " (promoted)" : name).orElse("stopped");
+    }
+
+    private String reason(Fate fate) {
+        return fate.reason().map(FateReason::capitalised).or(() -> Optional.of("Live migration").filter(_ -> fate.turn() == Turn.MIGRATED))
+                .or(() -> fate.from().filter(outcome.after().standby()::contains).map(node -> node + " is in standby")).orElse(NONE);
+    }
+
+    /// The last column has the failed levels, or else the reason if a node is not fenced.
+    private void fencing() {
+        boolean hasLevels = outcome.fenced().stream().allMatch(each -> each.attempts().isEmpty() ? each.possible()
+                : each.attempts().stream().allMatch(attempt -> attempt.level().isPresent()));
+        TextTable table = new TextTable("NODE", "FENCED BY", hasLevels ? "FAILED LEVELS" : "FAILURES");
+        for (Fencing each : outcome.fenced()) {
+            String failures = each.attempts().isEmpty() ? each.possible() ? NONE : each.why()
+                    : each.attempts().stream().map(OutcomeTables::attempt).collect(Collectors.joining(", "));
+            table.row(each.possible() ? Style.PLAIN : Style.BAD, each.node(), method(each), failures);
+        }
+        table.print(out);
+    }
+
+    private static String method(Fencing fencing) {
+        if (!fencing.possible()) {
+            return "NOT FENCED";
+        }
+        String devices =
+                fencing.isReset() ? "own watchdog" : fencing.devices().isEmpty() ? "unknown device" : String.join(" + ", fencing.devices());
+        return fencing.level().map(level -> "level %d (%s)".formatted(level, devices)).orElse(devices);
+    }
+
+    private static String attempt(Attempt attempt) {
+        return "%s (%s)".formatted(attempt.level().map(FencingLevel::index).orElseGet(() -> String.join(" + ", attempt.devices())),
+                brief(attempt.reason()));
+    }
+
+    /// The row names the node and the level, so only the component that is down remains to be named.
+    private static String brief(FenceFailure failure) {
+        if (failure instanceof FenceFailure.Now(FenceFailure.Kind kind, List<String> names)) {
+            return switch (kind) {
+                case CONTROLLER_DEAD -> "BMC down";
+                case UNIT_DEAD, PDU_DEAD, HYPERVISOR_DEAD -> names.getFirst() + " down";
+                case DEVICE_POWER, DEVICE_CUT_OFF -> names.getLast() + " down";
+                default -> failure.text();
+            };
+        }
+        return failure.text();
+    }
+
+    private void timeline() {
+        TextTable table = new TextTable("TIME", "EVENT").firstColumnRight();
+        for (TimelineStep step : outcome.timeline()) {
+            String time = Downtime.toSeconds(step.typical()) + " s";
+            if (out.isVerbose()) {
+                table.row(time, step.text() + (step.origin().isEmpty() ? "" : " [" + step.origin() + "]"));
+            } else {
+                step.milestone().ifPresent(text -> table.row(time, text));
+            }
+        }
+        table.print(out);
+    }
+}

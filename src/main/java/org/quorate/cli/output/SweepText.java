@@ -1,0 +1,173 @@
+package org.quorate.cli.output;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.simulate.Placement;
+import org.quorate.simulate.sweep.NodeReturn;
+import org.quorate.simulate.sweep.Pinged;
+import org.quorate.simulate.sweep.SingleFailure;
+import org.quorate.simulate.sweep.SweepAssumptions;
+import org.quorate.simulate.sweep.SweepResult;
+import org.quorate.simulate.sweep.SweepResult.Failure;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// Prints the result of `sweep`: the verdict, the warnings that affect it, the harmful failures, and the cluster's reserves.
+final class SweepText {
+
+    private static final int NAMED = 6;
+
+    private final Facts facts;
+    private final WhatIf whatIf;
+    private final SweepResult result;
+    private final TextOutput out;
+    private final List<Failure> singles;
+
+    SweepText(Facts facts, WhatIf whatIf, SweepResult result, TextOutput out) {
+        this.facts = facts;
+        this.whatIf = whatIf;
+        this.result = result;
+        this.out = out;
+        singles = result.failures().stream().filter(failure -> failure.failed().size() == 1).toList();
+    }
+
+    /// @param returns empty if they were not simulated
+    void print(Caveats caveats, List<Pinged> pinged, List<NodeReturn> returns) {
+        if (caveats.printRefusal(out)) {
+            return;
+        }
+        CutSetTable cuts = new CutSetTable(whatIf.words(), result, out);
+        FencingReport fencing = new FencingReport(facts.fencingMatrix());
+        QuorumReport quorum = new QuorumReport(facts);
+        List<NodeReturn> interrupting = returns.stream().filter(each -> !each.interrupted().isEmpty()).toList();
+        Map<String, Long> downtimes = downtimes();
+        List<String> warnings = warnings(fencing, downtimes);
+        List<String> assumptions = assumptions();
+        boolean isCertain = warnings.isEmpty() && assumptions.isEmpty() && caveats.isEmpty();
+        out.line(!singles.stream().allMatch(Failure::isHarmless) ? Style.BAD : isCertain ? Style.GOOD : Style.WARNING, verdict());
+        if (result.tried() > singles.size()) {
+            out.line(Style.BOLD, cuts.verdict());
+        }
+        downtimes.entrySet().stream().max(Map.Entry.comparingByValue())
+                .ifPresent(longest -> out.line("%s services during failover, for up to about %d s (%s)."
+                        .formatted(Count.of(downtimes.size(), "single failure interrupts", "single failures interrupt"), longest.getValue(),
+                                longest.getKey())));
+        if (!returns.isEmpty()) {
+            out.line(Style.BOLD, "%d of %s resources.".formatted(interrupting.size(),
+                    Count.of(returns.size(), "node return") + Count.form(interrupting.size(), " interrupts", " interrupt")));
+        }
+        warnings.forEach(text -> Caveats.warn(out, text));
+        assumptions.forEach(text -> Caveats.assume(out, text));
+        caveats.printWarnings(out);
+        out.paragraph();
+        new FailureTable(facts, whatIf.words(), result.services().keySet(), out).print(singles);
+        out.paragraph();
+        cuts.print();
+        out.paragraph();
+        TextTable table = new TextTable("RETURNING NODE", "INTERRUPTED RESOURCES");
+        interrupting.forEach(each -> table.row(each.node(), some(each.interrupted())));
+        table.print(out);
+        out.paragraph();
+        out.field("Quorum:   ", quorum.summary());
+        field("Fencing:  ", fencing.summary(out.isVerbose()));
+        field("Capacity: ", capacity());
+        field("Ping:     ", pinged.stream().filter(each -> !each.lost().isEmpty())
+                .map(each -> "If %s does not respond to %s, %s %s stopped.".formatted(each.address(), some(each.by()), some(each.lost()),
+                        Count.form(each.lost().size(), "stays", "stay"))).toList());
+        if (out.isVerbose()) {
+            quorum.printTable(out);
+            fencing.printTable(out);
+            caveats.printFooter(out, List.of("Simulated %s.".formatted(Count.of(result.tried(), "failure"))));
+        }
+    }
+
+    static String some(List<String> names) {
+        return Names.first(names, NAMED);
+    }
+
+    private void field(String label, List<String> lines) {
+        for (int i = 0; i < lines.size(); i++) {
+            out.field(i == 0 ? label : " ".repeat(label.length()), lines.get(i));
+        }
+    }
+
+    private String verdict() {
+        if (singles.isEmpty()) {
+            return "The design has no component that can fail.";
+        }
+        long stopping = singles.stream().filter(failure -> !failure.lost().isEmpty()).count();
+        long alsoQuorum = singles.stream().filter(failure -> !failure.lost().isEmpty() && !failure.quorate()).count();
+        long onlyQuorum = singles.stream().filter(failure -> failure.lost().isEmpty() && !failure.quorate()).count();
+        long unfenced = singles.stream().filter(failure -> !failure.unfenceable().isEmpty()).count();
+        return "%d of %s %s services stopped.".formatted(stopping, Count.of(singles.size(), "single failure"),
+                Count.form(stopping, "leaves", "leave"))
+                + sentence(alsoQuorum, "also causes", "also cause", "loss of quorum")
+                + sentence(onlyQuorum, "causes", "cause", "loss of quorum without stopping a service")
+                + sentence(unfenced, "leaves", "leave", "a failed node that cannot be fenced");
+    }
+
+    private static String sentence(long count, String singular, String plural, String object) {
+        return count == 0 ? "" : " %s %s.".formatted(Count.of(count, singular, plural), object);
+    }
+
+    /// Returns the longest downtime in seconds after each failure from which all services recover, by the name of the failed component.
+    private Map<String, Long> downtimes() {
+        Map<String, Long> downtimes = new LinkedHashMap<>();
+        singles.stream().filter(Failure::isHarmless).forEach(failure -> SingleFailure.of(whatIf, failure.failed().getFirst()).downtime()
+                .ifPresent(time -> downtimes.put(name(failure), time.seconds())));
+        return downtimes;
+    }
+
+    private List<String> warnings(FencingReport fencing, Map<String, Long> downtimes) {
+        List<String> warnings = new ArrayList<>();
+        if (facts.fencing().isEnabled()) {
+            fencing.unfenceable().ifPresent(warnings::add);
+        } else {
+            warnings.add("Fencing is disabled. An isolated node may keep running resources that start elsewhere, which corrupts data. "
+                    + "These results do not count that risk.");
+        }
+        facts.topology().intentions().failOver().ifPresent(goal -> {
+            List<String> slow = downtimes.entrySet().stream().filter(each -> each.getValue() > goal).map(Map.Entry::getKey).toList();
+            if (!slow.isEmpty()) {
+                warnings.add("Failover misses the goal of %d s after the failure of: %s.".formatted(goal, some(slow)));
+            }
+        });
+        List<String> idle = Placement.estimate(facts).idle().stream().map(each -> each.resource()).toList();
+        if (!idle.isEmpty()) {
+            warnings.add("Stopped even without a failure, and therefore not counted: %s.".formatted(some(idle)));
+        }
+        return warnings;
+    }
+
+    private List<String> assumptions() {
+        SweepAssumptions assumed = SweepAssumptions.of(facts);
+        return Stream.of(assumed.quorum(), assumed.fencing(), assumed.storage(), assumed.hosts()).flatMap(List::stream).toList();
+    }
+
+    /// Returns a sentence for each kind of capacity, about the failure that leaves the least.
+    private List<String> capacity() {
+        Map<String, Map.Entry<Integer, Failure>> least = new LinkedHashMap<>();
+        singles.forEach(failure -> failure.spare().forEach((name, amount) ->
+                least.merge(name, Map.entry(amount, failure), (one, other) -> other.getKey() < one.getKey() ? other : one)));
+        List<String> lines = new ArrayList<>();
+        least.forEach((name, worst) -> lines.add((worst.getKey() < 0 ? "Up to %s of %s is missing (worst after %s fails)."
+                : "At least %s of %s stays free (lowest after %s fails).")
+                .formatted(amount(Math.abs(worst.getKey())), name, name(worst.getValue()))));
+        return lines;
+    }
+
+    /// Utilization attributes have no unit.
+    private String amount(int amount) {
+        return facts.capacity().isByUtilization() ? Integer.toString(amount) : amount % 1024 == 0 ? amount / 1024 + " GiB"
+                : amount + " MiB";
+    }
+
+    private String name(Failure single) {
+        return whatIf.words().of(single.failed().getFirst());
+    }
+}

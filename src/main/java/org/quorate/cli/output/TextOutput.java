@@ -1,0 +1,90 @@
+package org.quorate.cli.output;
+
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Prints text for people. Wraps lines, applies styles, and escapes control characters.
+public final class TextOutput {
+
+    /// A long prefix still leaves this many columns for its text.
+    private static final int LEAST_WIDTH = 24;
+
+    private final PrintStream out;
+    private final Display display;
+    private boolean hasText;
+    private boolean needsBlankLine;
+
+    public TextOutput(PrintStream out, Display display) {
+        this.out = out;
+        this.display = display;
+    }
+
+    public boolean isVerbose() {
+        return display.isVerbose();
+    }
+
+    /// Separates the next text from earlier text by one blank line.
+    public void paragraph() {
+        needsBlankLine = hasText;
+    }
+
+    public void line(String text) {
+        line(Style.PLAIN, text);
+    }
+
+    public void line(Style style, String text) {
+        wrap(text, display.width()).forEach(line -> print(styled(style, line)));
+    }
+
+    /// Prints text behind a prefix, such as a label or an indent. Further lines are aligned with the text.
+    public void field(String prefix, String text) {
+        hanging(Terminal.line(prefix), Terminal.line(prefix).length(), text, Style.PLAIN);
+    }
+
+    /// Prints one line of any length, so that it can be parsed or copied. Only the middle part has the style.
+    public void unwrapped(String before, Style style, String text, String after) {
+        print(Terminal.line(before) + styled(style, Terminal.line(text)) + Terminal.line(after));
+    }
+
+    /// @param prefix     escaped and styled already
+    /// @param prefixSize the columns that the prefix takes
+    void hanging(String prefix, int prefixSize, String text, Style style) {
+        String start = prefix;
+        for (String line : wrap(text, Math.max(LEAST_WIDTH, display.width() - prefixSize))) {
+            print((start + styled(style, line)).stripTrailing());
+            start = " ".repeat(prefixSize);
+        }
+    }
+
+    String styled(Style style, String safeText) {
+        return display.hasColour() ? style.applyTo(safeText) : safeText;
+    }
+
+    private void print(String line) {
+        if (needsBlankLine) {
+            out.println();
+        }
+        out.println(line);
+        hasText = true;
+        needsBlankLine = false;
+    }
+
+    /// Breaks only at spaces, so a long name or path stays whole.
+    private static List<String> wrap(String text, int width) {
+        String safe = Terminal.line(text);
+        List<String> lines = new ArrayList<>();
+        int start = 0;
+        while (safe.length() - start > width) {
+            int end = safe.lastIndexOf(' ', start + width);
+            end = end > start ? end : safe.indexOf(' ', start + width);
+            if (end < 0) {
+                break;
+            }
+            lines.add(safe.substring(start, end));
+            start = end + 1;
+        }
+        lines.add(safe.substring(start));
+        return lines;
+    }
+}

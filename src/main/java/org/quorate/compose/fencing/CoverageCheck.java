@@ -1,0 +1,136 @@
+package org.quorate.compose.fencing;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceFailure;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Part;
+import org.quorate.analysis.Verdict;
+import org.quorate.compose.fencing.Coverage.Cell;
+import org.quorate.compose.fencing.Coverage.Failure;
+import org.quorate.compose.fencing.Coverage.Status;
+import org.quorate.model.Host;
+import org.quorate.model.Network;
+import org.quorate.model.Rack;
+import org.quorate.model.Topology;
+import org.quorate.model.VirtualMachine;
+import org.quorate.simulate.whatif.Engine;
+import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.FencingPrediction;
+import org.quorate.simulate.whatif.FencingReason;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.TimelineStep;
+import org.quorate.simulate.whatif.WhatIf;
+
+/// Simulates one failure for one node, and explains the result.
+final class CoverageCheck {
+
+    private final FencingResult result;
+    private final Facts facts;
+    private final Topology topology;
+    private final WhatIf whatIf;
+
+    /// The nodes of a rack share one simulation.
+    private final Map<List<Part>, FencingPrediction> predictions = new HashMap<>();
+
+    CoverageCheck(FencingResult result, Facts facts) {
+        this.result = result;
+        this.facts = facts;
+        topology = facts.topology();
+        whatIf = WhatIf.of(facts, result.design().info(), Engine.BUILT_IN);
+    }
+
+    Cell cell(Node node, Failure failure) {
+        if (whatIf.refusal().isPresent()) {
+            return Cell.of(Status.UNKNOWN, whatIf.refusal().get() + ".");
+        }
+        Optional<Host> host = topology.find(node.machine(), Host.class);
+        Optional<VirtualMachine> vm = topology.find(node.machine(), VirtualMachine.class);
+        if (failure == Failure.BMC && vm.isPresent()) {
+            return Cell.of(Status.NOT_APPLICABLE, node.name() + " is a virtual machine and has no BMC.");
+        }
+        Stream<Part> itself = Stream.of(Part.of(node.machine().orElse(node.element())));
+        return switch (failure) {
+            case HANG -> simulated(node, failure, itself);
+            case BMC -> simulated(node, failure, Stream.concat(itself, host.filter(each -> each.controller().isPresent())
+                    .map(each -> Stream.of(Part.controller(each.id())))
+                    .orElseGet(
+                            () -> result.devices(node, FencingMethod.IPMI).stream().flatMap(name -> facts.fencing().device(name).stream())
+                                    .map(device -> Part.of(device.primitive().id())))));
+            case NETWORK -> managementNetworks().findAny().isEmpty()
+                    ? unknown(node, "The design has no management network.")
+                    : simulated(node, failure, Stream.concat(itself, managementNetworks()));
+            case RACK -> topology
+                    .find(host.or(() -> topology.find(vm.flatMap(VirtualMachine::host), Host.class)).flatMap(Host::place), Rack.class)
+                    .map(rack -> simulated(node, failure, Stream.of(Part.of(rack.id()))))
+                    .orElseGet(() -> unknown(node, "The design does not specify the rack of " + node.name() + "."));
+        };
+    }
+
+    /// A node that cannot be fenced when it merely hangs cannot be fenced in a worse failure either.
+    private Cell unknown(Node node, String reason) {
+        Cell hanging = cell(node, Failure.HANG);
+        return hanging.status() == Status.NOT_FENCED ? hanging : Cell.of(Status.UNKNOWN, reason);
+    }
+
+    private Stream<Part> managementNetworks() {
+        return topology.all(Network.class).filter(network -> network.purpose() == Network.Purpose.MANAGEMENT)
+                .map(network -> Part.of(network.id()));
+    }
+
+    private Cell simulated(Node node, Failure failure, Stream<Part> failed) {
+        FencingPrediction prediction = predictions.computeIfAbsent(failed.toList(),
+                parts -> whatIf.fencingAfter(parts.stream().<Event>map(Event.Fail::new).toList()));
+        return prediction.of(node.name()).map(target -> explained(node, failure, target)).orElseGet(() -> {
+            if (!facts.fencing().isEnabled()) {
+                return Cell.of(Status.NOT_FENCED, "Fencing is disabled for the whole cluster.");
+            }
+            return prediction.clusterActs() ? Cell.of(Status.UNKNOWN, "The simulated cluster has no reason to fence " + node.name() + ".")
+                    : Cell.of(Status.NOT_FENCED, "No partition with quorum remains, so no node starts fencing.");
+        });
+    }
+
+    private Cell explained(Node node, Failure failure, FencingPrediction.Target target) {
+        Outcome.Fencing fencing = target.fencing();
+        List<String> skipped = skipped(node, failure, fencing.level().orElse(Integer.MAX_VALUE));
+        List<String> reasons = Stream.concat(target.steps().stream().map(TimelineStep::text), skipped.stream()).toList();
+        boolean unitIsDown = fencing.reason() instanceof FencingReason.Tried tried && tried.attempts().stream()
+                .anyMatch(attempt -> attempt.reason() instanceof FenceFailure.Now now
+                        && (now.kind() == FenceFailure.Kind.CONTROLLER_DEAD || now.kind() == FenceFailure.Kind.PDU_DEAD));
+        if (!fencing.possible()) {
+            return new Cell(Status.NOT_FENCED, Optional.empty(), Optional.empty(), reasons, unitIsDown);
+        }
+        if (fencing.devices().isEmpty() && !facts.fencing().isKnown()) {
+            return Cell.of(Status.UNKNOWN, "The fence devices of the cluster are unknown.");
+        }
+        return doubt(node, failure, fencing).map(reason -> Cell.of(Status.UNKNOWN, "The design does not specify " + reason.text() + "."))
+                .orElseGet(() -> new Cell(skipped.isEmpty() ? Status.FENCED : Status.LEVEL_SKIPPED, fencing.level(),
+                        Optional.of(target.steps().getLast().typical()), reasons, unitIsDown));
+    }
+
+    /// The engine assumes that unspecified parts work. That is no answer where the failure concerns exactly these parts.
+    private Optional<Verdict.Reason> doubt(Node node, Failure failure, Outcome.Fencing fencing) {
+        return facts.fencingMatrix().byDevice().filter(row -> row.node().name().equals(node.name())).flatMap(row -> row.ways().stream())
+                .flatMap(way -> way.cells().stream()).filter(cell -> fencing.devices().contains(cell.device()))
+                .flatMap(cell -> cell.verdict().reasons().stream())
+                .filter(reason -> reason.cause() == Verdict.Cause.TARGETS_UNKNOWN
+                        || failure == Failure.NETWORK && reason.cause() == Verdict.Cause.NETWORK_UNKNOWN
+                        || failure == Failure.RACK && reason.cause() == Verdict.Cause.POWER_UNKNOWN)
+                .findFirst();
+    }
+
+    private List<String> skipped(Node node, Failure failure, int before) {
+        List<PlannedLevel> levels = result.setup().levels();
+        return IntStream.range(0, Math.min(levels.size(), before - 1))
+                .filter(index -> failure.spares(levels.get(index).method()) && result.setup().isIncomplete(levels.get(index), node)
+                        && result.devices(node, levels.get(index).method()).isEmpty())
+                .mapToObj(index -> "%s has no level %d (%s), because a value is missing.".formatted(node.name(), index + 1,
+                        levels.get(index).method().title()))
+                .toList();
+    }
+}

@@ -1,0 +1,86 @@
+package org.quorate.compose.fencing;
+
+import java.util.List;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentCatalogue;
+import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.AgentTrait;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Platform;
+import org.quorate.model.AgentName;
+import org.quorate.model.Host;
+import org.quorate.model.Topology;
+import org.quorate.model.VirtualMachine;
+
+/// The kind of fence device that a fencing level uses.
+public enum FencingMethod {
+    IPMI("IPMI", "fence_ipmilan"),
+    PDU("PDUs", "fence_apc_snmp"),
+    HYPERVISOR("Hypervisor", "fence_virsh"),
+    SCSI("SCSI reservations", "fence_scsi"),
+    SBD_DISK("SBD shared disk", "fence_sbd"),
+    WATCHDOG("SBD watchdog", "fence_watchdog"),
+    /// Existing devices of any other kind, or of several kinds in one level. They can be moved and removed, but not created.
+    OTHER("Other devices", "");
+
+    private final String title;
+    private final String defaultAgent;
+
+    FencingMethod(String title, String defaultAgent) {
+        this.title = title;
+        this.defaultAgent = defaultAgent;
+    }
+
+    static FencingMethod of(AgentBehaviour agent) {
+        return switch (FenceAgent.of(agent)) {
+            case CONTROLLER -> IPMI;
+            case OUTLET -> PDU;
+            case HYPERVISOR -> Platform.of(agent).isPresent() ? OTHER : HYPERVISOR;
+            case FABRIC -> agent.is(AgentTrait.RESERVATION) ? SCSI : OTHER;
+            case SBD -> SBD_DISK;
+            case WATCHDOG -> WATCHDOG;
+            case CHASSIS, KDUMP, SOFTWARE, PRETENCE, OTHER -> OTHER;
+        };
+    }
+
+    /// The methods that fence a node, in their order.
+    public static List<FencingMethod> usedFor(Node node, Facts facts) {
+        return List.copyOf(NodeFencing.of(node, facts).devices().keySet());
+    }
+
+    public String title() {
+        return title;
+    }
+
+    String defaultAgent() {
+        return defaultAgent;
+    }
+
+    public boolean isSbd() {
+        return this == SBD_DISK || this == WATCHDOG;
+    }
+
+    /// Whether the agent logs in to a device over the network.
+    boolean logsIn() {
+        return this == IPMI || this == PDU || this == HYPERVISOR;
+    }
+
+    /// The agents of this method whose parameters are known.
+    public List<String> agents() {
+        return AgentCatalogue.bundled().entries().stream().map(AgentCatalogue.Entry::name)
+                .filter(name -> name.standard().equals("stonith") && of(AgentDescriptions.bundled().describe(name).byDefault()) == this)
+                .map(AgentName::type).toList();
+    }
+
+    boolean suits(Node node, Topology topology) {
+        return switch (this) {
+            case IPMI, PDU -> topology.find(node.machine(), VirtualMachine.class).isEmpty();
+            case HYPERVISOR -> topology.find(node.machine(), Host.class).isEmpty();
+            case SCSI -> node.isClusterNode();
+            case SBD_DISK, WATCHDOG -> true;
+            case OTHER -> false;
+        };
+    }
+}

@@ -1,0 +1,145 @@
+package org.quorate.compose.fencing;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Node;
+import org.quorate.model.Design;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.Foreign;
+import org.quorate.model.Primitive;
+import org.quorate.model.edit.Changes;
+import org.quorate.model.edit.HostLists;
+
+/// Writes a setup to its design: hardware, fence devices, fencing levels and cluster options. Everything else stays as it is.
+final class FencingWriter {
+
+    private final FencingSetup setup;
+    private final ExistingFencing existing;
+    private final FencingDraft draft;
+    private final HardwareWriter hardware;
+    private final DeviceWriter devices;
+
+    /// The devices of every node afterwards, including nodes outside the setup.
+    private final Map<Node, Map<FencingMethod, List<String>>> used = new LinkedHashMap<>();
+
+    FencingWriter(FencingSetup setup) {
+        this.setup = setup;
+        existing = setup.existing();
+        draft = new FencingDraft(existing.design());
+        hardware = new HardwareWriter(setup, draft);
+        devices = new DeviceWriter(setup, draft, hardware);
+        existing.nodes().forEach(node -> used.put(node, existing.of(node).devices()));
+    }
+
+    FencingResult write() {
+        List<Node> written = setup.nodes().stream().filter(setup::isWritten).toList();
+        written.forEach(hardware::write);
+        written.forEach(node -> used.put(node, new LinkedHashMap<>()));
+        for (PlannedLevel level : setup.levels()) {
+            written.stream().filter(node -> setup.applies(level.method(), node) && !setup.isIncomplete(level, node))
+                    .forEach(node -> used(node).put(level.method(), devices.provide(level, node)));
+            PlannedLevel read = existing.level(level.method(), setup.nodes());
+            setup.nodes().stream().filter(node -> !setup.isLocked(node))
+                    .flatMap(node -> used(node).getOrDefault(level.method(), List.of()).stream()).distinct()
+                    .forEach(name -> devices.update(level, read, name));
+        }
+        List<Node> reordered = written.stream().filter(this::needsOtherLevels).toList();
+        List<Node> watched = reordered.stream().filter(node -> used(node).containsKey(FencingMethod.WATCHDOG)).toList();
+        if (!watched.isEmpty()) {
+            devices.watch(watched);
+        }
+        reordered.forEach(this::writeLevels);
+        written.forEach(this::releaseDevices);
+        Set<FencingMethod> methods = used.values().stream().flatMap(each -> each.keySet().stream()).collect(Collectors.toSet());
+        return new FencingResult(setup, enabled(new SbdWriter(setup, methods).write(draft.design())), used);
+    }
+
+    private Map<FencingMethod, List<String>> used(Node node) {
+        return Objects.requireNonNull(used.get(node));
+    }
+
+    private boolean needsOtherLevels(Node node) {
+        NodeFencing before = existing.of(node);
+        return before.custom() || !before.tries(List.copyOf(used(node).values())) || setup.hasOtherMethods() && !before.levels().isEmpty();
+    }
+
+    /// Existing levels keep their ids. The only device of a node needs no level.
+    private void writeLevels(Node node) {
+        NodeFencing before = existing.of(node);
+        List<String> names = used(node).values().stream().flatMap(List::stream).toList();
+        if (setup.levels().size() == 1 && names.size() == 1 && before.levels().isEmpty() && before.devices().isEmpty()) {
+            return;
+        }
+        Map<String, List<String>> wanted = new LinkedHashMap<>();
+        for (int index = 0; index < setup.levels().size(); index++) {
+            List<String> step = used(node).get(setup.levels().get(index).method());
+            if (step != null) {
+                wanted.put(Integer.toString(index + 1), step);
+            }
+        }
+        List<FencingLevel> spare = new ArrayList<>();
+        for (FencingLevel level : before.levels()) {
+            if (level.target() instanceof FencingLevel.NodeTarget) {
+                Optional.ofNullable(wanted.remove(level.index())).ifPresentOrElse(step -> draft.put(withDevices(level, step)),
+                        () -> spare.add(level));
+            }
+        }
+        wanted.forEach((index, step) -> draft
+                .put(spare.isEmpty() ? newLevel(node, index, step) : withDevices(spare.removeFirst(), step).withIndex(index)));
+        spare.forEach(draft::remove);
+    }
+
+    private static FencingLevel withDevices(FencingLevel level, List<String> names) {
+        return Set.copyOf(level.devices()).equals(Set.copyOf(names)) ? level : level.withDevices(names);
+    }
+
+    private FencingLevel newLevel(Node node, String index, List<String> names) {
+        String name = draft.freeName("fl-" + node.name() + "-" + index);
+        return new FencingLevel(draft.freeId(FencingLevel.class, name), name, new FencingLevel.NodeTarget(node.name()), index, names,
+                Foreign.NONE);
+    }
+
+    /// Removes a node from the devices that it no longer uses. Devices of a level that merely lacks a value stay.
+    private void releaseDevices(Node node) {
+        existing.of(node).devices().forEach((method, names) -> {
+            if (setup.level(method).filter(level -> setup.isIncomplete(level, node) && !setup.isEdited(level, node)).isEmpty()) {
+                names.stream().filter(name -> !uses(node, name)).forEach(name -> release(name, node, setup.level(method).isEmpty()));
+            }
+        });
+    }
+
+    private boolean uses(Node node, String device) {
+        return used(node).values().stream().anyMatch(names -> names.contains(device));
+    }
+
+    /// A device is deleted with its last target, because a device without targets can answer for every node.
+    private void release(String name, Node node, boolean methodIsRemoved) {
+        draft.device(name).ifPresent(device -> {
+            Primitive rest = HostLists.without(device, Set.of(node.name()));
+            boolean needed = used.keySet().stream().anyMatch(other -> uses(other, name))
+                    || draft.all(FencingLevel.class).anyMatch(level -> level.devices().contains(name));
+            if (hasTargets(rest)) {
+                draft.put(rest);
+            } else if (!needed && (hasTargets(device) || methodIsRemoved)) {
+                draft.remove(device);
+            }
+        });
+    }
+
+    private static boolean hasTargets(Primitive device) {
+        return device.parameter("pcmk_host_list").or(() -> device.parameter("pcmk_host_map")).isPresent();
+    }
+
+    private Design enabled(Design design) {
+        return !setup.has(FencingSetup.Consent.ENABLE_FENCING) ? design : Stream.of("stonith-enabled", "fencing-enabled")
+                .filter(name -> design.topology().cluster().property(name).isPresent())
+                .reduce(design, (each, name) -> Changes.property(each, name, Optional.of("true")), (_, last) -> last);
+    }
+}

@@ -1,0 +1,42 @@
+package org.quorate.compose.hosts;
+
+import java.util.Optional;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.Fencing;
+import org.quorate.analysis.Node;
+import org.quorate.compose.table.Table.Cell;
+import org.quorate.compose.table.Table.State;
+import org.quorate.text.Count;
+
+/// Summarises how the machine of a row is fenced.
+final class FencingCell {
+
+    private FencingCell() {
+    }
+
+    /// @param sharesBmc whether another host has the same BMC address
+    static Cell of(MachineRow row, boolean sharesBmc) {
+        Facts facts = row.inventory().facts();
+        Fencing fencing = facts.fencing();
+        Optional<Node> found = row.fencedNode().flatMap(facts.nodes()::find);
+        if (found.isEmpty()) {
+            return Cell.readOnly(row.role() == Role.GUEST_NODE ? "By its host" : "", State.INACTIVE);
+        }
+        Node node = found.get();
+        if (!fencing.isKnown()) {
+            return Cell.readOnly("Unknown", State.UNKNOWN);
+        } else if (!fencing.isEnabled()) {
+            return Cell.readOnly("Disabled", State.ERROR);
+        } else if (!fencing.isCovered(node)) {
+            return Cell.readOnly("Not fenced", State.ERROR);
+        } else if (row.bmcDevice().flatMap(device -> fencing.device(device.name())).filter(device -> sharesBmc
+                || row.host().filter(host -> facts.fencePaths().wiring().misses(device, node.name(), host)).isPresent()).isPresent()) {
+            return Cell.readOnly("Wrong BMC", State.ERROR);
+        } else if (!fencing.isByWatchdog(node)
+                && fencing.covering(node.name()).noneMatch(device -> device.reach(node.name()) == FenceDevice.Reach.YES)) {
+            return Cell.readOnly("Unknown", State.UNKNOWN);
+        }
+        return Cell.readOnly(Count.of(Math.max(1, fencing.levels(node.name()).size()), "level"), State.GOOD);
+    }
+}

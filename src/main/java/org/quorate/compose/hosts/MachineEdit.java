@@ -1,0 +1,50 @@
+package org.quorate.compose.hosts;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.analysis.Facts;
+import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+
+/// The result of writing rows of hosts or VMs to a design.
+///
+/// @param design the same instance if nothing has changed
+public record MachineEdit(Design design, List<Refused> refused) {
+
+    public MachineEdit {
+        refused = List.copyOf(refused);
+    }
+
+    /// The values for one row.
+    ///
+    /// @param target the object of an existing row; empty: the row is new, and needs a name
+    public record Row(Optional<ElementId> target, Map<MachineColumn, String> values) {
+
+        public Row {
+            values = Map.copyOf(values);
+        }
+
+        String text(MachineField field) {
+            return values.getOrDefault(MachineColumn.of(field), "");
+        }
+    }
+
+    /// A value that was not written.
+    ///
+    /// @param row     the index among the given rows
+    /// @param invalid false: the value can be right, but the row has no place for it
+    public record Refused(int row, MachineColumn column, String reason, boolean invalid) {}
+
+    /// Where the values come from.
+    public enum Source {
+        /// The user edits what the cells show.
+        TABLE,
+        /// A file describes the hardware. It removes no role, and does not overwrite what only a fence device knows.
+        FILE
+    }
+
+    public static MachineEdit of(Design design, Facts facts, MachineKind kind, List<Row> rows, Source source) {
+        return new MachineWriter(design, facts, kind, rows, source).write();
+    }
+}

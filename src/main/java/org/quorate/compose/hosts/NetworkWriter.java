@@ -1,0 +1,169 @@
+package org.quorate.compose.hosts;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.Lazy;
+import org.quorate.compose.fencing.BmcDevices;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Machine;
+import org.quorate.model.ManagementController;
+import org.quorate.model.Network;
+import org.quorate.model.NvSet;
+import org.quorate.model.Port;
+import org.quorate.model.Primitive;
+import org.quorate.model.QuorumDevice;
+import org.quorate.model.Switch;
+import org.quorate.model.Value;
+import org.quorate.model.edit.Changes;
+
+/// Writes addresses and switches to nodes, ports and BMC fence devices.
+final class NetworkWriter {
+
+    private final Inventory inventory;
+    /// The machines whose ports or addresses were written.
+    private final Set<ElementId> changed = new HashSet<>();
+    private final Lazy<Optional<Primitive>> firstBmcDevice;
+    private final Lazy<ElementId> management;
+
+    NetworkWriter(Inventory inventory) {
+        this.inventory = inventory;
+        firstBmcDevice = new Lazy<>(() -> inventory.facts().fencing().devices().stream()
+                .filter(device -> device.agent() == FenceAgent.CONTROLLER).map(FenceDevice::primitive).findFirst());
+        management = new Lazy<>(() -> inventory.all(Network.class).filter(NetworkWriter::isManagement).findFirst()
+                .orElseGet(() -> inventory.provide(Network.class, "management",
+                        id -> new Network(id, "management", Network.Purpose.MANAGEMENT, Optional.empty(), false)))
+                .id());
+    }
+
+    private static boolean isManagement(Network network) {
+        return network.purpose() == Network.Purpose.MANAGEMENT;
+    }
+
+    /// Ports that had the node's old address get the new one.
+    void address(MachineRow row, int link, Optional<String> address) {
+        Optional<String> old = row.address(link);
+        if (!row.role().hasAddress(link)) {
+            changePort(row, link, port -> new Port(port.network(), port.through(), address));
+            return;
+        }
+        inventory.put(withAddress(row.member().orElseThrow(), link, address));
+        Optional<Port> own = row.port(link);
+        row.machine().ifPresent(machine -> {
+            changed.add(machine.id());
+            inventory.put(machine.withPorts(machine.ports().stream().map(port -> {
+                boolean onLink = own.equals(Optional.of(port));
+                boolean follows = port.address().isEmpty() ? onLink
+                        : port.address().equals(old) && (onLink || row.role() != Role.CLUSTER_NODE);
+                return follows ? new Port(port.network(), port.through(), address) : port;
+            }).toList()));
+        });
+    }
+
+    private static Element withAddress(Element member, int link, Optional<String> address) {
+        return switch (member) {
+            case ClusterNode node -> node.withAddresses(Slots.with(node.addresses(), link, address.orElse(""), ""));
+            case QuorumDevice device -> device.withNet(Changes.option(device.net(), "host", address));
+            case Primitive resource when resource.isRemoteConnection() ->
+                    resource.withInstanceAttributes(NvSet.with(resource.instanceAttributes(), "server", address.map(Value::of)));
+            case Primitive vm -> vm.withMetaAttributes(NvSet.with(vm.metaAttributes(), "remote-addr", address.map(Value::of)));
+            default -> member;
+        };
+    }
+
+    void linkSwitch(MachineRow row, int link, Optional<String> name) {
+        changePort(row, link, port -> plugged(port, name));
+    }
+
+    private void changePort(MachineRow row, int link, UnaryOperator<Port> change) {
+        Machine machine = row.provideMachine();
+        List<Port> ports = new ArrayList<>(machine.ports());
+        row.port(link).ifPresentOrElse(port -> ports.set(ports.indexOf(port), change.apply(port)),
+                () -> ports.add(change.apply(new Port(LinkNetworks.provide(inventory, link), Optional.empty(), row.address(link)))));
+        inventory.put(machine.withPorts(ports));
+        changed.add(machine.id());
+    }
+
+    private Port plugged(Port port, Optional<String> name) {
+        Optional<Switch> device =
+                name.map(each -> inventory.provide(Switch.class, each, id -> new Switch(id, each, Optional.empty(), List.of(), List.of())));
+        device.filter(each -> !each.networks().contains(port.network())).ifPresent(
+                each -> inventory.put(each.withNetworks(Stream.concat(each.networks().stream(), Stream.of(port.network())).toList())));
+        return new Port(port.network(), device.map(Switch::id), port.address());
+    }
+
+    /// @param adopts whether the fence device also follows if it was the only source of the old address
+    void bmcAddress(MachineRow row, Optional<String> address, boolean adopts) {
+        Optional<String> old = row.bmc().flatMap(ManagementController::address);
+        boolean follows = old.isPresent() ? old.equals(row.deviceAddress()) : adopts || row.deviceAddress().isEmpty();
+        row.bmcDevice().filter(_ -> follows).ifPresent(device -> {
+            CellValues.require(address.isPresent(), device.name() + " needs this address. Remove its level in Set up fencing first.");
+            String parameter = inventory.facts().fencing().device(device.name()).map(FenceDevice::addressParameter).orElse("ip");
+            inventory.put(device.withInstanceAttributes(NvSet.with(device.instanceAttributes(), parameter, address.map(Value::of))));
+        });
+        changeBmc(row, bmc -> bmc.withAddress(address));
+    }
+
+    /// Only a fence device can store the user, so a node without one gets it.
+    void bmcUser(MachineRow row, Optional<String> user) {
+        String node = row.fencedNode().orElseThrow();
+        Primitive device = row.bmcDevice().orElseGet(() -> {
+            String name = inventory.fresh().resourceName("fence-" + node);
+            return BmcDevices.create(inventory.fresh().id(Primitive.class, name), name, node,
+                    row.bmc().flatMap(ManagementController::address).orElseThrow(), firstBmcDevice.get());
+        });
+        inventory.putBmcDevice(node, BmcDevices.withUser(device, user.orElse("")));
+    }
+
+    void bmcSwitch(MachineRow row, Optional<String> name) {
+        Port port = row.bmc().flatMap(ManagementController::port).orElseGet(() -> new Port(
+                name.flatMap(each -> inventory.named(Switch.class, each)).stream().flatMap(device -> device.networks().stream())
+                        .filter(id -> inventory.find(Optional.of(id), Network.class).filter(NetworkWriter::isManagement).isPresent())
+                        .findFirst().orElseGet(management),
+                Optional.empty(), Optional.empty()));
+        changeBmc(row, bmc -> new ManagementController(bmc.address(), Optional.of(plugged(port, name)), bmc.power()));
+    }
+
+    private static void changeBmc(MachineRow row, UnaryOperator<ManagementController> change) {
+        ManagementController unknown = new ManagementController(Optional.empty(), Optional.empty(), Optional.empty());
+        row.changeHost(host -> host
+                .withController(Optional.of(change.apply(host.controller().orElse(unknown))).filter(bmc -> !bmc.equals(unknown))));
+    }
+
+    /// Completes the ports of cluster nodes: a link counts as down at a machine that has ports, but none on the link's network.
+    ///
+    /// @return the networks that links have received, by link number
+    Map<Integer, ElementId> finish() {
+        List<MachineRow> nodes = inventory.all(ClusterNode.class).map(node -> new MachineRow(inventory, MachineKind.HOST, node.id()))
+                .filter(row -> row.machine().filter(machine -> !machine.ports().isEmpty()).isPresent()).toList();
+        Map<Integer, ElementId> assigned = new TreeMap<>();
+        for (int number = 0; number < MachineColumn.MOST; number++) {
+            int link = number;
+            List<MachineRow> users = nodes.stream().filter(row -> changed.contains(row.subject().id())).toList();
+            if (inventory.facts().links().network(link).isEmpty()
+                    && users.stream().anyMatch(row -> row.port(link).isPresent() && (link == 0 || row.address(link).isPresent()))) {
+                assigned.put(link, LinkNetworks.provide(inventory, link));
+                users = nodes;
+            }
+            users.stream().filter(row -> row.address(link).isPresent() && row.port(link).isEmpty())
+                    .filter(_ -> LinkNetworks.find(inventory, link).isPresent()).forEach(row -> addPort(row, link));
+        }
+        return assigned;
+    }
+
+    private void addPort(MachineRow row, int link) {
+        Machine machine = row.provideMachine();
+        Port port = new Port(LinkNetworks.provide(inventory, link), Optional.empty(), row.address(link));
+        inventory.put(machine.withPorts(Stream.concat(machine.ports().stream(), Stream.of(port)).toList()));
+    }
+}

@@ -1,0 +1,96 @@
+package org.quorate.compose.hosts;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceDevice;
+import org.quorate.model.ElementId;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.Host;
+import org.quorate.model.NvSet;
+import org.quorate.model.Primitive;
+import org.quorate.model.Value;
+import org.quorate.model.edit.HostLists;
+
+/// Keeps the host maps and levels of PDU fence devices in step with the outlets of hosts. A host map that contradicted the old
+/// outlets stays as it is, because a finding reports it.
+final class OutletFencing {
+
+    private static final String HOST_MAP = "pcmk_host_map";
+
+    private final Inventory inventory;
+    /// The device with a host map of each PDU.
+    private final Map<ElementId, FenceDevice> devices = new LinkedHashMap<>();
+
+    OutletFencing(Inventory inventory) {
+        this.inventory = inventory;
+        Facts facts = inventory.facts();
+        facts.fencing().devices().stream().filter(device -> device.agent() == FenceAgent.OUTLET)
+                .filter(device -> !device.ports().isEmpty() || !device.listed())
+                .forEach(device -> facts.fencePaths().wiring().pdu(device).ifPresent(pdu -> devices.putIfAbsent(pdu.id(), device)));
+    }
+
+    void follow(MachineRow row) {
+        Optional<Host> before = row.host().flatMap(host -> inventory.original().find(host.id(), Host.class));
+        if (!devices.isEmpty() && before.isPresent() && row.fencedNode().isPresent()) {
+            follow(row.fencedNode().get(), outlets(before.get()), outlets(row.host().orElseThrow()));
+        }
+    }
+
+    private void follow(String node, Map<ElementId, Set<String>> before, Map<ElementId, Set<String>> after) {
+        if (before.equals(after) || before.isEmpty()) {
+            return;
+        }
+        List<FencingLevel> levels = inventory.facts().fencing().levels(node).stream()
+                .filter(level -> devices.values().stream().anyMatch(device -> level.devices().contains(device.name()))).toList();
+        if (levels.isEmpty() && devices.values().stream().allMatch(device -> device.ports(node).isEmpty())) {
+            return;
+        }
+        Set<String> left = new HashSet<>();
+        List<String> joined = new ArrayList<>();
+        devices.forEach((pdu, device) -> {
+            Set<String> old = before.getOrDefault(pdu, Set.of());
+            Set<String> now = after.getOrDefault(pdu, Set.of());
+            if (!old.equals(now) && old.equals(Set.copyOf(device.ports(node)))) {
+                writeHostMap(device, node, now);
+                (now.isEmpty() ? left : joined).add(device.name());
+            }
+            if (!before.containsKey(pdu) && device.ports(node).isEmpty() && now.isEmpty()) {
+                left.add(device.name());
+            }
+        });
+        levels.stream().filter(level -> level.target() instanceof FencingLevel.NodeTarget).forEach(level -> {
+            List<String> names = Stream.concat(level.devices().stream().filter(name -> !left.contains(name)),
+                    joined.stream().filter(name -> levels.size() == 1)).distinct().toList();
+            // A level cannot be empty. It keeps its last device, and a finding reports that the device lacks the node.
+            if (!names.isEmpty()) {
+                inventory.put(level.withDevices(names));
+            }
+        });
+    }
+
+    private void writeHostMap(FenceDevice device, String node, Set<String> outlets) {
+        Primitive own = inventory.find(Optional.of(device.primitive().id()), Primitive.class).orElseThrow();
+        String map =
+                HostLists.mapWith(inventory.effective(own, each -> each.parameter(HOST_MAP)).orElse(""), node, String.join(",", outlets));
+        inventory.put(own.withInstanceAttributes(
+                NvSet.with(own.instanceAttributes(), HOST_MAP, Optional.of(map).filter(text -> !text.isEmpty()).map(Value::of))));
+    }
+
+    /// The known outlets of a host on each of its PDUs.
+    private static Map<ElementId, Set<String>> outlets(Host host) {
+        Map<ElementId, Set<String>> outlets = new HashMap<>();
+        host.supplies().forEach(supply -> supply.source()
+                .ifPresent(pdu -> outlets.computeIfAbsent(pdu, _ -> new LinkedHashSet<>()).addAll(supply.outlet().stream().toList())));
+        return outlets;
+    }
+}

@@ -1,0 +1,64 @@
+package org.quorate.compose.hosts;
+
+import java.util.Optional;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Element;
+import org.quorate.model.Primitive;
+import org.quorate.model.QuorumDevice;
+
+/// The values of the Role column.
+public enum Role {
+    CLUSTER_NODE("Cluster node"),
+    REMOTE_NODE("Remote node"),
+    GUEST_NODE("Guest node"),
+    OPAQUE_VM("Opaque VM"),
+    QUORUM_DEVICE("Quorum device"),
+    NONE("None");
+
+    private final String title;
+
+    Role(String title) {
+        this.title = title;
+    }
+
+    public String title() {
+        return title;
+    }
+
+    /// Accepts the beginning of the title, in any letter case.
+    boolean matches(String text) {
+        return !text.isEmpty() && title.regionMatches(true, 0, text, 0, text.length());
+    }
+
+    static Role parse(String text, MachineKind kind) {
+        return text.isEmpty() ? NONE
+                : kind.roles().stream().filter(role -> role.matches(text)).findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "Enter one of these roles: " + String.join(", ", kind.roles().stream().map(Role::title).toList()) + "."));
+    }
+
+    static Role of(Optional<Element> member) {
+        return switch (member.orElse(null)) {
+            case ClusterNode _ -> CLUSTER_NODE;
+            case QuorumDevice _ -> QUORUM_DEVICE;
+            case Primitive resource -> resource.isRemoteConnection() ? REMOTE_NODE
+                    : resource.guestNode().isPresent() ? GUEST_NODE : OPAQUE_VM;
+            case null, default -> NONE;
+        };
+    }
+
+    /// Whether the cluster starts the VM and chooses its host.
+    boolean isManaged() {
+        return this == GUEST_NODE || this == OPAQUE_VM;
+    }
+
+    /// Whether fence devices fence it.
+    boolean isFenced() {
+        return this == CLUSTER_NODE || this == REMOTE_NODE;
+    }
+
+    /// Whether the cluster configuration holds the address on a link.
+    boolean hasAddress(int link) {
+        return this == CLUSTER_NODE || link == 0 && this != OPAQUE_VM && this != NONE;
+    }
+}

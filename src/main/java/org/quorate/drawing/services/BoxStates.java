@@ -1,0 +1,154 @@
+package org.quorate.drawing.services;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.drawing.services.BoxState.Condition;
+import org.quorate.drawing.services.Chip.Tone;
+import org.quorate.drawing.services.Instance.Phase;
+import org.quorate.layout.services.Vertex;
+import org.quorate.model.Bundle;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+import org.quorate.simulate.explain.RootCauses;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.text.Count;
+
+/// Summarises the instances of each box as chips.
+final class BoxStates {
+
+    private final Facts facts;
+    private final Map<String, Instance> instances;
+    private final Map<String, List<Instance>> byPrimitive = new HashMap<>();
+    private final RootCauses causes;
+    private final Set<String> unmanaged;
+    private final Set<String> clusterNodes;
+
+    BoxStates(Facts facts, Map<String, Instance> instances, RootCauses causes, List<String> unmanaged) {
+        this.facts = facts;
+        this.instances = instances;
+        this.causes = causes;
+        this.unmanaged = Set.copyOf(unmanaged);
+        clusterNodes = facts.nodes().clusterNodes().stream().map(Node::name).collect(Collectors.toSet());
+        instances.forEach((name, instance) -> byPrimitive.computeIfAbsent(Assignment.resource(name), _ -> new ArrayList<>()).add(instance));
+    }
+
+    BoxState of(Vertex box) {
+        Resource first = box.resources().getFirst();
+        List<Instance> all = box.resources().stream().flatMap(resource -> instances(resource).stream()).toList();
+        List<String> primitives = facts.resources().primitives(first).map(Primitive::name).toList();
+        Set<String> stopped = primitives.stream().filter(name -> ofPrimitive(name).stream().allMatch(each -> each.phase() == Phase.STOPPED))
+                .collect(Collectors.toSet());
+        if (all.isEmpty()) {
+            return new BoxState(Condition.RUNNING, List.of(Chip.of("Unknown", Tone.STOPPED)), "", Set.of());
+        }
+        if (all.stream().allMatch(each -> each.phase() == Phase.STOPPED)) {
+            return stopped(first, primitives, stopped);
+        }
+        List<Chip> chips = new ArrayList<>(box.isFold() ? ofFold(all) : ofResource(all));
+        if (!box.isFold() && !stopped.isEmpty()) {
+            chips.add(Chip.of(stopped.size() + " stopped", Tone.CHANGED));
+        }
+        String outage = Stream
+                .concat(all.stream(),
+                        box.resources().stream().flatMap(facts.resources()::primitives).flatMap(each -> ofPrimitive(each.name()).stream()))
+                .flatMap(each -> each.outage().stream()).max(Long::compare).map(seconds -> seconds + " s").orElse("");
+        return new BoxState(Condition.RUNNING, chips, outage, box.isFold() ? Set.of() : stopped);
+    }
+
+    private BoxState stopped(Resource resource, List<String> primitives, Set<String> stopped) {
+        if (unmanaged.contains(resource.name()) || primitives.stream().anyMatch(unmanaged::contains)) {
+            return new BoxState(Condition.RUNNING, List.of(Chip.of("Unmanaged", Tone.STOPPED)), "", Set.of());
+        }
+        return causes.behind(resource.name()).filter(cause -> facts.resources().outermost(cause.resource()).id().equals(resource.id()))
+                .map(cause -> new BoxState(Condition.ROOT_CAUSE,
+                        List.of(Chip.of(cause.disabled().isPresent() ? "Disabled" : "Stopped", Tone.ROOT_CAUSE)), "", stopped))
+                .orElseGet(() -> new BoxState(Condition.DIMMED, List.of(Chip.of("Stopped", Tone.STOPPED)), "", stopped));
+    }
+
+    private List<Instance> ofPrimitive(String name) {
+        return byPrimitive.getOrDefault(name, List.of());
+    }
+
+    /// A group is represented by its first member that is affected and recovers, or else by its first member.
+    private List<Instance> instances(Resource resource) {
+        if (resource instanceof Bundle bundle) {
+            return IntStream.range(0, bundle.replicas()).mapToObj(replica -> replica(bundle, replica)).flatMap(Optional::stream).toList();
+        }
+        List<List<Instance>> members = facts.resources().primitives(resource).map(member -> ofPrimitive(member.name())).toList();
+        return members.reversed().stream()
+                .filter(member -> member.stream().anyMatch(each -> !each.isUndisturbed() && each.phase() != Phase.STOPPED)).findFirst()
+                .or(() -> members.stream().filter(member -> member.stream().anyMatch(each -> each.node().isPresent())).findFirst())
+                .or(() -> members.stream().findFirst()).orElse(List.of());
+    }
+
+    private Optional<Instance> replica(Bundle bundle, int number) {
+        Optional<Instance> service = bundle.child().map(child -> instances.get(child + ":" + number));
+        return Optional.ofNullable(instances.get(bundle.name() + "-" + bundle.container().engine() + "-" + number))
+                .map(container -> service.map(container::containing).orElse(container));
+    }
+
+    private List<Chip> ofResource(List<Instance> all) {
+        List<Instance> shown = all.stream().filter(each -> each.node().isPresent() || !each.isUndisturbed())
+                .sorted(Comparator.comparing((Instance each) -> !each.promoted()).thenComparing(Instance::isUndisturbed)
+                        .thenComparing(each -> each.node().orElse(""),
+                                Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())))
+                .toList();
+        List<Instance> plain = shown.stream().filter(each -> each.isUndisturbed() && !each.promoted()).toList();
+        Set<String> nodes = plain.stream().flatMap(each -> each.node().stream()).collect(Collectors.toSet());
+        if (nodes.size() <= 2) {
+            return shown.stream().map(BoxStates::chip).distinct().toList();
+        }
+        String summary = (plain.size() == shown.size() && nodes.equals(clusterNodes) ? "all " : "") + Count.of(nodes.size(), "node");
+        return Stream.concat(shown.stream().filter(each -> !each.isUndisturbed() || each.promoted()).map(BoxStates::chip),
+                Stream.of(Chip.of(summary, Tone.RUNNING))).toList();
+    }
+
+    private static Chip chip(Instance instance) {
+        String node = instance.node().orElse("");
+        String before = instance.before().orElse(node);
+        Tone changed = instance.promoted() ? Tone.PROMOTED : Tone.CHANGED;
+        return switch (instance.phase()) {
+            case RUNNING -> new Chip(node, node, instance.promoted() ? Tone.PROMOTED : Tone.RUNNING, instance.node());
+            case MOVED -> new Chip(before + " → " + node, "→ " + node, changed, instance.node());
+            case RESTARTED -> new Chip("restarted on " + node, node, changed, instance.node());
+            case STARTING -> new Chip("starting on " + node, "starting", changed, instance.node());
+            case DOWN -> new Chip("down on " + before, "down", Tone.FAILED, Optional.empty());
+            case BLOCKED -> new Chip("blocked on " + before, "blocked", Tone.FAILED, Optional.empty());
+            case STOPPED -> new Chip(before + " down", "1 down", Tone.FAILED, Optional.empty());
+        };
+    }
+
+    private List<Chip> ofFold(List<Instance> all) {
+        Map<Phase, Long> phases =
+                all.stream().collect(Collectors.groupingBy(Instance::phase, () -> new EnumMap<>(Phase.class), Collectors.counting()));
+        if (!phases.keySet().equals(Set.of(Phase.RUNNING))) {
+            return phases.entrySet().stream().map(each -> Chip.of(each.getValue() + " " + each.getKey().word(), switch (each.getKey()) {
+                case RUNNING -> Tone.RUNNING;
+                case MOVED, RESTARTED, STARTING -> Tone.CHANGED;
+                case DOWN, BLOCKED, STOPPED -> Tone.FAILED;
+            })).toList();
+        }
+        Map<String, Long> nodes =
+                all.stream().flatMap(each -> each.node().stream()).collect(Collectors.groupingBy(node -> node, Collectors.counting()));
+        if (nodes.size() == 1) {
+            return List.of(new Chip("all on " + all.getFirst().node().orElse(""), all.getFirst().node().orElse(""), Tone.RUNNING,
+                    all.getFirst().node()));
+        }
+        String kind = nodes.keySet().stream()
+                .allMatch(name -> facts.nodes().find(name).filter(node -> node.kind() == Node.Kind.GUEST).isPresent())
+                        ? "guest" : "node";
+        return List.of(Chip.of(Set.copyOf(nodes.values()).size() == 1 ? all.size() / nodes.size() + " per " + kind
+                : all.size() + " on " + Count.of(nodes.size(), kind), Tone.RUNNING));
+    }
+}

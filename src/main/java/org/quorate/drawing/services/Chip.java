@@ -1,0 +1,61 @@
+package org.quorate.drawing.services;
+
+import java.util.Optional;
+import org.quorate.drawing.Icon;
+import org.quorate.drawing.Token;
+import org.quorate.drawing.sketch.Sketch;
+import org.quorate.layout.Rect;
+
+/// A label in a box that tells where the resource runs, or why it does not.
+///
+/// @param brief the text for a chip without room for the full one
+/// @param node  the node that a click fails in what-if
+public record Chip(String text, String brief, Tone tone, Optional<String> node) {
+
+    static final double HEIGHT = 18;
+    private static final double PADDING = 6;
+    private static final double ICON = 14;
+
+    /// Selects the colours and the sign of a chip.
+    public enum Tone {
+        RUNNING(Token.CHIP, Token.MEMBER), PROMOTED(Token.MEMBER, Token.HOST), STOPPED(Token.FAILED, Token.FAILED_INK),
+        ROOT_CAUSE(Token.WARNING, Token.HOST), CHANGED(Token.WARNING_SOFT, Token.WARNING), FAILED(Token.ERROR_SOFT, Token.ERROR);
+
+        private final Token ground;
+        private final Token ink;
+
+        Tone(Token ground, Token ink) {
+            this.ground = ground;
+            this.ink = ink;
+        }
+    }
+
+    static Chip of(String text, Tone tone) {
+        return new Chip(text, text, tone, Optional.empty());
+    }
+
+    private Optional<Icon> icon() {
+        return switch (tone) {
+            case PROMOTED -> Optional.of(Icon.PROMOTED);
+            case ROOT_CAUSE -> Optional.of(Icon.STOPPED);
+            case RUNNING, STOPPED, CHANGED, FAILED -> Optional.empty();
+        };
+    }
+
+    double width() {
+        return Math.ceil(2 * PADDING + (icon().isPresent() ? ICON : 0) + Sketch.width(text, Sketch.SMALL));
+    }
+
+    Chip within(double room) {
+        Chip shorter = new Chip(brief, brief, tone, node);
+        return width() <= room ? this
+                : new Chip(Sketch.fitted(brief, Sketch.SMALL, Sketch.width(brief, Sketch.SMALL) + room - shorter.width()), brief, tone,
+                        node);
+    }
+
+    void draw(Sketch sketch, double x, double y) {
+        sketch.rounded(new Rect(x, y, width(), HEIGHT), 3, tone.ground);
+        icon().ifPresent(icon -> sketch.icon(x + PADDING - 1, y + 3, 12, icon, tone.ink));
+        sketch.text(x + PADDING + (icon().isPresent() ? ICON : 0), y + 13, text, Sketch.SMALL, tone.ink, x + width());
+    }
+}

@@ -1,0 +1,18 @@
+package org.quorate.drawing.sketch;
+
+import java.util.Collection;
+import java.util.Optional;
+import org.quorate.layout.Rect;
+import org.quorate.model.ElementId;
+
+/// A diagram that is laid out automatically and is the same at every zoom.
+public interface LaidOut {
+
+    /// the size of the smallest text, in world units
+    double SMALLEST_TEXT = 11.5;
+
+    Rect bounds();
+
+    /// Returns the area of the visible boxes that show some objects.
+    Optional<Rect> boundsOf(Collection<ElementId> ids);
+}

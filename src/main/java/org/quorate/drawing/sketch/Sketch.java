@@ -1,0 +1,90 @@
+package org.quorate.drawing.sketch;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.quorate.drawing.BundledFonts;
+import org.quorate.drawing.Font;
+import org.quorate.drawing.Font.Weight;
+import org.quorate.drawing.Group;
+import org.quorate.drawing.Icon;
+import org.quorate.drawing.Ink;
+import org.quorate.drawing.Shape;
+import org.quorate.drawing.Shape.Anchor;
+import org.quorate.drawing.TextMeasure;
+import org.quorate.layout.BoxId;
+import org.quorate.layout.Rect;
+
+/// Collects the shapes of one group, in world units.
+public final class Sketch {
+
+    public static final Font NAME = Font.text(13, Weight.SEMI_BOLD);
+    public static final Font HEADING = Font.text(12, Weight.SEMI_BOLD);
+    public static final Font TEXT = Font.text(12, Weight.REGULAR);
+    public static final Font SMALL = Font.text(LaidOut.SMALLEST_TEXT, Weight.MEDIUM);
+
+    private static final TextMeasure FONTS = new BundledFonts();
+    private static final Shape.Dash DASH = new Shape.Dash(3, 4);
+
+    private final List<Shape> shapes = new ArrayList<>();
+
+    public static double width(String text, Font font) {
+        return FONTS.width(text, font);
+    }
+
+    /// Shortens a text in the middle, because names often differ only at their ends.
+    public static String fitted(String text, Font font, double width) {
+        int[] letters = text.codePoints().limit(400).map(letter -> Character.isISOControl(letter) ? '␣' : letter).toArray();
+        String shown = new String(letters, 0, letters.length);
+        for (int kept = letters.length - 1; kept > 0 && width(shown, font) > width; kept--) {
+            shown = new String(letters, 0, kept - kept / 2) + "…" + new String(letters, letters.length - kept / 2, kept / 2);
+        }
+        return shown;
+    }
+
+    public void add(Shape shape) {
+        shapes.add(shape);
+    }
+
+    public void rounded(Rect rect, double radius, Ink ink) {
+        card(rect, radius, ink, ink, 0);
+    }
+
+    public void card(Rect rect, double radius, Ink ground, Ink border, double width) {
+        add(new Shape.Card(rect, radius, ground, border, width));
+    }
+
+    public void dashedFrame(Rect rect, Ink ink) {
+        add(new Shape.Line(rect.x(), rect.y(), rect.right(), rect.y(), ink, 1, DASH, 0));
+        add(new Shape.Line(rect.x(), rect.bottom(), rect.right(), rect.bottom(), ink, 1, DASH, 0));
+        add(new Shape.Line(rect.x(), rect.y(), rect.x(), rect.bottom(), ink, 1, DASH, 0));
+        add(new Shape.Line(rect.right(), rect.y(), rect.right(), rect.bottom(), ink, 1, DASH, 0));
+    }
+
+    public void icon(double x, double y, double size, Icon icon, Ink ink) {
+        add(new Shape.Glyph(x, y, size, icon, ink));
+    }
+
+    /// Returns where the text ends.
+    public double text(double x, double baseline, String text, Font font, Ink ink, double right) {
+        String shown = fitted(text, font, right - x);
+        if (!shown.isEmpty()) {
+            add(new Shape.Text(x, baseline, shown, font, ink, Anchor.START));
+        }
+        return x + width(shown, font);
+    }
+
+    /// Returns where the text begins.
+    public double textBefore(double right, double baseline, String text, Font font, Ink ink) {
+        double x = right - width(text, font);
+        text(x, baseline, text, font, ink, right + 1);
+        return x;
+    }
+
+    public List<Shape> shapes() {
+        return List.copyOf(shapes);
+    }
+
+    public Group group(String id, String name, Group.Layer layer, Rect bounds) {
+        return new Group(BoxId.ROOT.part(id), name, layer, bounds, shapes);
+    }
+}

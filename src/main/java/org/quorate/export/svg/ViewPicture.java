@@ -1,0 +1,16 @@
+package org.quorate.export.svg;
+
+import org.quorate.analysis.Facts;
+import org.quorate.drawing.DisplayList;
+import org.quorate.export.ExportOptions;
+import org.quorate.model.Design;
+
+/// Draws one view of a design for a picture. SVG, PNG, PDF and the clipboard all use it.
+public interface ViewPicture {
+
+    /// @param description one sentence for a reader who does not see the picture
+    record Drawn(DisplayList list, String description) {
+    }
+
+    Drawn draw(Design design, Facts facts, ExportOptions options);
+}

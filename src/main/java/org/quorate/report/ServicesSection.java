@@ -1,0 +1,56 @@
+package org.quorate.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.quorate.export.svg.LanePages;
+import org.quorate.text.Ranges;
+
+/// Shows the dependencies of the resources, lane by lane, at one legible scale.
+final class ServicesSection {
+
+    private static final double MM_PER_PIXEL = 0.19;
+    private static final double PAGE_WIDTH = 178 / MM_PER_PIXEL;
+    private static final double PAGE_HEIGHT = 215 / MM_PER_PIXEL;
+
+    private ServicesSection() {
+    }
+
+    static List<Html> of(Review review) {
+        LanePages pages = new LanePages(review.design(), review.facts());
+        List<LanePages.Strip> lanes = pages.lanes(PAGE_WIDTH, PAGE_HEIGHT);
+        return lanes.isEmpty() ? List.of()
+                : List.of(Html.of("section", Html.of("h2", "Services by lane"),
+                        pages.legend(PAGE_WIDTH).map(ServicesSection::figure).stream().toList(),
+                        lanes.stream().flatMap(lane -> lane(lane).stream()).toList()).styled("services"));
+    }
+
+    private static List<Html> lane(LanePages.Strip lane) {
+        List<Html> parts = new ArrayList<>();
+        for (int i = 0; i < lane.parts().size(); i++) {
+            String part = lane.parts().size() == 1 ? "" : " (part %d of %d)".formatted(i + 1, lane.parts().size());
+            parts.add(Html.of("div", Html.of("h3", lane.name() + part), figure(lane.parts().get(i))).styled("keep"));
+        }
+        if (!lane.folds().isEmpty()) {
+            parts.add(Html.of("p",
+                    "Identical stacks: " + lane.folds().stream().map(ServicesSection::members).collect(Collectors.joining("; ")) + ".")
+                    .styled("small"));
+        }
+        if (!lane.needs().isEmpty()) {
+            parts.add(Html.of("p", "Dependencies on other lanes: " + String.join("; ", lane.needs()) + ".").styled("small"));
+        }
+        return parts;
+    }
+
+    /// Consecutive names are given as a range; all others are listed.
+    private static String members(List<String> names) {
+        String range = Ranges.of(names);
+        return range.equals(names.getFirst() + " to " + names.getLast()) ? range : String.join(", ", names);
+    }
+
+    private static Html figure(LanePages.Part part) {
+        String style = String.format(Locale.ROOT, "<svg class=\"lane\" style=\"width:%.1fmm\" ", part.width() * MM_PER_PIXEL);
+        return Html.of("figure", new Html.Made(part.svg().replaceFirst("<svg ", style)));
+    }
+}

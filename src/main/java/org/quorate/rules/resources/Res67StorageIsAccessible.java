@@ -1,0 +1,54 @@
+package org.quorate.rules.resources;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.StorageUse;
+import org.quorate.model.Resource;
+import org.quorate.rules.Problem;
+import org.quorate.rules.ResourceRemedy;
+import org.quorate.rules.Rule;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// Compares the eligible nodes of a resource with the nodes that can reach its disks.
+final class Res67StorageIsAccessible implements Rule {
+
+    private static final int NAMED = 3;
+
+    @Override
+    public String id() {
+        return "RES-67";
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        return facts.resources().topLevel().flatMap(resource -> problem(facts, resource).stream());
+    }
+
+    private static Optional<Problem> problem(Facts facts, Resource resource) {
+        StorageUse storage = StorageUse.of(facts);
+        List<Node> places = facts.colocations().places(resource, facts.locations());
+        List<Node> blind = storage.withoutAccess(resource, places);
+        if (blind.isEmpty()) {
+            return Optional.empty();
+        }
+        String nodes = Names.listed(blind.stream().map(Node::name).toList(), NAMED);
+        Optional<StorageUse.Volume> volume = storage.restrictedVolume(resource);
+        if (volume.isPresent()) {
+            List<String> others = places.stream().filter(node -> !blind.contains(node)).map(Node::name).toList();
+            Problem problem = Problem.of("%s can run on %s, which %s no access to volume %s of %s.".formatted(resource.name(), nodes,
+                    Count.form(blind.size(), "has", "have"), volume.get().lun().name(), volume.get().storage().name()), resource.id(),
+                    volume.get().storage().id()).withCase("volume")
+                    .because("The resource fails to start there, which delays its recovery.");
+            return Optional.of(others.isEmpty() ? problem : problem.choice(ResourceRemedy.onlyOn(resource.name(), others)));
+        }
+        // REM-22 reports a resource without location constraints.
+        return Optional.of(Problem.of("%s uses a disk of the hosts, but can also run on guest %s %s.".formatted(resource.name(),
+                Count.form(blind.size(), "node", "nodes"), nodes), resource.id()).withCase("guest")
+                .because("In a virtual machine, the device is missing or is a different disk.")
+                .choice(ResourceRemedy.notOnGuestNodes(resource.name()))).filter(_ -> !facts.locations().of(resource).isEmpty());
+    }
+}

@@ -1,0 +1,50 @@
+package org.quorate.simulate.sweep;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.quorate.analysis.Part;
+import org.quorate.simulate.whatif.Downtime;
+import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.ServiceImpact;
+import org.quorate.simulate.whatif.WhatIf;
+
+/// The simulated failure of one component, and its impact on services.
+public record SingleFailure(Part part, Outcome outcome, ServiceImpact impact) {
+
+    /// Orders failures by their longest downtime, then by the time until the cluster is stable.
+    public static final Comparator<SingleFailure> BY_DOWNTIME =
+            Comparator.comparingLong((SingleFailure each) -> each.downtime().map(Downtime::typical).orElse(-1L))
+                    .thenComparing(each -> !each.outcome().fenced().isEmpty()).thenComparingLong(each -> each.outcome().settled());
+
+    public static SingleFailure of(WhatIf whatIf, Part part) {
+        Outcome outcome = whatIf.next(whatIf.running(), List.of(new Event.Fail(part)));
+        return new SingleFailure(part, outcome, ServiceImpact.of(whatIf, outcome));
+    }
+
+    public Optional<Downtime> downtime() {
+        return impact.longest();
+    }
+
+    /// Whether a service is interrupted or a node is fenced.
+    public boolean isDisruptive() {
+        return downtime().isPresent() || !outcome.fenced().isEmpty();
+    }
+
+    /// Whether all services are known to be available in the end, within the design's goals.
+    public boolean isAcceptable() {
+        return impact.isRecovered() && !impact.needsAttention();
+    }
+
+    /// Returns the names of the services that stay stopped or blocked.
+    public List<String> stopped() {
+        return impact.stopped().stream().map(entry -> entry.fate().resourceLabel()).distinct().toList();
+    }
+
+    /// Returns a sentence for each of the design's goals that applies; empty if none does.
+    public String goals() {
+        return impact.goals().stream().map(goal -> "Goal for this failure: " + goal.text()).collect(Collectors.joining(" "));
+    }
+}

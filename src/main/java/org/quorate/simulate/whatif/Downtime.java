@@ -1,0 +1,25 @@
+package org.quorate.simulate.whatif;
+
+/// The time for which a resource instance is down before it runs again.
+///
+/// @param typical in ms, with typical durations for all steps
+/// @param worst   in ms, if every step takes as long as its timeout allows
+public record Downtime(long typical, long worst) {
+
+    /// Rounds a time in ms to the nearest second, so that all output shows the same figure.
+    public static long toSeconds(long millis) {
+        return Math.round(millis / (double) Timeline.SECOND);
+    }
+
+    public long seconds() {
+        return toSeconds(typical);
+    }
+
+    public long worstSeconds() {
+        return toSeconds(worst);
+    }
+
+    Downtime max(Downtime other) {
+        return new Downtime(Math.max(typical, other.typical), Math.max(worst, other.worst));
+    }
+}

@@ -1,0 +1,21 @@
+package org.quorate.simulate.whatif;
+
+import java.util.List;
+import java.util.Optional;
+
+/// The fencing that follows some events, without the placement of resources.
+///
+/// @param clusterActs whether a partition remains that may fence
+public record FencingPrediction(boolean clusterActs, List<Target> targets) {
+
+    public FencingPrediction {
+        targets = List.copyOf(targets);
+    }
+
+    /// @param steps timed from the start of this node's fencing
+    public record Target(Outcome.Fencing fencing, List<TimelineStep> steps) {}
+
+    public Optional<Target> of(String node) {
+        return targets.stream().filter(target -> target.fencing().node().equals(node)).findFirst();
+    }
+}

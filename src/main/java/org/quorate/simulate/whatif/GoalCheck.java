@@ -1,0 +1,65 @@
+package org.quorate.simulate.whatif;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.model.Intentions;
+import org.quorate.model.Primitive;
+import org.quorate.model.Site;
+import org.quorate.simulate.whatif.Outcome.Turn;
+import org.quorate.simulate.whatif.ServiceImpact.Entry;
+import org.quorate.simulate.whatif.ServiceImpact.Goal;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// Compares an outcome with the availability goals of its design. Goals other than the failover time are reported only if missed.
+record GoalCheck(Facts facts, Outcome outcome, ServiceImpact impact) {
+
+    List<Goal> goals() {
+        Intentions goals = facts.topology().intentions();
+        return Stream.of(goals.failOver().flatMap(this::failover), goals.survive().flatMap(this::nodeFailures),
+                goals.siteFailOver() ? siteFailover() : Optional.<Goal>empty(),
+                goals.liveMigration() ? liveMigration() : Optional.<Goal>empty()).flatMap(Optional::stream).toList();
+    }
+
+    private Optional<Goal> failover(int seconds) {
+        String goal = "Failover within %d s".formatted(seconds);
+        if (!impact.stopped().isEmpty() || !impact.unpromoted().isEmpty()) {
+            return Optional.of(missed(goal, impact.endState()));
+        }
+        return impact.longest()
+                .map(time -> time.seconds() > seconds ? missed(goal, "failover takes about %d s".formatted(time.seconds()))
+                        : new Goal(true, "%s is met (about %d s)%s.".formatted(goal, time.seconds(),
+                                time.worstSeconds() > seconds ? ", but not in the worst case (%d s)".formatted(time.worstSeconds()) : "")));
+    }
+
+    /// A split, or the loss of more nodes than the design must tolerate, is outside this goal.
+    private Optional<Goal> nodeFailures(int tolerated) {
+        int down = facts.nodes().clusterNodes().size() - outcome.partitions().stream().mapToInt(each -> each.nodes().size()).sum();
+        return outcome.isQuorate() || outcome.partitions().size() > 1 || down == 0 || down > tolerated ? Optional.empty()
+                : Optional.of(missed("Tolerance of " + Count.of(tolerated, "node failure"),
+                        "the cluster has no quorum with %s down".formatted(Count.of(down, "node"))));
+    }
+
+    private Optional<Goal> siteFailover() {
+        long sites = outcome.dead().stream().filter(death -> facts.topology().find(death.part().element(), Site.class).isPresent()).count();
+        return sites != 1 || impact.isRecovered() ? Optional.empty() : Optional.of(missed("Automatic site failover", impact.endState()));
+    }
+
+    /// Only a planned move can be live.
+    private Optional<Goal> liveMigration() {
+        boolean isPlanned = outcome.events().stream().allMatch(event -> event instanceof Event.Standby || event instanceof Event.Shutdown);
+        List<String> restarted = impact.changes().stream()
+                .filter(entry -> isPlanned && entry.fate().turn() == Turn.MOVED
+                        && facts.resources().find(entry.fate().resource()).orElse(null) instanceof Primitive vm && vm.machine().isPresent())
+                .map(Entry::name).toList();
+        return restarted.isEmpty() ? Optional.empty() : Optional.of(missed("Live migration of VMs",
+                "%s %s on another node".formatted(Names.listed(restarted, Prose.MOST),
+                        Count.form(restarted.size(), "restarts", "restart"))));
+    }
+
+    private static Goal missed(String goal, String actual) {
+        return new Goal(false, "%s is not met: %s.".formatted(goal, actual));
+    }
+}

@@ -1,0 +1,235 @@
+package org.quorate.simulate.whatif;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.schedule.BundleReplica;
+import org.quorate.simulate.whatif.Outcome.Fate;
+import org.quorate.simulate.whatif.Outcome.Turn;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// Summarises an outcome by its services: which stay stopped, which are down and for how long, and whether that meets the design's goals.
+///
+/// Fence devices and remote connections serve only the cluster, and are left out. The VM of a guest node counts as a service only if no
+/// other service is affected in the same way.
+public final class ServiceImpact {
+
+    private static final int NAMED = 3;
+
+    /// A resource instance whose state or location changes.
+    ///
+    /// @param isStopped whether it is stopped or blocked in the end
+    /// @param downtime  empty if it stays stopped, or is not interrupted
+    public record Entry(Fate fate, boolean isGuestVm, boolean isStopped, Optional<Downtime> downtime) {
+
+        public String name() {
+            return fate.label();
+        }
+    }
+
+    /// One of the design's availability goals, compared with the outcome.
+    ///
+    /// @param text a sentence with the actual and the expected value
+    public record Goal(boolean isMet, String text) {}
+
+    private final WhatIf whatIf;
+    private final Facts facts;
+    private final Outcome outcome;
+    /// The fates of services and guest VMs, by resource.
+    private final Map<String, List<Fate>> fates;
+    private final List<Entry> changes;
+
+    private ServiceImpact(WhatIf whatIf, Outcome outcome) {
+        this.whatIf = whatIf;
+        this.outcome = outcome;
+        facts = whatIf.facts();
+        fates = outcome.fates().stream().filter(fate -> fate.isListed() && whatIf.isService(fate))
+                .collect(Collectors.groupingBy(Fate::resource, LinkedHashMap::new, Collectors.toList()));
+        changes = fates.values().stream().flatMap(this::entries)
+                .sorted(Comparator.comparing((Entry entry) -> !entry.isStopped()).thenComparing(Entry::isGuestVm)
+                        .thenComparingLong(entry -> -entry.downtime().map(Downtime::typical).orElse(0L)))
+                .toList();
+    }
+
+    public static ServiceImpact of(WhatIf whatIf, Outcome outcome) {
+        return new ServiceImpact(whatIf, outcome);
+    }
+
+    /// A resource that an earlier event has stopped is still part of the impact.
+    private Stream<Entry> entries(List<Fate> instances) {
+        boolean isIdle = instances.stream().allMatch(fate -> fate.turn() == Turn.IDLE);
+        return instances.stream()
+                .filter(fate -> fate.turn() == Turn.IDLE ? isIdle && whatIf.running().placement().containsKey(fate.instance())
+                        : fate.turn() != Turn.KEPT)
+                .map(fate -> new Entry(fate, isGuestVm(fate.resource()), fate.to().isEmpty() && fate.turn() != Turn.ENDED,
+                        downtime(fate)));
+    }
+
+    /// The timeline has no step for a container that Pacemaker creates, so its downtime lasts until the cluster is stable.
+    private Optional<Downtime> downtime(Fate fate) {
+        return Optional.ofNullable(outcome.downtimes().get(fate.instance()))
+                .or(() -> Optional.of(new Downtime(outcome.settled(), outcome.settledAtLatest()))
+                        .filter(_ -> fate.turn() == Turn.MOVED || fate.turn() == Turn.RESTARTED));
+    }
+
+    private boolean isGuestVm(String resource) {
+        return facts.resources().find(resource).orElse(null) instanceof Primitive primitive && primitive.guestNode().isPresent();
+    }
+
+    /// Returns all services and guest VMs that change: first the stopped ones, then by downtime.
+    public List<Entry> changes() {
+        return changes;
+    }
+
+    /// Returns the services that stay stopped or blocked.
+    public List<Entry> stopped() {
+        return services(Entry::isStopped);
+    }
+
+    /// Returns the services that are down for a time, the longest downtime first.
+    public List<Entry> interrupted() {
+        return services(entry -> entry.downtime().isPresent());
+    }
+
+    private List<Entry> services(Predicate<Entry> which) {
+        List<Entry> services = changes.stream().filter(which).filter(entry -> !entry.isGuestVm()).toList();
+        return services.isEmpty() ? changes.stream().filter(which).toList() : services;
+    }
+
+    /// Returns the longest typical downtime and the longest worst case; empty if no service is interrupted.
+    public Optional<Downtime> longest() {
+        return changes.stream().flatMap(entry -> entry.downtime().stream()).reduce(Downtime::max);
+    }
+
+    /// Returns the services that continue to run where they ran.
+    public List<String> unaffected() {
+        Set<String> changed = changes.stream().map(Entry::fate)
+                .map(fate -> fate.replica().flatMap(BundleReplica::service).map(Assignment::resource).orElseGet(fate::resource))
+                .collect(Collectors.toSet());
+        return fates.entrySet().stream().filter(each -> !changed.contains(each.getKey()) && !isGuestVm(each.getKey()))
+                .filter(each -> each.getValue().stream().anyMatch(fate -> fate.turn() == Turn.KEPT)).map(Map.Entry::getKey).toList();
+    }
+
+    /// Returns the promotable resources that still run, but no longer have a promoted instance.
+    public List<String> unpromoted() {
+        return fates.entrySet().stream()
+                .filter(each -> each.getValue().stream().anyMatch(fate -> fate.role().before())
+                        && each.getValue().stream().noneMatch(fate -> fate.role().after())
+                        && each.getValue().stream().anyMatch(fate -> fate.to().isPresent()))
+                .map(Map.Entry::getKey).toList();
+    }
+
+    private List<String> hanging() {
+        return outcome.warnings().stream()
+                .flatMap(warning -> warning instanceof Warning.StorageWaits(List<String> resources) ? resources.stream() : Stream.empty())
+                .toList();
+    }
+
+    /// Whether the cluster has quorum in the end, and every service that ran is available again.
+    public boolean isRecovered() {
+        return outcome.isQuorate() && stopped().isEmpty() && unpromoted().isEmpty() && hanging().isEmpty();
+    }
+
+    /// Whether no service is down at any time. An unknown impact is not harmless.
+    public boolean isHarmless() {
+        return isRecovered() && longest().isEmpty() && !isUnknown();
+    }
+
+    /// Whether a cluster that recovers still gives cause for concern: a missed goal, a warning, a node that is not fenced, or missing data.
+    public boolean needsAttention() {
+        return missesGoal() || !outcome.warnings().isEmpty() || isUnknown() || outcome.fenced().stream().anyMatch(each -> !each.possible());
+    }
+
+    private boolean isUnknown() {
+        return PredictionCaveats.ofStorage(facts, outcome::isDown).isPresent();
+    }
+
+    /// Returns the goals of the design that apply to this outcome.
+    public List<Goal> goals() {
+        return new GoalCheck(facts, outcome, this).goals();
+    }
+
+    public boolean missesGoal() {
+        return goals().stream().anyMatch(goal -> !goal.isMet());
+    }
+
+    /// Returns a sentence for each kind of redundancy that the cluster had before any event, and no longer has.
+    public List<String> lostRedundancy() {
+        return new LostRedundancy(facts, whatIf.running(), outcome).sentences();
+    }
+
+    /// Returns the answer in one sentence: `If rack-a fails, backup-1 stays stopped and web-2 is down for about 101 s.`
+    public String verdict() {
+        List<String> events = outcome.events().stream().map(whatIf.words()::phrase).toList();
+        return "If %s, %s.".formatted(events.isEmpty() ? "nothing fails" : Names.listed(events, Prose.MOST), result());
+    }
+
+    /// Returns the second half of the verdict, without a full stop.
+    public String result() {
+        List<String> clauses = new ArrayList<>(lasting());
+        interruption().ifPresent(clauses::add);
+        clause(services(entry -> entry.fate().turn() == Turn.STARTED), "starts", "start").ifPresent(clauses::add);
+        if (isUnknown()) {
+            clauses.add("the impact on resources without a linked volume is unknown");
+        }
+        if (clauses.isEmpty()) {
+            clause(changes.stream().filter(entry -> entry.fate().turn() == Turn.MIGRATED).toList(), "migrates live", "migrate live")
+                    .ifPresent(clauses::add);
+            clauses.add("no service is interrupted");
+        }
+        return Names.listed(clauses);
+    }
+
+    /// Returns the state in the end, without a full stop. It leaves out interruptions that are over by then.
+    public String endState() {
+        return !isRecovered() ? Names.listed(lasting())
+                : isUnknown() ? "the state of resources without a linked volume is unknown" : "no service stays stopped";
+    }
+
+    private List<String> lasting() {
+        Predicate<Entry> isBlocked = entry -> entry.fate().turn() == Turn.BLOCKED && !outcome.partitions().isEmpty();
+        return Stream.of(Optional.of("the cluster has no quorum").filter(_ -> !outcome.isQuorate()),
+                clause(stopped().stream().filter(isBlocked.negate()).toList(), "stays stopped", "stay stopped"),
+                clause(stopped().stream().filter(isBlocked).toList(), "is blocked", "are blocked"),
+                named(unpromoted(), "has no promoted instance", "have no promoted instance"), named(hanging(), "hangs", "hang"))
+                .flatMap(Optional::stream).toList();
+    }
+
+    private Optional<String> interruption() {
+        LongSummaryStatistics seconds =
+                interrupted().stream().flatMap(entry -> entry.downtime().stream()).mapToLong(Downtime::seconds).summaryStatistics();
+        String time = seconds.getMin() == seconds.getMax() ? "" + seconds.getMax() : seconds.getMin() + " to " + seconds.getMax();
+        return clause(interrupted(), "is down for about " + time + " s", "are down for about " + time + " s");
+    }
+
+    /// Names a clone once if all of its instances are meant.
+    private Optional<String> clause(List<Entry> entries, String singular, String plural) {
+        Map<String, Long> counts = entries.stream().collect(Collectors.groupingBy(entry -> entry.fate().resource(), Collectors.counting()));
+        return named(entries.stream().map(entry -> {
+            Fate fate = entry.fate();
+            long active = fates.getOrDefault(fate.resource(), List.of()).stream().filter(each -> each.turn() != Turn.IDLE).count();
+            return fate.turn() == Turn.PROMOTED ? "the promoted role of " + fate.resource()
+                    : counts.getOrDefault(fate.resource(), 0L) >= active ? fate.resourceLabel() : entry.name();
+        }).distinct().toList(), singular, plural);
+    }
+
+    private static Optional<String> named(List<String> names, String singular, String plural) {
+        return names.isEmpty() ? Optional.empty() : Optional.of(subject(names) + " " + Count.form(names.size(), singular, plural));
+    }
+
+    private static String subject(List<String> names) {
+        return names.size() > NAMED ? names.size() + " services" : Names.listed(names);
+    }
+}

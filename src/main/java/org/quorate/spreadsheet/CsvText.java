@@ -1,0 +1,64 @@
+package org.quorate.spreadsheet;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVPrinter;
+import org.quorate.analysis.Facts;
+import org.quorate.compose.hosts.MachineColumn;
+import org.quorate.compose.hosts.MachineField;
+import org.quorate.compose.hosts.MachineTable;
+import org.quorate.compose.table.Table;
+import org.quorate.model.Design;
+
+/// Writes tables as CSV (RFC 4180) in which no cell is a formula.
+public final class CsvText {
+
+    /// A spreadsheet that expects another separator also starts a cell after a semicolon or tab.
+    private static final String CELL_START = "(^|[;\\t\\r\\n])";
+    private static final String FORMULA = "(?=[\\s'\"]*[=+\\-@])";
+    private static final Pattern UNPROTECTED = Pattern.compile(CELL_START + FORMULA);
+    private static final Pattern PROTECTED = Pattern.compile(CELL_START + "'" + FORMULA);
+
+    private CsvText() {
+    }
+
+    /// The hosts with all their columns, including the empty ones, and without results.
+    public static String hosts(Design design) {
+        MachineTable table = MachineTable.hosts(design, Facts.of(design.topology()));
+        List<MachineColumn> columns = table.fields().stream().filter(column -> column.field() != MachineField.FENCING).toList();
+        return of(Stream.concat(Stream.of(columns.stream().map(MachineColumn::title).toList()),
+                IntStream.range(0, table.rowCount()).mapToObj(row -> columns.stream().map(column -> table.text(row, column)).toList()))
+                .toList());
+    }
+
+    /// The header and the cells of a table.
+    public static List<List<String>> rows(Table<?> table) {
+        return Stream.concat(Stream.of(table.columns().stream().map(Table.Column::title).toList()),
+                IntStream.range(0, table.rowCount()).mapToObj(row -> IntStream.range(0, table.columns().size())
+                        .mapToObj(column -> table.cell(new Table.Position(row, column)).text()).toList()))
+                .toList();
+    }
+
+    /// Text beyond ASCII gets a byte order mark, without which Excel does not read UTF-8.
+    public static String of(List<List<String>> rows) {
+        StringBuilder text = new StringBuilder();
+        try (CSVPrinter printer = new CSVPrinter(text, CSVFormat.RFC4180)) {
+            for (List<String> row : rows) {
+                printer.printRecord(row.stream().map(cell -> UNPROTECTED.matcher(cell).replaceAll("$1'")).toList());
+            }
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return (text.chars().anyMatch(c -> c > 127) ? "\uFEFF" : "") + text;
+    }
+
+    /// Removes the apostrophes that prevent formulas.
+    static String unprotected(String cell) {
+        return PROTECTED.matcher(cell).replaceAll("$1");
+    }
+}

@@ -1,0 +1,5 @@
+/// Reads host tables as spreadsheets save them, merges them into designs, and writes tables as CSV.
+@NullMarked
+package org.quorate.spreadsheet;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,13 @@
+package org.quorate.text;
+
+/// Adapts a sentence to its place in a longer text.
+public final class Sentence {
+
+    private Sentence() {
+    }
+
+    /// Removes the closing full stop, for a title or a clause.
+    public static String withoutStop(String sentence) {
+        return sentence.endsWith(".") ? sentence.substring(0, sentence.length() - 1) : sentence;
+    }
+}

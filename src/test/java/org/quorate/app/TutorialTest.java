@@ -1,0 +1,86 @@
+package org.quorate.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.finding.Severity;
+import org.quorate.model.ColocationConstraint;
+import org.quorate.model.Design;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
+
+/// Performs the numbered steps of `docs/tutorial.md` in the real window. Each step begins with one of these sentences:
+///
+/// - ``Click **BUTTON**.``, ``Choose **MENU > ITEM**.``, each optionally with ``and name the file `NAME` ``
+/// - ``Type `TEXT` in **FIELD**.``, optionally with `and press Enter`
+/// - ``Select **ITEM** in **LIST**.``
+/// - ``Click `OBJECT` on the canvas.``, or the same with `Shift+click`
+///
+/// All other bold text must be visible in the window at that point. `-Dtutorial.pictures=true` also writes the page's pictures.
+@ExtendWith(WindowExtension.class)
+class TutorialTest {
+
+    private static final Path PAGE = Path.of("docs/tutorial.md");
+    private static final String BOLD = "\\*\\*([^*]+)\\*\\*";
+    private static final String CODE = "`([^`]+)`";
+    private static final String FILE = "(?: and name the file " + CODE + ")?";
+    private static final Pattern STEP_NUMBER = Pattern.compile("^\\d+\\. ");
+    private static final Pattern PICTURE = Pattern.compile("!\\[.*]\\((.+)\\)");
+
+    private static final Map<String, Step> STEPS = Map.of(
+            "Click " + BOLD + FILE, (user, words) -> user.click(words.group(1), words.group(2)),
+            "Choose " + BOLD + FILE, (user, words) -> user.choose(List.of(words.group(1).split(" > ")), words.group(2)),
+            "Type " + CODE + " in " + BOLD + "( and press Enter)?",
+            (user, words) -> user.type(words.group(1), words.group(2), words.group(3) != null),
+            "Select " + BOLD + " in " + BOLD, (user, words) -> user.select(words.group(1), words.group(2)),
+            "(Click|Shift\\+click) " + CODE + " on the canvas",
+            (user, words) -> user.clickOnCanvas(words.group(2), words.group(1).startsWith("Shift")));
+
+    private interface Step {
+        void perform(TutorialUser user, MatchResult words) throws Exception;
+    }
+
+    @Test
+    void leadsFromTheWelcomePageToAScriptForAClusterWithoutFindings(TestWindow window) throws Exception {
+        try (TutorialUser user = new TutorialUser(window)) {
+            for (String line : Files.readAllLines(PAGE)) {
+                Matcher number = STEP_NUMBER.matcher(line);
+                String rest = number.find() ? perform(user, line.substring(number.end())) : line;
+                for (MatchResult shown : Pattern.compile(BOLD).matcher(rest).results().toList()) {
+                    user.read(shown.group(1));
+                }
+                Matcher picture = PICTURE.matcher(line);
+                if (picture.find() && Boolean.getBoolean("tutorial.pictures")) {
+                    user.takePicture(PAGE.resolveSibling(picture.group(1)));
+                }
+            }
+        }
+
+        Design saved = TestWindow.read(window.home().resolve("shop.yaml"));
+        assertThat(new Checker(Rules.standard()).check(saved).findings()).allMatch(finding -> finding.severity() == Severity.INFO);
+        assertThat(saved.topology().all(ColocationConstraint.class)).singleElement()
+                .extracting(ColocationConstraint::resource, ColocationConstraint::with).containsExactly("vip", "web1");
+        assertThat(window.home().resolve("shop.sh")).isExecutable().content()
+                .contains("cluster setup shop", "ocf:heartbeat:nginx", "ip=10.0.0.200", "fence-node2").doesNotContain("node3");
+    }
+
+    /// Performs the first sentence of a step, and returns the remaining text.
+    private static String perform(TutorialUser user, String step) throws Exception {
+        for (Map.Entry<String, Step> form : STEPS.entrySet()) {
+            Matcher sentence = Pattern.compile(form.getKey() + "\\.").matcher(step);
+            if (sentence.lookingAt()) {
+                form.getValue().perform(user, sentence);
+                return step.substring(sentence.end());
+            }
+        }
+        throw new AssertionError("The step begins with no known sentence form: " + step);
+    }
+}

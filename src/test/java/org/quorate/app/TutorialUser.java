@@ -1,0 +1,243 @@
+package org.quorate.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import javafx.application.Platform;
+import javafx.event.Event;
+import javafx.geometry.Bounds;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
+import javafx.scene.Parent;
+import javafx.scene.Scene;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuBar;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.input.PickResult;
+import javafx.scene.layout.Region;
+import javafx.scene.text.Text;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+import org.quorate.app.canvas.CanvasView;
+import org.quorate.app.dialog.Dialogs;
+import org.quorate.app.dialog.WindowDialogs;
+import org.quorate.model.Design;
+import org.testfx.util.WaitForAsyncUtils;
+
+/// Operates a new window, with its real dialogs, by the labels that a reader sees. Only the desktop's file dialog is replaced.
+final class TutorialUser implements AutoCloseable {
+
+    private final TestWindow program;
+    private final Stage stage;
+    private final DesignerWindow window;
+    private volatile Optional<Path> fileToSave = Optional.empty();
+
+    TutorialUser(TestWindow program) throws TimeoutException {
+        this.program = program;
+        stage = onFx(() -> Stages.fresh(new Stage()));
+        window = onFx(() -> program.another(stage, (owner, themes) -> new NamingFiles(new WindowDialogs(owner, themes))));
+        Frames.after(() -> {
+            program.stage().hide();
+            window.welcome();
+            window.show();
+        });
+        settle();
+    }
+
+    void click(String label, @Nullable String file) throws TimeoutException {
+        List<ButtonBase> buttons = await("button " + label,
+                () -> Optional.of(shown(ButtonBase.class).filter(each -> !each.isDisabled() && hasText(each, label)).toList())
+                        .filter(found -> !found.isEmpty()));
+        assertThat(buttons).as("buttons that a reader could take for %s", label).hasSize(1);
+        activate(buttons.getFirst()::fire, file);
+    }
+
+    void choose(List<String> path, @Nullable String file) throws TimeoutException {
+        MenuItem item = await("menu item " + path, () -> shown(MenuBar.class).findFirst().flatMap(bar -> item(bar.getMenus(), path)));
+        activate(item::fire, file);
+    }
+
+    void type(String text, String label, boolean enter) throws TimeoutException {
+        TextField field = field(label, TextField.class);
+        Frames.after(() -> {
+            field.requestFocus();
+            field.setText(text);
+        });
+        if (enter) {
+            Frames.after(
+                    () -> Event.fireEvent(field, new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ENTER, false, false, false, false)));
+        }
+        settle();
+    }
+
+    void select(String item, String label) throws TimeoutException {
+        ComboBox<?> list = field(label, ComboBox.class);
+        Frames.after(() -> select(list, item));
+        settle();
+    }
+
+    void clickOnCanvas(String name, boolean shift) throws TimeoutException {
+        CanvasView canvas = window.parts().area().canvas();
+        Bounds bounds = boundsOnCanvas(name);
+        Point2D heading = onFx(() -> canvas.localToScene(bounds.getMinX() + bounds.getWidth() / 4, bounds.getMinY() + 8));
+        Frames.after(() -> Stream.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_RELEASED, MouseEvent.MOUSE_CLICKED)
+                .forEach(type -> Event.fireEvent(canvas, new MouseEvent(type, heading.getX(), heading.getY(), 0, 0, MouseButton.PRIMARY, 1,
+                        shift, false, false, false, type == MouseEvent.MOUSE_PRESSED, false, false, false, false, true,
+                        new PickResult(canvas, heading.getX(), heading.getY())))));
+        settle();
+    }
+
+    Bounds boundsOnCanvas(String name) {
+        return await(name + " on the canvas", () -> design().topology().elements().stream().filter(each -> each.name().equals(name))
+                .flatMap(each -> window.parts().area().canvas().boundsOf(each.id()).stream()).findFirst());
+    }
+
+    Design design() {
+        return window.work().session().design();
+    }
+
+    /// Fails unless a control with the id is visible.
+    Node find(String id) {
+        return await("control " + id, () -> shown(Node.class).filter(each -> id.equals(each.getId())).findFirst());
+    }
+
+    /// Fails unless the text is visible.
+    void read(String text) {
+        await("text " + text, () -> shown(Text.class).filter(each -> each.getText().contains(text)).findFirst());
+    }
+
+    void takePicture(Path file) {
+        onFx(() -> {
+            Snapshot.write(front(), file);
+            return file;
+        });
+    }
+
+    @Override
+    public void close() {
+        Frames.after(() -> {
+            window.leave();
+            program.stage().show();
+        });
+    }
+
+    /// Does not wait for the action to return, because it may open a modal dialog.
+    void activate(Runnable action, @Nullable String file) throws TimeoutException {
+        fileToSave = Optional.ofNullable(file).map(program.home()::resolve);
+        Platform.runLater(action);
+        settle();
+        Frames.until(() -> fileToSave.map(path -> path.toFile().exists()).orElse(true));
+    }
+
+    private void settle() throws TimeoutException {
+        Frames.pass();
+        Frames.until(() -> !window.isOpening() && !window.isBusy());
+    }
+
+    private <T extends Node> T field(String label, Class<T> type) {
+        return await("field " + label, () -> shown(Label.class).filter(each -> label.equals(each.getText()) && each.getLabelFor() != null)
+                .flatMap(each -> visible(each.getLabelFor())).filter(type::isInstance).map(type::cast).findFirst());
+    }
+
+    static <T> void select(ComboBox<T> list, String item) {
+        List<String> items = list.getItems().stream().map(list.getConverter()::toString).toList();
+        assertThat(items).contains(item);
+        list.getSelectionModel().select(items.indexOf(item));
+    }
+
+    private static Optional<MenuItem> item(List<? extends MenuItem> items, List<String> path) {
+        return items.stream().filter(item -> path.getFirst().equals(label(item)) && !item.isDisable()).findFirst()
+                .flatMap(item -> item instanceof Menu menu ? item(menu.getItems(), path.subList(1, path.size())) : Optional.of(item));
+    }
+
+    /// Omits the underscore that marks a mnemonic.
+    private static String label(MenuItem item) {
+        return item.getText() == null ? "" : item.getText().replace("_", "");
+    }
+
+    private static boolean hasText(Node node, String text) {
+        return visible(node).anyMatch(each -> each instanceof Text shown && shown.getText().equals(text));
+    }
+
+    /// Returns the scene of the open dialog, or else of the window.
+    Scene front() {
+        return Window.getWindows().stream().filter(each -> each instanceof Stage dialog && dialog.getOwner() == stage).findFirst()
+                .orElse(stage).getScene();
+    }
+
+    private <T extends Node> Stream<T> shown(Class<T> type) {
+        return visible(front().getRoot()).filter(type::isInstance).map(type::cast);
+    }
+
+    private static Stream<Node> visible(Node node) {
+        if (!node.isVisible()) {
+            return Stream.empty();
+        }
+        List<Node> children = node instanceof Parent parent ? parent.getChildrenUnmodifiable() : List.of();
+        return Stream.concat(Stream.of(node), children.stream().flatMap(TutorialUser::visible));
+    }
+
+    <T> T await(String what, Callable<Optional<T>> search) {
+        try {
+            Frames.until(() -> search.call().isPresent());
+        } catch (TimeoutException missing) {
+            List<String> texts = onFx(() -> shown(Text.class).map(Text::getText).filter(text -> !text.isBlank()).toList());
+            throw new AssertionError("The window shows no " + what + ". It shows " + texts, missing);
+        }
+        return onFx(search).orElseThrow();
+    }
+
+    private static <T> T onFx(Callable<T> work) {
+        return WaitForAsyncUtils.waitForAsyncFx(30_000, work);
+    }
+
+    /// Shows real dialogs, but answers file dialogs with the name from the current step.
+    private final class NamingFiles implements Dialogs {
+
+        private final Dialogs real;
+
+        NamingFiles(Dialogs real) {
+            this.real = real;
+        }
+
+        @Override
+        public String choose(String heading, String text, List<String> verbs) {
+            return real.choose(heading, text, verbs);
+        }
+
+        @Override
+        public String choose(String heading, Region content, List<String> verbs) {
+            return real.choose(heading, content, verbs);
+        }
+
+        @Override
+        public Optional<String> ask(String heading, String label, String verb) {
+            return real.ask(heading, label, verb);
+        }
+
+        @Override
+        public List<Path> openFiles(String title, List<FileKind> kinds, Optional<Path> folder) {
+            throw new AssertionError("The tutorial does not mention the dialog " + title);
+        }
+
+        @Override
+        public Optional<Path> saveFile(String title, String name, List<FileKind> kinds, Optional<Path> folder) {
+            assertThat(fileToSave).as("file name in the tutorial for the dialog %s", title).isPresent();
+            return fileToSave;
+        }
+    }
+}

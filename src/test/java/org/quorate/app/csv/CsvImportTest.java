@@ -1,0 +1,65 @@
+package org.quorate.app.csv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.app.TestWindow;
+import org.quorate.app.WindowExtension;
+import org.quorate.app.action.Command;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.Host;
+
+@ExtendWith(WindowExtension.class)
+class CsvImportTest {
+
+    @Test
+    void aMappedTableIsPreviewedAndMergedAsOneStep(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        Design before = window.design();
+        List<String> summaries = new ArrayList<>();
+        window.dialogs().willOpen(Files.writeString(window.home().resolve("hosts.csv"), "Asset;CPUs;Rack\nnode1;48;\nspare1;x;rack-z\n"));
+        window.dialogs().willFill(pane -> {
+            summaries.add(((Label) pane.lookup("#csv-summary")).getText());
+            ScrollPane columns = (ScrollPane) pane.getChildrenUnmodifiable().getFirst();
+            ((ComboBox<?>) columns.getContent().lookup("#csv-column-0")).getSelectionModel().select(1);
+            summaries.add(((Label) pane.lookup("#csv-summary")).getText());
+        });
+        window.dialogs().willAnswer("Import");
+
+        window.run(Command.IMPORT_INTO);
+        window.settle();
+
+        assertThat(summaries.getFirst()).doesNotContain("1 host");
+        assertThat(summaries.getLast()).contains("1 host and 1 rack", "Changes 1 host");
+        assertThat(window.design().topology().named(Host.class, "node1").orElseThrow().cores()).contains(48);
+        assertThat(window.design().topology().named(Host.class, "spare1").orElseThrow().cores()).isEmpty();
+        window.run(Command.UNDO);
+        assertThat(window.design()).isEqualTo(before);
+    }
+
+    @Test
+    void openingATableStartsANewDesignUnlessItIsCancelled(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        Design before = window.design();
+        Path table = Files.writeString(window.home().resolve("hosts.csv"), "Name,Rack\nalpha,r1\n");
+        for (String answer : List.of("Cancel", "Import")) {
+            assertThat(window.design()).isEqualTo(before);
+            window.dialogs().willOpen(table);
+            window.dialogs().willAnswer(answer);
+            window.run(Command.OPEN);
+            window.settle();
+        }
+
+        assertThat(window.design().topology().elements()).extracting(Element::name).containsExactly("alpha", "r1");
+        assertThat(window.session().isUnsaved()).isTrue();
+    }
+}

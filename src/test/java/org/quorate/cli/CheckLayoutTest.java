@@ -1,0 +1,79 @@
+package org.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.cli.output.Display;
+
+/// Checks the layout and wording of the text that `check` and `import` print around their findings.
+@Tag("wording")
+class CheckLayoutTest {
+
+    private static final String REVIEW = "samples/review-me";
+    private static final String HEALTHY = "samples/three-node-remotes-guests.yaml";
+
+    private static List<String> check(String... arguments) {
+        return Answer.shown(Display.PLAIN, "", arguments).out().lines().toList();
+    }
+
+    @Test
+    void theVerdictIsFirstAndTheSummaryLast() {
+        List<String> lines = check("check", REVIEW);
+
+        assertThat(lines.getFirst()).isEqualTo("Check failed: 11 errors, 2 warnings");
+        assertThat(lines.get(2)).startsWith(REVIEW + "/cib.xml:7: error QUO-22: ");
+        assertThat(lines).anyMatch(line -> line.startsWith(REVIEW + "/cib.xml: warning QUO-19: ")).contains("  Related:");
+        assertThat(lines.getLast()).isEqualTo("11 errors, 2 warnings. Apply 7 automatic fixes: quorate fix " + REVIEW + " -o shop.yaml");
+        assertThat(lines).filteredOn(line -> !line.startsWith(REVIEW)).allMatch(line -> line.length() <= 100);
+        assertThat(check("check", HEALTHY)).containsExactly("Check passed: 0 errors, 0 warnings");
+    }
+
+    @Test
+    void theVerdictAgreesWithTheExitCode() {
+        String input = "src/test/resources/cases/reports/vm-definition-on-unwatched-mount.sh";
+        assertThat(check("check", input).getFirst()).startsWith("Check passed if the cluster has nothing else: ");
+        assertThat(check("check", input, "--fail-on", "info").getFirst()).startsWith("Check failed: ");
+        assertThat(check("check", HEALTHY, REVIEW).getFirst()).isEqualTo("Check failed: 11 errors, 2 warnings (2 designs)");
+    }
+
+    @Test
+    void theSuggestedCommandAppliesTheCountedFixes(@TempDir Path folder) {
+        Answer fixed = Answer.to("fix", REVIEW, "-o", folder.resolve("shop.yaml").toString());
+
+        assertThat(fixed.err().lines()).filteredOn(line -> line.matches("[A-Z]{3}-\\d+ [A-Z].*")).hasSize(7);
+        assertThat(check("check", REVIEW, "--assume", "SBD_DEVICE=/dev/a b").getLast())
+                .endsWith("quorate fix " + REVIEW + " --assume SBD_DEVICE='/dev/a b' -o shop.yaml");
+    }
+
+    @Test
+    void aMissingFileStandsOutFromRoutineSkips() {
+        List<String> lines = Answer.shown(new Display(100, true, false), "", "check", REVIEW + "/cib.xml").out().lines().toList();
+
+        assertThat(lines.get(1)).matches("\033\\[1mINCOMPLETE: \\d+ rules skipped. corosync.conf is missing.*")
+                .isEqualTo(lines.get(lines.size() - 2));
+        assertThat(lines.get(lines.size() - 3)).startsWith("\033[2mSkipped ");
+    }
+
+    @Test
+    void verboseListsTheSkippedRules() {
+        assertThat(check("check", REVIEW)).noneMatch(line -> line.contains("DOM-01"));
+        assertThat(check("check", REVIEW, "--verbose")).anyMatch(line -> line.startsWith("Skipped ") && line.contains("DOM-01"));
+    }
+
+    @Test
+    void anImportStartsWithItsResult(@TempDir Path folder) {
+        String design = folder.resolve("shop.yaml").toString();
+
+        assertThat(Answer.to("import", REVIEW, "-o", design).err()).startsWith("Imported 4 cluster nodes, ").contains(design);
+        assertThat(Answer.to("import", REVIEW, "-o", design).err()).startsWith("Nothing changed: ");
+        Answer.to("fix", design, "QUO-22");
+        assertThat(Answer.to("import", REVIEW, "-o", design).err()).startsWith("Updated " + design + ": 0 added, 1 changed, 0 removed.")
+                .doesNotContain("stop -> ignore");
+        Answer.to("fix", design, "QUO-22");
+        assertThat(Answer.to("import", REVIEW, "-o", design, "--verbose").err()).contains("stop -> ignore");
+    }
+}

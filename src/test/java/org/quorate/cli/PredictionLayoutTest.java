@@ -1,0 +1,110 @@
+package org.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.quorate.cli.output.Display;
+
+/// Tests the terminal layout of `simulate` and `sweep`.
+class PredictionLayoutTest {
+
+    private static final String SAMPLE = "samples/three-node-remotes-guests.yaml";
+
+    private static final String REPORTS = "src/test/resources/cases/reports/";
+
+    private static String printed(String... arguments) {
+        return Answer.shown(Display.PLAIN, "", arguments).out();
+    }
+
+    @Test
+    void simulateStartsWithTheServices() {
+        assertThat(printed("simulate", SAMPLE, "--fail", "rack-a")).isEqualTo("""
+                If rack-a fails, backup-1 stays stopped and web-2 is down for about 101 s.
+                Quorum: kept by node2 and node3 (2 votes, 2 required)
+                Down:   node1, remote1, pdu-a1, pdu-a2
+
+                RESOURCE   BEFORE   AFTER    DOWNTIME    WORST CASE  REASON
+                backup-1   remote1  stopped  indefinite  -           No eligible node is online
+                web-2      guest2   guest2   101 s       362 s       guest2 restarts
+                vm-guest2  node1    node2    64 s        262 s       node1 is down
+                Unaffected services: web-1, db-3, mail-4, backup-2
+
+                NODE     FENCED BY           FAILED LEVELS
+                node1    level 3 (watchdog)  1 (BMC down), 2 (pdu-a1 down)
+                remote1  level 3 (watchdog)  1 (BMC down), 2 (pdu-a1 down)
+
+                 TIME  EVENT
+                  8 s  Corosync detects the loss of node1
+                 59 s  node1 is assumed fenced
+                 64 s  vm-guest2 is running on node2
+                101 s  web-2 is running on guest2
+                119 s  remote1 is assumed fenced
+
+                Times are estimates. Assumed concurrent-fencing=false, as in Debian (true in RHEL's Pacemaker 2).
+                """);
+    }
+
+    @Test
+    void sweepStartsWithTheNumberOfHarmfulFailures() {
+        assertThat(printed("sweep", SAMPLE)).isEqualTo("""
+                11 of 43 single failures leave services stopped. 1 also causes loss of quorum.
+                4 single failures interrupt services during failover, for up to about 101 s (rack-c).
+
+                FAILURE                 QUORUM  STOPPED RESOURCES
+                hall-1                  LOST    all 4 VMs, all 6 services
+                san-1                   kept    all 4 VMs, web-1, web-2, db-3, mail-4
+                sw-1                    kept    backup-1, backup-2
+                guest1                  kept    vm-guest1, web-1
+                guest2                  kept    vm-guest2, web-2
+                guest3                  kept    vm-guest3, db-3
+                guest4                  kept    vm-guest4, mail-4
+                rack-a or host:remote1  kept    backup-1
+                rack-b or host:remote2  kept    backup-2
+
+                Quorum:   3 votes, 2 required. Tolerates the loss of 1 cluster node.
+                Fencing:  All 9 nodes can be fenced.
+                          Level 3 of remote1 and remote2 requires SBD and a watchdog on those nodes.
+                Capacity: At least 96 GiB of memory stays free (lowest after rack-a fails).
+                """);
+    }
+
+    @Test
+    void sweepIsNotGreenWithoutFencing() {
+        String design = """
+                quorate: 1
+                cluster:
+                  properties: {stonith-enabled: "false"}
+                  nodes: [{node: n1}, {node: n2}, {node: n3}]
+                """;
+
+        assertThat(Answer.shown(new Display(100, true, false), design, "sweep", "-").out()).startsWith("\033[1;33m0 of 3 single failures");
+    }
+
+    @Test
+    void aHarmlessFailureIsFollowedByTheRedundancyThatItCosts() {
+        assertThat(printed("simulate", SAMPLE, "--fail", "pdu-a1")).startsWith("""
+                If pdu-a1 fails, no service is interrupted.
+                node1 and remote1 are on one power supply and have lost fencing level 2.
+                """);
+    }
+
+    @Test
+    void theWarningsOfAllStepsAreDirectlyBelowTheVerdict() {
+        assertThat(printed("simulate", "samples/review-me", "--fail", "shop4", "--then", "return:shop4"))
+                .startsWith("After 2 steps, no service stays stopped.\nWarning: Step 1: shop4 cannot be fenced.")
+                .containsSubsequence("QUO-22", "\nStep 1: If ", "NOT FENCED", "\nStep 2: If ", "Times are estimates.");
+    }
+
+    @Test
+    void aRollingUpgradeNamesWhatStaysStopped() {
+        assertThat(printed("simulate", SAMPLE, "--rolling"))
+                .startsWith("A rolling upgrade of 5 nodes keeps quorum and leaves backup-1 and backup-2 stopped")
+                .containsPattern("\n +4 +remote1 .remote. +kept +Stopped: backup-1\n");
+    }
+
+    @Test
+    void nodeReturnsHaveTheirOwnVerdictAndTable() {
+        assertThat(printed("sweep", REPORTS + "fence-agent-needs-moving-address.xml", REPORTS + "corosync.conf", "--returns"))
+                .containsPattern("\n[1-7] of 7 node returns interrupts? resources").containsPattern("\nworker2 +.*api0");
+    }
+}

@@ -1,0 +1,68 @@
+package org.quorate.simulate.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.RealTool;
+import org.quorate.template.Templates;
+
+/// Compares the recorded scores with `crm_simulate --show-scores`: at the first start, in the stable cluster and after random events.
+class ScoreAgreementTest {
+
+    private ScoreAgreement agreement;
+
+    @BeforeEach
+    void requireTool(@TempDir Path folder) {
+        RealTool.require("crm_simulate");
+        agreement = new ScoreAgreement(folder);
+    }
+
+    @Test
+    void samples() throws IOException, InterruptedException {
+        for (Question question : Templates.all().stream()
+                .flatMap(template -> Question.of(template.name(), template.create(Map.of()), 1).stream()).toList()) {
+            agreement.compare(question);
+        }
+
+        assertThat(agreement.differences).isEmpty();
+        assertThat(agreement.identicalCases).isPositive().isEqualTo(agreement.cases);
+        assertThat(agreement.unanswered).isZero();
+    }
+
+    /// Seeds 9, 15 and 245 put a node into maintenance. Seed 68 gives a clone a finite negative score.
+    @Test
+    void randomClusters() throws IOException, InterruptedException {
+        compare(IntStream.of(1, 2, 3, 9, 11, 15, 68, 245));
+
+        assertThat(agreement.differences).isEmpty();
+        assertThat(agreement.cases).isEqualTo(32);
+    }
+
+    @Test
+    @Tag("full")
+    void examplesAndAThousandRandomClusters() throws IOException, InterruptedException {
+        for (Question question : Question.designs()) {
+            agreement.compare(question);
+        }
+        compare(IntStream.rangeClosed(1, 1000));
+        System.out.println(agreement);
+        agreement.differences.forEach(System.out::println);
+
+        assertThat(agreement.unanswered).isLessThan(5);
+        assertThat(agreement.differences).hasSizeLessThan(agreement.scores / 1000);
+    }
+
+    private void compare(IntStream seeds) throws IOException, InterruptedException {
+        for (Question question : seeds.mapToObj(Question::random).flatMap(List::stream).toList()) {
+            agreement.compare(question);
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package org.quorate.simulate.whatif;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
+import org.quorate.simulate.whatif.ServiceImpact.Entry;
+import org.quorate.simulate.whatif.ServiceImpact.Goal;
+
+/// Tests the summary of an outcome by services.
+class ServiceImpactTest {
+
+    private static Designs web() {
+        return Designs.cluster().hosts(3).fenceEach().resource("web").location("web", "node1", "100");
+    }
+
+    /// Each event happens after the cluster is stable again.
+    private static ServiceImpact after(Designs designs, String... events) {
+        Play play = Play.on(designs);
+        Outcome last = play.then(events[0]);
+        for (int i = 1; i < events.length; i++) {
+            last = play.then(events[i]);
+        }
+        return ServiceImpact.of(Play.engine(designs.design()), last);
+    }
+
+    @Test
+    void aServiceOfAFailedHostIsDownUntilItRunsAgain() {
+        ServiceImpact impact = after(web().resource("db").confine("db", "node1").resource("mail").confine("mail", "node2"), "host1");
+
+        assertThat(impact.verdict()).isEqualTo("If host1 fails, db stays stopped and web is down for about 23 s.");
+        assertThat(impact.changes()).extracting(Entry::name).as("without fence devices").containsExactly("db", "web");
+        assertThat(impact.unaffected()).containsExactly("mail");
+        assertThat(impact.longest().orElseThrow().worstSeconds()).isGreaterThan(100);
+    }
+
+    @Test
+    void aHealthyServiceIsDownOnlyFromItsStop() {
+        assertThat(after(web(), "standby:node1").longest().orElseThrow().typical()).as("stop and start").isEqualTo(4000);
+    }
+
+    @Test
+    void aPromotedRoleIsDownUntilAnotherInstanceIsPromoted() {
+        Designs database = Designs.cluster().hosts(3).fenceEach().resource("db", "ocf:pacemaker:Stateful").clone("dbs", "db")
+                .meta("dbs", "promotable", "true").location("dbs", "node1", "100");
+
+        assertThat(after(database, "host1").result()).isEqualTo("the promoted role of db is down for about 23 s");
+    }
+
+    @Test
+    void aServiceThatAnEarlierEventStoppedStillCounts() {
+        ServiceImpact impact = after(web().resource("db").confine("db", "node2"), "standby:node2", "standby:node3");
+
+        assertThat(impact.stopped()).extracting(Entry::name).containsExactly("db");
+        assertThat(impact.isRecovered()).isFalse();
+    }
+
+    @Test
+    void theFailoverGoalIsComparedWithTheDowntime() {
+        assertThat(after(web().failOver(20), "host1").goals())
+                .containsExactly(new Goal(false, "Failover within 20 s is not met: failover takes about 23 s."));
+        assertThat(after(web().failOver(30), "host1").goals()).singleElement().matches(Goal::isMet).extracting(Goal::text).asString()
+                .contains("not in the worst case");
+        assertThat(after(web().confine("web", "node1").failOver(600), "host1").missesGoal()).isTrue();
+        assertThat(after(web().failOver(1), "host2").goals()).as("no service was there").isEmpty();
+    }
+
+    @Test
+    void otherGoalsAreReportedWhenTheyAreMissed() {
+        assertThat(after(web().survive(2), "host1", "host2").missesGoal()).isTrue();
+        assertThat(after(web().survive(1), "host1", "host2").missesGoal()).isFalse();
+        Designs guest = Designs.cluster().hosts(3).fenceEach().guest("vm", "guest1").location("vm", "node1", "100").liveMigration();
+        assertThat(after(guest.meta("vm", "allow-migrate", "false"), "standby:node1").missesGoal()).isTrue();
+        Designs site = web().site("hall").place("host1", "hall").place("host2", "hall");
+        assertThat(after(site, "hall").missesGoal()).isFalse();
+        assertThat(after(site.siteFailOver(), "hall").missesGoal()).isTrue();
+    }
+
+    @Test
+    void aHarmlessFailureNamesTheRedundancyThatItCosts() {
+        Designs designs = Designs.cluster().hosts(4).links(2).fenceEach().resource("web").confine("web", "node1");
+        for (String side : List.of("a", "b")) {
+            designs = designs.feed(side).pdu("pdu-" + side, side).fenceAt("outlets-" + side, "fence_apc")
+                    .param("outlets-" + side, "pcmk_host_map", "node1:1;node2:2;node3:3;node4:4").unit("outlets-" + side, "pdu-" + side);
+        }
+        for (int i = 1; i <= 4; i++) {
+            designs = designs.supplies("host" + i, "pdu-a", "pdu-b").level("node" + i, 1, "fence-node" + i)
+                    .level("node" + i, 2, "outlets-a", "outlets-b");
+        }
+
+        assertThat(after(designs, "a").isHarmless()).isTrue();
+        assertThat(after(designs, "a").lostRedundancy()).containsExactly("4 hosts are on one power supply and have lost fencing level 2.");
+        assertThat(after(designs, "node2/link1").lostRedundancy()).containsExactly("host2 has lost Corosync link 1.");
+        assertThat(after(designs, "host4").lostRedundancy()).containsExactly("Quorum has no spare vote.");
+        assertThat(after(designs, "host4", "return:host4").lostRedundancy()).isEmpty();
+    }
+}
