@@ -81,7 +81,8 @@ public final class Places {
         return switch (node) {
             case Scalar _ -> Optional.empty();
             case Sequence sequence -> sequence.items().stream().flatMap(item -> entry(item, key).stream()).findFirst();
-            case Mapping mapping -> mapping.entries().stream().filter(entry -> entry.name().equals(key)).map(entry -> entry.key().place()).findFirst()
+            case Mapping mapping -> mapping.entries().stream().filter(entry -> entry.name().equals(key))
+                    .map(entry -> entry.key().place()).findFirst()
                     .or(() -> mapping.entries().stream().flatMap(entry -> entry(entry.value(), key).stream()).findFirst());
         };
     }

@@ -49,9 +49,15 @@ final class LevelCards extends HBox {
         scroll.setVbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         HBox.setHgrow(scroll, Priority.ALWAYS);
         getChildren().addAll(intro, scroll);
-        addEventFilter(MouseEvent.MOUSE_DRAGGED, event -> cards.forEach(card ->
-                card.pseudoClassStateChanged(DROP_TARGET, dragged.filter(from -> from != cards.indexOf(card)).isPresent() && isOver(card, event))));
+        addEventFilter(MouseEvent.MOUSE_DRAGGED, this::markDropTarget);
         addEventFilter(MouseEvent.MOUSE_RELEASED, this::drop);
+    }
+
+    private void markDropTarget(MouseEvent event) {
+        for (LevelCard card : cards) {
+            boolean anotherIsDragged = dragged.filter(from -> from != cards.indexOf(card)).isPresent();
+            card.pseudoClassStateChanged(DROP_TARGET, anotherIsDragged && isOver(card, event));
+        }
     }
 
     void focusAdd() {

@@ -190,7 +190,7 @@ public final class EditableGrid<T extends Table<T>> extends Region {
     public void paste() {
         TableEdit<T> edit = TableEdit.paste(table, range, clipboard());
         apply(edit);
-        edit.changedRange().ifPresent(cells -> select(new CellRange(cells.cursor(), cells.anchor())));
+        edit.changedRange().ifPresent(cells -> select(new CellRange(/* anchor= */ cells.cursor(), /* cursor= */ cells.anchor())));
     }
 
     /// @param series whether numbers count up

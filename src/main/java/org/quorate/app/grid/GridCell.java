@@ -1,8 +1,9 @@
 package org.quorate.app.grid;
 
-import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.geometry.Insets;
@@ -28,8 +29,9 @@ final class GridCell extends TableCell<Integer, Integer> {
     private static final PseudoClass GROUP_END = PseudoClass.getPseudoClass("group-end");
     private static final PseudoClass IN_RANGE = PseudoClass.getPseudoClass("in-range");
     private static final PseudoClass FILL = PseudoClass.getPseudoClass("fill");
-    private static final List<PseudoClass> STATES =
-            Stream.of(Table.State.values()).map(state -> PseudoClass.getPseudoClass(state.name().toLowerCase(Locale.ROOT))).toList();
+    private static final Map<Table.State, PseudoClass> STATES = Stream.of(Table.State.values())
+            .collect(Collectors.toUnmodifiableMap(state -> state,
+                    state -> PseudoClass.getPseudoClass(state.name().toLowerCase(Locale.ROOT))));
     private static final double INDENT = 16;
     private static final double HINT_WIDTH = 420;
 
@@ -96,9 +98,7 @@ final class GridCell extends TableCell<Integer, Integer> {
         if (at.column() == 0) {
             value.setPadding(new Insets(0, 2, 0, 8 + (isObject ? grid.table().depth(at.row()) * INDENT : 0)));
         }
-        for (int state = 0; state < STATES.size(); state++) {
-            mark(STATES.get(state), fill.isEmpty() && cell.state() == Table.State.values()[state]);
-        }
+        STATES.forEach((state, style) -> mark(style, fill.isEmpty() && cell.state() == state));
         mark(FILL, fill.isPresent());
         mark(CURSOR, grid.range().cursor().equals(at));
         mark(IN_RANGE, grid.range().contains(at) && !grid.range().anchor().equals(grid.range().cursor()));

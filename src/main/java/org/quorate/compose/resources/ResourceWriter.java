@@ -68,7 +68,8 @@ final class ResourceWriter {
     }
 
     List<Rejection> rejected() {
-        return rejected.stream().sorted(Comparator.comparing((Rejection each) -> each.at().row()).thenComparing(each -> each.at().column()))
+        return rejected.stream()
+                .sorted(Comparator.comparingInt((Rejection each) -> each.at().row()).thenComparingInt(each -> each.at().column()))
                 .toList();
     }
 

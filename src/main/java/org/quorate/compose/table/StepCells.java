@@ -117,7 +117,7 @@ public final class StepCells {
 
     private List<Cell> ofResource(Snapshot now, Resource resource) {
         List<Run> runs = instanceNames(now.facts(), resource).flatMap(name -> byResource.getOrDefault(name, List.of()).stream()).toList();
-        Cell state = runs.stream().map(StepCells::state).min(Comparator.comparing(cell -> WORST_FIRST.indexOf(cell.state())))
+        Cell state = runs.stream().map(StepCells::state).min(Comparator.comparingInt(cell -> WORST_FIRST.indexOf(cell.state())))
                 .orElse(Cell.readOnly("Stopped", State.PLAIN));
         return List.of(state, names(runs.stream().flatMap(run -> run.fate().from().stream())),
                 names(runs.stream().flatMap(run -> run.place().stream())), outage(now, runs));
