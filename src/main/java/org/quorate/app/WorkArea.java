@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.app.canvas.CanvasView;
+import org.quorate.app.csv.CsvExport;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.palette.PaletteTarget;
 import org.quorate.app.problems.UnseenRemedy;
@@ -32,7 +33,8 @@ final class WorkArea {
         this.work = work;
         canvas = new CanvasView(work.session(), work.selection(), program.themes(), work.tasks());
         TableContext tables =
-                new TableContext(work.session(), work.selection(), work.actions(), work.tasks(), dialogs, this::showInspector);
+                new TableContext(work.session(), work.selection(), work.actions(), work.tasks(), dialogs, this::showInspector,
+                        new CsvExport(work.store(), dialogs, notices));
         views = new Views(List.of(canvas, new ServicesView(work.session(), work.selection(), program.themes(), work.tasks()),
                 new TablesView(tables, TableTabs.of(tables), canvas)),
                 work.selection());

@@ -2,6 +2,7 @@ package org.quorate.cli;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.quorate.analysis.Facts;
@@ -13,6 +14,8 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
+import org.quorate.simulate.headroom.GuestSize;
+import org.quorate.simulate.headroom.Headroom;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult;
@@ -49,6 +52,9 @@ final class SweepCommand implements Callable<Integer> {
     private Format format = Format.text;
 
     @Mixin
+    private final GuestSizeOption guestSize = new GuestSizeOption();
+
+    @Mixin
     private final NowOption beginning = new NowOption();
 
     @Mixin
@@ -71,6 +77,7 @@ final class SweepCommand implements Callable<Integer> {
         Checker checker = profile.checkerForPrediction(named.design(), named.name());
         Design design = checker.described(assuming.in(named.design()));
         Facts facts = Facts.of(design.topology());
+        Optional<GuestSize> size = guestSize.in(facts);
         CompletableFuture<List<Finding>> doubts = Caveats.seek(checker, design, facts);
         WhatIf whatIf = beginning.of(facts, design.info(), Engine.BUILT_IN, named);
         SweepResult result;
@@ -78,7 +85,8 @@ final class SweepCommand implements Callable<Integer> {
             result = Sweep.of(facts, whatIf, all).run(order, progress::show, () -> Thread.currentThread().isInterrupted());
         }
         SweepReport report = new SweepReport(facts, design.info(), whatIf, Caveats.of(doubts, whatIf, List.of()),
-                returns && whatIf.refusal().isEmpty() ? NodeReturn.ofAll(facts, whatIf) : List.of());
+                returns && whatIf.refusal().isEmpty() ? NodeReturn.ofAll(facts, whatIf) : List.of(),
+                size.filter(_ -> whatIf.refusal().isEmpty()).map(each -> Headroom.of(facts, design.info(), each)));
         if (format == Format.json) {
             report.json(result, streams.out());
         } else {

@@ -47,7 +47,11 @@ final class DocumentForms {
             Field.optional("survive", Forms.WHOLE_NUMBER, "The number of simultaneous cluster node failures to tolerate."),
             Field.optional("failOver", Forms.WHOLE_NUMBER, "The maximum failover time after any failure, also of a rack or site, in seconds."),
             Field.flag("liveMigration", "Whether virtual machines must support live migration."),
-            Field.flag("siteFailOver", "Whether failover must be automatic when a site is lost.")).inLines();
+            Field.flag("siteFailOver", "Whether failover must be automatic when a site is lost."),
+            Field.optional("guestMemory", Forms.size("MiB"), "The memory of a new guest in MiB. Default: that of most guests.").since(3),
+            Field.optional("guestCpus", Forms.WHOLE_NUMBER, "The CPUs of a new guest. Default: those of most guests.").since(3),
+            Field.optional("headroomNodes", Forms.WHOLE_NUMBER, "Also calculate headroom for the loss of this many nodes.").since(3),
+            Field.optional("headroomRacks", Forms.WHOLE_NUMBER, "Also calculate headroom for the loss of this many racks.").since(3)).inLines();
 
     private static final RecordForm<Physical> TOPOLOGY = RecordForm.of(Physical.class, "topology", "The physical infrastructure.",
             list("sites", PhysicalForms.SITE, "The sites."),

@@ -79,6 +79,7 @@ public final class ReportText {
         ForkJoinTask<List<Html>> services = ForkJoinTask.adapt(() -> ServicesSection.of(review)).fork();
         ForkJoinTask<List<Html>> upkeep = forked(review, () -> new RollingUpdateSection(review).section());
         ForkJoinTask<List<Html>> tests = forked(review, () -> TestSheet.of(AcceptanceTests.of(review), review));
+        ForkJoinTask<List<Html>> capacity = ForkJoinTask.adapt(() -> CapacitySection.of(review)).fork();
         Recoveries recoveries = new Recoveries(review);
         Risks risks = new Risks(review, recoveries);
         FrontPage front = new FrontPage(review, risks, recoveries);
@@ -86,7 +87,8 @@ public final class ReportText {
         return List.of(front.head(), front.verdict(), front.notes(),
                 review.changes().map(changes -> changes.section(review.rules())).orElse(List.of()),
                 front.corrections(), new ErrorEffectsSection(review).section(), front.decisions(), front.survived(), foundations.quorum(),
-                foundations.fencing(), foundations.accepted(), foundations.notes(), foundations.unknown(), foundations.ground(),
+                foundations.fencing(), capacity.join(),
+                foundations.accepted(), foundations.notes(), foundations.unknown(), foundations.ground(),
                 review.changes().map(Changes::values).orElse(List.of()),
                 review.changes().filter(_ -> !review.isRefused()).map(changes -> changes.applying(review.rules())).orElse(List.of()),
                 new Inventory(review).section(), services.join(), figure.join(), Software.of(review),

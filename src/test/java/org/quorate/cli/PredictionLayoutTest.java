@@ -65,6 +65,17 @@ class PredictionLayoutTest {
                 Fencing:  All 9 nodes can be fenced.
                           Level 3 of remote1 and remote2 requires SBD and a watchdog on those nodes.
                 Capacity: At least 96 GiB of memory stays free (lowest after rack-a fails).
+
+                Room for 20 more guests of 8 GiB; 12 after the loss of any node.
+                Memory is the limit. Guests share CPUs. All 4 guests have a known size.
+                With placement-strategy=default, Pacemaker ignores utilization and can overcommit a host. Set it to
+                balanced and add utilization attributes.
+
+                SITUATION         WORST CASE  MEMORY NEEDED  ROOM FOR
+                Normal operation  -           32 of 192 GiB  20 more guests
+                Loss of any node  node1       32 of 128 GiB  12 more guests
+                Loss of any rack  rack-a      32 of 128 GiB  12 more guests
+                Loss of any site  hall-1      32 of 0 GiB    4 guests cannot start (no quorum)
                 """);
     }
 

@@ -162,6 +162,7 @@ public enum Command {
 
     FENCE_ALL(CLUSTER, 1, "", "Set up fencing…", "mdi2s-shield-outline"),
     NUMBER_ADDRESSES(CLUSTER, 1, "", "Assign IP addresses…", "mdi2o-order-numeric-ascending"),
+    SHOW_CAPACITY(CLUSTER, 1, "", "Capacity for more guests", "mdi2g-gauge"),
     MAKE_CLONE(CLUSTER, 2, "", "Convert to clone", "mdi2c-content-copy"),
     MAKE_PROMOTABLE(CLUSTER, 2, "", "Convert to promotable clone", "mdi2c-crown-outline"),
     MAKE_SINGLE(CLUSTER, 2, "", "Convert to single resource", ""),

@@ -41,6 +41,10 @@ final class TableCommands {
     void bind() {
         actions.bind(Command.FILL_DOWN, onGrid(grid -> grid.fillDown(false)));
         actions.bind(Command.FILL_SERIES, onGrid(grid -> grid.fillDown(true)));
+        actions.bind(Command.SHOW_CAPACITY, Handler.when(() -> actions.get(Command.VIEW_TABLE).enabledProperty().get(), () -> {
+            actions.run(Command.VIEW_TABLE);
+            view.open(CapacityTab.ID);
+        }));
         bindGroup(Command.GROUP_BY_NONE, Optional.empty());
         bindGroup(Command.GROUP_BY_ROLE, Optional.of("role"));
         bindGroup(Command.GROUP_BY_RACK, Optional.of("rack"));

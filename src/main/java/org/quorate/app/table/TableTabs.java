@@ -25,7 +25,8 @@ public final class TableTabs {
                 single("resources", "Resources", context, (design, _) -> new ResourceTable(design)).withButton(Command.FILL_DOWN),
                 single("constraints", "Constraints", context, new Constraints()),
                 single("fencing", "Fencing", context, new FencingSource(context.tasks())).withButton(Command.FILL_DOWN)
-                        .withButton(Command.FENCE_ALL));
+                        .withButton(Command.FENCE_ALL),
+                new CapacityTab(context));
     }
 
     private static GridTab single(String id, String title, TableContext context, TableSource source) {

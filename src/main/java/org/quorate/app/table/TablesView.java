@@ -84,6 +84,10 @@ public final class TablesView extends Region implements DesignView {
         return getParent() != null;
     }
 
+    void open(String id) {
+        tabs.stream().filter(tab -> tab.id().equals(id)).forEach(tab -> choose(tab, split.isSelected() && !tab.equals(upper)));
+    }
+
     void zoomTo(double factor) {
         zoom.set(factor);
     }

@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.model.Info;
+import org.quorate.simulate.headroom.Headroom;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Pinged;
 import org.quorate.simulate.sweep.SingleFailure;
@@ -28,9 +30,11 @@ public final class SweepReport {
     private final QuorumReport quorum;
     private final FencingReport fencing;
     private final List<Pinged> pinged;
+    private final Optional<HeadroomReport> headroom;
 
     /// @param returns empty if they were not tried
-    public SweepReport(Facts facts, Info info, WhatIf whatIf, Caveats caveats, List<NodeReturn> returns) {
+    public SweepReport(Facts facts, Info info, WhatIf whatIf, Caveats caveats, List<NodeReturn> returns, Optional<Headroom> headroom) {
+        this.headroom = headroom.map(HeadroomReport::new);
         this.returns = returns;
         pinged = Pinged.of(facts, info);
         this.whatIf = whatIf;
@@ -42,7 +46,7 @@ public final class SweepReport {
     }
 
     public void text(SweepResult result, TextOutput out) {
-        new SweepText(facts, whatIf, result, out).print(caveats, pinged, returns);
+        new SweepText(facts, whatIf, result, out).print(caveats, pinged, returns, headroom);
     }
 
     public void json(SweepResult result, PrintStream out) throws IOException {
@@ -86,6 +90,12 @@ public final class SweepReport {
                 json.writeEndObject();
             }
             json.writeEndArray();
+            json.writeFieldName("headroom");
+            if (headroom.isPresent()) {
+                headroom.get().json(json);
+            } else {
+                json.writeNull();
+            }
             SweepAssumptions granted = SweepAssumptions.of(facts);
             json.writeObjectFieldStart("granted");
             OutcomeJson.texts(json, "quorum", granted.quorum());

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.simulate.Placement;
@@ -37,7 +38,7 @@ final class SweepText {
     }
 
     /// @param returns empty if they were not simulated
-    void print(Caveats caveats, List<Pinged> pinged, List<NodeReturn> returns) {
+    void print(Caveats caveats, List<Pinged> pinged, List<NodeReturn> returns, Optional<HeadroomReport> headroom) {
         if (caveats.printRefusal(out)) {
             return;
         }
@@ -79,6 +80,7 @@ final class SweepText {
         field("Ping:     ", pinged.stream().filter(each -> !each.lost().isEmpty())
                 .map(each -> "If %s does not respond to %s, %s %s stopped.".formatted(each.address(), some(each.by()), some(each.lost()),
                         Count.form(each.lost().size(), "stays", "stay"))).toList());
+        headroom.ifPresent(report -> report.text(out));
         if (out.isVerbose()) {
             quorum.printTable(out);
             fencing.printTable(out);

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.quorate.analysis.Addresses;
 
 /// Parses the text of cells. Each method throws an IllegalArgumentException that says what is expected, and reads an empty text as unknown.
-final class CellValues {
+public final class CellValues {
 
     private static final int GIB = 1024;
     private static final int LONGEST = 200;
@@ -52,7 +52,7 @@ final class CellValues {
         return text(whole.matches() ? whole.group(1) : text);
     }
 
-    static Optional<Integer> cpus(String text) {
+    public static Optional<Integer> cpus(String text) {
         Matcher whole = WHOLE.matcher(text);
         int count = whole.matches() ? Integer.parseInt(whole.group(1)) : 0;
         require(text.isEmpty() || count >= 1 && count <= MOST_CPUS, "Enter a whole number from 1 to " + MOST_CPUS + ".");
@@ -60,7 +60,7 @@ final class CellValues {
     }
 
     /// In MiB. A number without a unit is in GiB.
-    static Optional<Integer> memory(String text) {
+    public static Optional<Integer> memory(String text) {
         if (text.isEmpty()) {
             return Optional.empty();
         }
@@ -77,7 +77,7 @@ final class CellValues {
     }
 
     /// In GiB if two decimals suffice, otherwise with the unit MiB.
-    static String gibibytes(int mebibytes) {
+    public static String gibibytes(int mebibytes) {
         return mebibytes % (GIB / 4) != 0 || mebibytes / GIB >= DOUBTFUL_GIB ? mebibytes + " MiB"
                 : BigDecimal.valueOf(mebibytes).divide(BigDecimal.valueOf(GIB)).toPlainString();
     }

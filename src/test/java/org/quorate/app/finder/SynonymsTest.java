@@ -37,7 +37,8 @@ class SynonymsTest {
             Map.entry("RES-08", List.of("master", "slave", "promotable")),
             Map.entry("RES-57", List.of("clone")),
             Map.entry("RES-11", List.of("colocation", "order")),
-            Map.entry("CAP-02", List.of("capacity", "utilization")));
+            Map.entry(Command.SHOW_CAPACITY.text(), List.of("capacity", "headroom")),
+            Map.entry("CAP-02", List.of("utilization")));
 
     private static List<String> search(TestWindow window, String text) {
         Frames.after(() -> window.lookup("#finder-field").queryAs(TextField.class).setText(text));

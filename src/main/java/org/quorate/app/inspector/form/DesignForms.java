@@ -83,7 +83,12 @@ final class DesignForms {
                 Field.of("failOver", "Failover time (any failure)", Editors.optional(Quantities.SECONDS, "not set"))
                         .help("Longest allowed downtime of a service after any failure, also of a rack or site. What-if compares each failover with this goal"),
                 Field.of("liveMigration", "", Controls.flag("Live migration of VMs")),
-                Field.of("siteFailOver", "", Controls.flag("Automatic site failover")))));
+                Field.of("siteFailOver", "", Controls.flag("Automatic site failover"))),
+                section("Room for more guests",
+                        Field.of("guestMemory", "Guest memory", Editors.optional(Quantities.MEMORY, "most common")),
+                        Field.of("guestCpus", "Guest CPUs", Editors.optional(Codec.number(1, 100_000, ""), "most common")),
+                        Field.of("headroomNodes", "Lost nodes", Editors.optional(Codec.number(1, 1000, ""), "1")),
+                        Field.of("headroomRacks", "Lost racks", Editors.optional(Codec.number(1, 1000, ""), "1"))).folded()));
     }
 
     private static Form<Cluster> cluster() {

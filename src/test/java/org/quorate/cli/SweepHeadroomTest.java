@@ -1,0 +1,39 @@
+package org.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.quorate.cli.output.Display;
+
+class SweepHeadroomTest {
+
+    private static final String SAMPLE = "samples/three-node-remotes-guests.yaml";
+
+    private static JsonNode headroom(String... arguments) throws IOException {
+        String[] all = Stream.concat(Stream.of("sweep", "--format", "json"), Stream.of(arguments)).toArray(String[]::new);
+        return new ObjectMapper().readTree(Answer.shown(Display.PLAIN, "", all).out()).get("headroom");
+    }
+
+    @Test
+    void eachSituationHasItsRoom() throws IOException {
+        JsonNode headroom = headroom(SAMPLE);
+        assertThat(headroom.findValuesAsText("loss")).containsExactly("none", "node", "rack", "site");
+        assertThat(headroom.findValuesAsText("room")).containsExactly("20", "12", "12", "0");
+        assertThat(headroom.get("enforced").asBoolean()).isFalse();
+    }
+
+    @Test
+    void aDesignWithoutGuestsNeedsASize() throws IOException {
+        assertThat(headroom("samples/two-node-qdevice.yaml").isNull()).isTrue();
+        assertThat(headroom("samples/two-node-qdevice.yaml", "--guest-memory", "32G").findValuesAsText("room")).startsWith("4", "2");
+    }
+
+    @Test
+    void anInvalidSizeIsRefused() {
+        assertThat(Answer.shown(Display.PLAIN, "", "sweep", SAMPLE, "--guest-memory", "0").code()).isEqualTo(2);
+    }
+}
