@@ -17,10 +17,18 @@ public final class Cards {
     }
 
     public static void show(Node beside, Node content) {
+        show(beside, content, false);
+    }
+
+    public static void showBelow(Node beside, Node content) {
+        show(beside, content, true);
+    }
+
+    private static void show(Node beside, Node content, boolean below) {
         PopOver card = new PopOver(content);
         // its own sheet is white in every theme
         card.getRoot().getStylesheets().setAll(Objects.requireNonNull(Cards.class.getResource("card.css")).toExternalForm());
-        card.setArrowLocation(PopOver.ArrowLocation.BOTTOM_CENTER);
+        card.setArrowLocation(below ? PopOver.ArrowLocation.TOP_CENTER : PopOver.ArrowLocation.BOTTOM_CENTER);
         card.getScene().getStylesheets().setAll(beside.getScene().getStylesheets());
         Bounds place = beside.localToScreen(beside.getBoundsInLocal());
         // styled as a part of the window: below a link all its texts would be links; a click on its owner does not close it by itself
@@ -31,7 +39,7 @@ public final class Cards {
             window.removeEventFilter(MouseEvent.MOUSE_PRESSED, away);
             gone.unsubscribe();
         });
-        card.show(window.getRoot(), place.getCenterX(), place.getMinY());
+        card.show(window.getRoot(), place.getCenterX(), below ? place.getMaxY() : place.getMinY());
         window.addEventFilter(MouseEvent.MOUSE_PRESSED, away);
     }
 }

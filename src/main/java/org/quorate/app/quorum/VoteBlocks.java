@@ -88,6 +88,14 @@ public final class VoteBlocks extends Pane {
                 share(false, Look.CROSSED, sum(tally.down()), "from nodes that are down")), tally.votes().quorum(), 18, 14, 3);
     }
 
+    /// The votes of a partition for a narrow strip, which states the quorum itself.
+    public static VoteBlocks compact(Tally tally) {
+        VoteBlocks blocks = new VoteBlocks(of(tally).shares, tally.votes().quorum(), 6, 14, 2);
+        blocks.label.setText("");
+        blocks.blocks.forEach(block -> ((Pane) block).getChildren().clear());
+        return blocks;
+    }
+
     private static Share share(boolean device, Look look, int count, String words) {
         return new Share(device, look, count, Count.of(count, "vote") + " " + words);
     }

@@ -8,11 +8,12 @@ import org.quorate.model.Primitive;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.sizing.Sizing;
 
 final class Nod03NodeCount implements Rule {
 
-    private static final int LIMIT = 32;
-    private static final int TESTED = 16;
+    private static final int LIMIT = Sizing.MOST_MEMBERS;
+    private static final int TESTED = Sizing.MOST_WITH_DLM;
 
     @Override
     public String id() {

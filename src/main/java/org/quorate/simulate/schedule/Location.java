@@ -4,7 +4,20 @@ package org.quorate.simulate.schedule;
 ///
 /// @param constraint the name of the constraint; empty: it is none
 /// @param role      UNKNOWN: always; PROMOTED: only where the role is chosen
-/// @param exclusive whether the resource is looked for, and runs, only where such a constraint names the node
 /// @param scores    by node index; [Scores#ABSENT]: not named
-record Location(String constraint, Item item, Role role, boolean exclusive, int[] scores) {
+record Location(String constraint, Item item, Role role, Discovery discovery, int[] scores) {
+
+    /// The values of `resource-discovery`. On one node, a later value overrides an earlier one.
+    enum Discovery {
+        ALWAYS, NEVER, EXCLUSIVE;
+
+        static Discovery of(String value) {
+            return value.equalsIgnoreCase("exclusive") ? EXCLUSIVE : value.equalsIgnoreCase("never") ? NEVER : ALWAYS;
+        }
+    }
+
+    /// Whether the resource is probed, and runs, only on the nodes of such constraints.
+    boolean exclusive() {
+        return discovery == Discovery.EXCLUSIVE;
+    }
 }

@@ -88,7 +88,7 @@ final class LocationReading {
     private void constrain(XmlElement constraint, Item item, @Nullable String role, @Nullable String setScore, @Nullable MatchResult matcher) {
         String node = CibTree.text(constraint, "node");
         String score = setScore == null ? CibTree.text(constraint, "score") : setScore;
-        boolean exclusive = constraint.attribute("resource-discovery").filter("exclusive"::equalsIgnoreCase).isPresent();
+        Location.Discovery discovery = Location.Discovery.of(constraint.attribute("resource-discovery").orElse(""));
         String id = constraint.attribute("id").orElse("");
         if (node != null && score != null) {
             int index = find(node);
@@ -97,15 +97,15 @@ final class LocationReading {
                 scores[index] = Scores.of(score);
                 String wanted = role == null ? CibTree.text(constraint, "role") : role;
                 if (wanted == null || Role.of(wanted) != Role.UNKNOWN) {
-                    add(new Location(id, item, limit(wanted), exclusive, scores));
+                    add(new Location(id, item, limit(wanted), discovery, scores));
                 }
             }
             return;
         }
-        CibTree.children(constraint, "rule").forEach(rule -> byRule(id, rule, item, exclusive, matcher));
+        CibTree.children(constraint, "rule").forEach(rule -> byRule(id, rule, item, discovery, matcher));
     }
 
-    private void byRule(String id, XmlElement written, Item item, boolean exclusive, @Nullable MatchResult matcher) {
+    private void byRule(String id, XmlElement written, Item item, Location.Discovery discovery, @Nullable MatchResult matcher) {
         XmlElement rule = cib.resolved(written);
         String role = rule == null ? null : CibTree.text(rule, "role");
         if (rule == null || role != null && Role.of(role) == Role.UNKNOWN) {
@@ -114,7 +114,7 @@ final class LocationReading {
         boolean same = rule.all().noneMatch(each -> each.attribute("value-source").isPresent()
                 || matcher != null && each.attributes().values().stream().anyMatch(text -> text.contains("%")));
         int[] scores = same ? matches.computeIfAbsent(rule, each -> scores(each, item, null)) : scores(rule, item, matcher);
-        add(new Location(id, item, limit(role), exclusive, scores));
+        add(new Location(id, item, limit(role), discovery, scores));
     }
 
     private int[] scores(XmlElement rule, Item item, @Nullable MatchResult matcher) {

@@ -49,7 +49,7 @@ final class NodeHealth {
                 int[] scores = new int[nodes.size()];
                 Arrays.fill(scores, Scores.ABSENT);
                 scores[node.index()] = health;
-                locations.add(new Location("", item, Role.UNKNOWN, false, scores));
+                locations.add(new Location("", item, Role.UNKNOWN, Location.Discovery.ALWAYS, scores));
             }
         }
     }

@@ -213,7 +213,7 @@ public final class SchedulingProblem {
     }
 
     /// The CIB that it was read from.
-    XmlElement cib() {
+    public XmlElement cib() {
         return reading.cib();
     }
 

@@ -1,0 +1,32 @@
+package org.quorate.simulate.sizing;
+
+import java.nio.charset.StandardCharsets;
+import org.quorate.cib.XmlText;
+import org.quorate.simulate.schedule.Placed;
+import org.quorate.simulate.schedule.SchedulingProblem;
+import org.quorate.simulate.schedule.StartProbes;
+import org.quorate.simulate.schedule.Startup;
+
+/// The size of the uncompressed CIB of a running cluster, in bytes.
+///
+/// @param status an estimate from the number of history entries
+public record CibSize(long configuration, long status) {
+
+    /// Typical sizes of `node_state`, `lrm_resource` and `lrm_rsc_op` in Pacemaker 2.1.
+    private static final int NODE = 250;
+    private static final int RESOURCE = 110;
+    private static final int OPERATION = 470;
+
+    /// Each probe leaves one operation in the history, and each running resource adds its monitor.
+    static CibSize of(Startup start, StartProbes probes) {
+        SchedulingProblem problem = start.state().problem();
+        long running = start.assignment().places().values().stream().filter(Placed::runs).count();
+        return new CibSize(XmlText.of(problem.cib()).getBytes(StandardCharsets.UTF_8).length,
+                (long) NODE * problem.nodeNames().size() + Math.max(probes.total(), running) * (RESOURCE + OPERATION)
+                        + running * OPERATION);
+    }
+
+    public long total() {
+        return configuration + status;
+    }
+}
