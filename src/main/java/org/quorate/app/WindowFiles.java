@@ -12,7 +12,6 @@ import org.quorate.app.files.FileCommands;
 import org.quorate.app.files.RecentMenu;
 import org.quorate.app.recovery.Autosave;
 import org.quorate.app.recovery.RecoveryOffer;
-import org.quorate.app.view.DesignView;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.model.Design;
 
@@ -106,7 +105,7 @@ final class WindowFiles implements FileCommands.Watcher {
     /// Shows another design whole, with nothing selected.
     void designSwitched() {
         work.selection().clear();
-        parts.area().views().all().forEach(DesignView::fitNext);
+        parts.area().showNewDesign();
     }
 
     RecoveryOffer recoveryOffer() {

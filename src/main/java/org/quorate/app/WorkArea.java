@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.app.canvas.CanvasView;
+import org.quorate.app.cluster.ClusterView;
 import org.quorate.app.csv.CsvExport;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.palette.PaletteTarget;
@@ -18,16 +19,22 @@ import org.quorate.app.table.TablesView;
 import org.quorate.app.view.DesignView;
 import org.quorate.app.view.Views;
 import org.quorate.finding.Finding;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
+import org.quorate.model.Rack;
+import org.quorate.model.Site;
+import org.quorate.model.Topology;
 
 /// The views and the panels in their frame, and the navigation between them.
 final class WorkArea {
 
     private final Workspace work;
     private final CanvasView canvas;
+    private final ClusterView cluster;
     private final Views views;
     private final Panels panels;
     private final WindowFrame frame;
+    private boolean switchedForImport;
 
     WorkArea(Workspace work, Program program, Dialogs dialogs, Notices notices, ExportSaving exports) {
         this.work = work;
@@ -35,7 +42,8 @@ final class WorkArea {
         TableContext tables =
                 new TableContext(work.session(), work.selection(), work.actions(), work.tasks(), dialogs, this::showInspector,
                         new CsvExport(work.store(), dialogs, notices));
-        views = new Views(List.of(canvas, new ServicesView(work.session(), work.selection(), program.themes(), work.tasks()),
+        cluster = new ClusterView(work.session(), work.selection(), program.themes(), work.tasks(), work.actions());
+        views = new Views(List.of(canvas, cluster, new ServicesView(work.session(), work.selection(), program.themes(), work.tasks()),
                 new TablesView(tables, TableTabs.of(tables), canvas)),
                 work.selection());
         work.check().listen(this::showFindings);
@@ -46,6 +54,7 @@ final class WorkArea {
         // Each view remembers whether the side panels are folded; outside Hardware they are at first.
         Map<DesignView, Boolean> folded = new HashMap<>();
         views.shownProperty().subscribe((left, entered) -> {
+            switchedForImport = false;
             folded.put(left, frame.sideFoldedProperty().get());
             frame.foldSide(folded.getOrDefault(entered, true));
         });
@@ -73,6 +82,20 @@ final class WorkArea {
             panels.inspector().focusNeeded();
         };
         return new ViewTarget(views, new CanvasTarget(canvas, inserted), inserted);
+    }
+
+    /// Resets the views. An imported cluster without racks or sites opens in the Cluster view, and the next design in Hardware again.
+    void showNewDesign() {
+        views.all().forEach(DesignView::fitNext);
+        Topology topology = work.session().design().topology();
+        boolean imported = work.store().found().isPresent() && topology.all(ClusterNode.class).findAny().isPresent()
+                && topology.all(Rack.class).findAny().isEmpty() && topology.all(Site.class).findAny().isEmpty();
+        if (imported && !views.shown().equals(cluster)) {
+            views.show(cluster);
+            switchedForImport = true;
+        } else if (!imported && switchedForImport) {
+            views.show(canvas);
+        }
     }
 
     void openPanel(String id) {

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +25,7 @@ import org.quorate.export.UnknownParts;
 import org.quorate.export.pcs.PcsExporter;
 import org.quorate.export.pcs.Runner;
 import org.quorate.export.picture.Picture;
+import org.quorate.export.svg.ClusterPicture;
 import org.quorate.export.svg.HardwarePicture;
 import org.quorate.export.svg.ServicesPicture;
 import org.quorate.finding.Finding;
@@ -95,7 +97,7 @@ final class ExportCommand implements Callable<Integer> {
             description = "Overlay of a picture: none (default), power, network, fencing, quorum, placement, services or findings.")
     private Overlay overlay = Overlay.NONE;
 
-    @Option(names = "--view", defaultValue = "HARDWARE", description = "View of a picture: hardware (default) or services.")
+    @Option(names = "--view", defaultValue = "HARDWARE", description = "View of a picture: hardware (default), cluster or services.")
     private PictureView view = PictureView.HARDWARE;
 
     @Option(names = "--legend", description = "Add a legend below the picture.")
@@ -109,7 +111,7 @@ final class ExportCommand implements Callable<Integer> {
     private @Nullable String output;
 
     /// The values of `--view`.
-    enum PictureView { HARDWARE, SERVICES }
+    enum PictureView { HARDWARE, CLUSTER, SERVICES }
 
     ExportCommand(Streams streams, DesignFiles files) {
         this.streams = streams;
@@ -122,10 +124,10 @@ final class ExportCommand implements Callable<Integer> {
             throw new Refusal((build != null ? "--build" : "--runner") + " applies only to --format pcs in the guarded style.");
         }
         if (view != PictureView.HARDWARE && !List.of("svg", PNG, PDF).contains(format)) {
-            throw new Refusal("--view services applies only to --format svg, png or pdf.");
+            throw new Refusal("--view " + view.name().toLowerCase(Locale.ROOT) + " applies only to --format svg, png or pdf.");
         }
         if (view != PictureView.HARDWARE && overlay != Overlay.NONE && overlay != Overlay.FINDINGS) {
-            throw new Refusal("The Services view has only the overlay findings. Remove --overlay or --view.");
+            throw new Refusal("The Cluster and Services views have only the overlay findings. Remove --overlay or --view.");
         }
         if (format.equals(REPORT)) {
             return report();
@@ -247,7 +249,11 @@ final class ExportCommand implements Callable<Integer> {
         List<Finding> found = overlay == Overlay.FINDINGS ? new Checker(Rules.standard()).check(design).findings() : List.of();
         try {
             return ExportOptions.Look.PRINT.withColours(theme).withOverlay(overlay, found).withLegend(legend).withScale(scale)
-                    .withView(view == PictureView.SERVICES ? ServicesPicture.WHOLE : HardwarePicture.NORMAL);
+                    .withView(switch (view) {
+                        case HARDWARE -> HardwarePicture.NORMAL;
+                        case CLUSTER -> ClusterPicture.NORMAL;
+                        case SERVICES -> ServicesPicture.WHOLE;
+                    });
         } catch (IllegalArgumentException impossible) {
             throw new Refusal(impossible.getMessage());
         }

@@ -130,9 +130,13 @@ public final class AllowedNodes extends ConstraintList<LocationConstraint> {
 
     /// Sets the score of a node for one resource, in the node's row or in a new one.
     Edit scoring(Resource resource, String node, Score score) {
-        List<LocationConstraint> present = of(resource).stream().filter(each -> peer(each).equals(node)).toList();
-        return changing(present.isEmpty() ? List.of(create(resource, new OnNode(node, score), selection.draft().fresh()))
-                : present.stream().map(each -> scored(each, score)).toList());
+        return scoring(List.of(resource), node, score);
+    }
+
+    Edit scoring(List<Resource> resources, String node, Score score) {
+        Fresh fresh = selection.draft().fresh();
+        return changing(resources.stream().flatMap(resource -> lacks(resource, node) ? Stream.of(create(resource, new OnNode(node, score), fresh))
+                : of(resource).stream().filter(each -> peer(each).equals(node)).map(each -> scored(each, score))).toList());
     }
 
     /// Whether "Only these nodes" is on. Empty: the resources differ.

@@ -22,6 +22,8 @@ public enum Icon {
     CLONE("layers-triple-outline", 0xF0F59),
     PROMOTED("crown", 0xF01A5),
     FENCE_DEVICE("shield-outline", 0xF0499),
+    FENCING_WORKS("shield-check-outline", 0xF0CC8),
+    FENCING_LIMITED("shield-alert-outline", 0xF0ECD),
     WATCHDOG("heart-pulse", 0xF05F6),
     QUORUM_DEVICE("scale-balance", 0xF05D1),
     CONSTRAINT("vector-polyline", 0xF0561),

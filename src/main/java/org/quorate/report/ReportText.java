@@ -91,7 +91,7 @@ public final class ReportText {
                 foundations.accepted(), foundations.notes(), foundations.unknown(), foundations.ground(),
                 review.changes().map(Changes::values).orElse(List.of()),
                 review.changes().filter(_ -> !review.isRefused()).map(changes -> changes.applying(review.rules())).orElse(List.of()),
-                new Inventory(review).section(), services.join(), figure.join(), Software.of(review),
+                new Inventory(review).section(), ClusterSection.of(review), services.join(), figure.join(), Software.of(review),
                 review.isRefused() ? List.of() : Checklist.of(review),
                 tests.join(), upkeep.join(), signatures(review, front.hasRisks()));
     }

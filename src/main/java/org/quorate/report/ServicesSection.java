@@ -44,13 +44,17 @@ final class ServicesSection {
     }
 
     /// Consecutive names are given as a range; all others are listed.
-    private static String members(List<String> names) {
+    static String members(List<String> names) {
         String range = Ranges.of(names);
         return range.equals(names.getFirst() + " to " + names.getLast()) ? range : String.join(", ", names);
     }
 
     private static Html figure(LanePages.Part part) {
-        String style = String.format(Locale.ROOT, "<svg class=\"lane\" style=\"width:%.1fmm\" ", part.width() * MM_PER_PIXEL);
-        return Html.of("figure", new Html.Made(part.svg().replaceFirst("<svg ", style)));
+        return figure(part.svg(), part.width() * MM_PER_PIXEL);
+    }
+
+    static Html figure(String svg, double millimetres) {
+        String style = String.format(Locale.ROOT, "<svg class=\"lane\" style=\"width:%.1fmm\" ", millimetres);
+        return Html.of("figure", new Html.Made(svg.replaceFirst("<svg ", style)));
     }
 }

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.canvas.CanvasView;
+import org.quorate.app.cluster.ClusterView;
 import org.quorate.app.services.ServicesView;
 import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
@@ -124,7 +125,7 @@ final class RandomInput {
             // a comparison or another page stands in its place
             click(stage, false);
         } else if (choice < 3) {
-            run(random.nextBoolean() ? Command.VIEW_SERVICES : Command.VIEW_HARDWARE);
+            run(List.of(Command.VIEW_HARDWARE, Command.VIEW_CLUSTER, Command.VIEW_SERVICES).get(random.nextInt(3)));
         } else if (choice < 14) {
             clickOnCanvas();
         } else if (choice < 34) {
@@ -306,6 +307,10 @@ final class RandomInput {
 
     /// The boxes of the present view on the screen. In Services, the right edges from which constraints are drawn count too.
     private List<Rect> boxes() {
+        if (views.lookup("#cluster-view") instanceof ClusterView cluster) {
+            return cluster.model().diagram().stream().flatMap(diagram -> diagram.layout().spots().stream())
+                    .map(spot -> cluster.lens().viewport().screen(spot.bounds()).moved(0, cluster.getLayoutY())).toList();
+        }
         if (views.lookup("#services") instanceof ServicesView services) {
             return services.model().diagram().stream().flatMap(diagram -> diagram.layout().boxes().values().stream())
                     .map(services.lens().viewport()::screen).flatMap(box -> Stream.of(box, new Rect(box.right(), box.centerY(), 0, 0)))
@@ -318,7 +323,7 @@ final class RandomInput {
     private String under(Point2D screen) {
         return on(() -> {
             if (canvas.getScene() == null) {
-                return "Services at " + screen;
+                return "the view at " + screen;
             }
             Point2D at = canvas.screenToLocal(screen);
             return canvas.model().hit(at.getX(), at.getY()).stream().findFirst().map(placed -> placed.id().toString()).orElse("nothing");

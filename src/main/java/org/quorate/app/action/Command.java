@@ -57,6 +57,7 @@ public enum Command {
     PREFERENCES(EDIT, 5, "", "Preferences…", "mdi2c-cog-outline", "Shortcut+Comma"),
 
     VIEW_HARDWARE(VIEW, 0, "", "Hardware", "mdi2s-server", "Shortcut+Alt+1"),
+    VIEW_CLUSTER(VIEW, 0, "", "Cluster", "mdi2l-lan", "Shortcut+Alt+2"),
     VIEW_SERVICES(VIEW, 0, "", "Services", "mdi2f-family-tree", "Shortcut+Alt+3"),
     VIEW_TABLE(VIEW, 0, "", "Table", "mdi2t-table", "Shortcut+Alt+4"),
     ZOOM_IN(VIEW, 1, "", "Zoom in", "mdi2p-plus", "Shortcut+Plus", "Shortcut+Equals"),

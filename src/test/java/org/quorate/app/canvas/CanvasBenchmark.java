@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import javafx.animation.AnimationTimer;
 import javafx.animation.PauseTransition;
 import javafx.application.Application;
@@ -26,9 +27,12 @@ import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.canvas.state.Feedback;
+import org.quorate.app.cluster.ClusterView;
 import org.quorate.app.services.ServicesView;
 import org.quorate.drawing.services.ServicesDiagram;
+import org.quorate.drawing.sketch.LaidOut;
 import org.quorate.layout.BoxId;
+import org.quorate.layout.cluster.ClusterDesigns;
 import org.quorate.layout.services.ServiceDesigns;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -49,7 +53,8 @@ import org.quorate.template.Templates;
 /// of one: layout, painting and rendering. It writes the middle and the 95th percentile for each scenario, and the processor
 /// time that JavaFX's two threads took for a frame, which says more on a machine that is busy. `reference` instead of a number of
 /// elements takes the reference deployment, of which an edit is on the canvas in the next frame. A second argument chooses
-/// scenarios by their name. `services` measures the Services view of 500 resources and 1,000 constraints.
+/// scenarios by their name. `services` measures the Services view of 500 resources and 1,000 constraints, `cluster` the Cluster view of
+/// 32 members and 1,000 remote nodes.
 public final class CanvasBenchmark extends WindowBenchmark {
 
     private static final int WARM_UP = 60;
@@ -76,7 +81,12 @@ public final class CanvasBenchmark extends WindowBenchmark {
     @Override
     public void start(Stage stage) throws IOException {
         String size = getParameters().getRaw().isEmpty() ? "5000" : getParameters().getRaw().getFirst();
-        Design design = size.equals("services") ? ServiceDesigns.large() : size.equals("reference") ? Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of()) : design(Integer.parseInt(size));
+        Design design = switch (size) {
+            case "services" -> ServiceDesigns.large();
+            case "cluster" -> ClusterDesigns.of(32, 1000).design();
+            case "reference" -> Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of());
+            default -> design(Integer.parseInt(size));
+        };
         Actions actions = actions(open(stage, design));
         Rectangle2D screen = Screen.getPrimary().getVisualBounds();
         stage.setMaximized(false);
@@ -88,6 +98,10 @@ public final class CanvasBenchmark extends WindowBenchmark {
         atRest(() -> {
             if (size.equals("services")) {
                 services(stage, actions);
+                return;
+            }
+            if (size.equals("cluster")) {
+                cluster(stage, actions);
                 return;
             }
             CanvasView view = (CanvasView) stage.getScene().lookup("#canvas");
@@ -109,6 +123,25 @@ public final class CanvasBenchmark extends WindowBenchmark {
             when(() -> !view.isBusy(), "all lanes are expanded", expanding, () -> run(List.of(pan("pan at 100 %", view.lens(), 1),
                     pan("pan at the zoom of Fit", view.lens(), 10 / ServicesDiagram.SMALLEST_TEXT), pan("pan at 40 %", view.lens(), 0.4)).iterator()));
         }));
+    }
+
+    /// Switches to Cluster for the first time, takes all nodes out of their folds, and then pans over them.
+    private void cluster(Stage stage, Actions actions) {
+        long start = System.nanoTime();
+        actions.run(Command.VIEW_CLUSTER);
+        ClusterView view = (ClusterView) stage.getScene().lookup("#cluster-view");
+        when(() -> view.model().diagram().isPresent(), "the diagram appears", start, () -> atRest(() -> {
+            long expanding = System.nanoTime();
+            view.seek(view.model().diagram().orElseThrow().boxes().flatMap(box -> box.ids().stream()).toList());
+            when(() -> !view.model().isBusy(), "all nodes are unfolded", expanding, () -> run(Stream.of(1, 10 / LaidOut.SMALLEST_TEXT)
+                    .map(zoom -> circle(view.lens(), zoom.doubleValue())).iterator()));
+        }, stage));
+    }
+
+    /// Travels in circles, and so never rests at the end of the diagram.
+    private static Scenario circle(Lens lens, double zoom) {
+        return new Scenario("pan at " + Math.round(zoom * 100) + " %", () -> lens.look(lens.viewport().zoomedTo(zoom, 0, 0)),
+                frame -> lens.look(lens.viewport().panned(-30 * Math.sin(frame / 20.0), -20 * Math.cos(frame / 20.0))));
     }
 
     /// Logs the time until the frame after a condition has become true.

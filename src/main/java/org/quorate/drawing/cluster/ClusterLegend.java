@@ -1,0 +1,100 @@
+package org.quorate.drawing.cluster;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Remote;
+import org.quorate.drawing.Group;
+import org.quorate.drawing.Icon;
+import org.quorate.drawing.Shape;
+import org.quorate.drawing.Token;
+import org.quorate.drawing.sketch.LegendRows;
+import org.quorate.layout.Rect;
+import org.quorate.layout.cluster.NodeActivity;
+import org.quorate.layout.cluster.NodeBox;
+import org.quorate.simulate.sizing.Connections;
+import org.quorate.simulate.whatif.Outcome;
+
+/// Explains the lines and signs that occur in a Cluster view.
+final class ClusterLegend {
+
+    private static final double SAMPLE = 22;
+
+    private final ClusterDiagram diagram;
+    private final LegendRows rows;
+
+    ClusterLegend(ClusterDiagram diagram, double width, String title) {
+        this.diagram = diagram;
+        rows = new LegendRows(width, title);
+    }
+
+    /// Names the port of some connections, if they all use the same one.
+    static String ports(Facts facts, Stream<NodeBox> boxes) {
+        Set<String> names = boxes.flatMap(box -> box.names().stream()).collect(Collectors.toSet());
+        List<String> ports = facts.remotes().stream().filter(remote -> names.contains(remote.node().name())).map(Remote::port).toList();
+        return ports.size() == names.size() && Set.copyOf(ports).size() == 1 ? "TCP " + ports.getFirst() : "TCP";
+    }
+
+    Group draw() {
+        rows.entry("Corosync links", SAMPLE, (sketch, x, y) -> {
+            sketch.add(Shape.Line.solid(x, y - 3, x + SAMPLE, y - 3, Token.CLUSTER_NET, 2));
+            sketch.add(new Shape.Line(x, y + 3, x + SAMPLE, y + 3, LinkLines.SECOND, 2, LinkLines.DASH, 0));
+        });
+        connection("Guest", Node.Kind.GUEST);
+        connection("Remote", Node.Kind.REMOTE);
+        rows.entry("Votes", NodeSigns.CHIP, (sketch, x, y) -> NodeSigns.votes(sketch, x + NodeSigns.CHIP, y - 8, "1", Token.MEMBER));
+        fencing();
+        of(Node.Kind.GUEST).map(box -> box.first().activity()).filter(each -> each != NodeActivity.NORMAL && each != NodeActivity.LEFT)
+                .distinct().sorted().forEach(each -> rows.entry(each.label(), NodeSigns.icon(each), NodeSigns.ink(each)));
+        if (diagram.boxes().anyMatch(NodeBox::isOutline)) {
+            rows.entry(NodeActivity.LEFT.label(), SAMPLE, (sketch, x, y) -> sketch.dashedFrame(new Rect(x, y - 7, SAMPLE, 14), Token.FAINT));
+        }
+        for (int i = 0; i < diagram.partitions().size(); i++) {
+            Outcome.PartitionOutcome partition = diagram.partitions().get(i);
+            rows.entry(PartitionFrames.description(i, partition), SAMPLE,
+                    (sketch, x, y) -> sketch.add(new Shape.Frame(new Rect(x, y - 7, SAMPLE, 14), PartitionFrames.ink(partition), 2)));
+        }
+        if (diagram.source() != Connections.Source.WHAT_IF && diagram.boxes().anyMatch(box -> box.kind() != Node.Kind.CLUSTER)) {
+            rows.entry("Placement: " + (diagram.source() == Connections.Source.IMPORTED ? "imported" : "predicted"), Icon.INFO, Token.MUTED);
+        }
+        return rows.group();
+    }
+
+    private Stream<NodeBox> of(Node.Kind kind) {
+        return diagram.boxes().filter(box -> box.kind() == kind);
+    }
+
+    private void connection(String name, Node.Kind kind) {
+        if (of(kind).findAny().isPresent()) {
+            rows.entry(name + " connection, " + ports(diagram.facts(), of(kind)), SAMPLE,
+                    (sketch, x, y) -> sketch.add(Shape.Line.solid(x, y, x + SAMPLE, y, NodeSigns.ink(kind), 2)));
+        }
+    }
+
+    private void fencing() {
+        rows.entry("Fencing levels", 54, (sketch, x, y) -> {
+            sketch.icon(x, y - 8, 16, Icon.FENCING_WORKS, Token.OK);
+            NodeSigns.level(sketch, x + 19, y - 8, "1", Shield.Mark.PLAIN);
+            NodeSigns.level(sketch, x + 38, y - 8, "2", Shield.Mark.PLAIN);
+        });
+        if (of(Node.Kind.GUEST).anyMatch(box -> diagram.shield(box).state() == Shield.State.WORKS)) {
+            rows.entry("Guest: fenced by stopping its VM", Icon.FENCING_WORKS, Token.OK);
+        }
+        List<Shield> shields = diagram.boxes().map(diagram::shield).toList();
+        shields.stream().map(Shield::state).filter(state -> state != Shield.State.WORKS).distinct().sorted()
+                .forEach(state -> rows.entry(state == Shield.State.NONE ? state.label : "Fencing: " + state.label, state.icon, state.ink));
+        mark(shields, Shield.Mark.BROKEN, "Level cannot fence");
+        mark(shields, Shield.Mark.FAILED, "Level failed");
+        mark(shields, Shield.Mark.TRYING, "Level being tried");
+        mark(shields, Shield.Mark.SUCCEEDED, "Level succeeded");
+    }
+
+    private void mark(List<Shield> shields, Shield.Mark mark, String text) {
+        if (shields.stream().filter(shield -> shield.state() != Shield.State.NONE).flatMap(shield -> shield.levels().stream()).anyMatch(level -> level.mark() == mark)) {
+            rows.entry(text, NodeSigns.CHIP, (sketch, x, y) -> NodeSigns.level(sketch, x, y - 8, "1", mark));
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package org.quorate.layout.cluster;
+
+/// The state of a node in an imported status or at a what-if step.
+public enum NodeActivity {
+    NORMAL(""), STANDBY("Standby"), MAINTENANCE("Maintenance"), DOWN("Down"), UNREACHABLE("Unreachable"), FENCING("Fencing"),
+    FENCED("Fenced"), NOT_FENCED("Not fenced"), WAITING("Waiting"), STARTING("Starting"), ARRIVED("Moved here"),
+    /// the outline at the member that held the connection before
+    LEFT("Was here");
+
+    private final String label;
+
+    NodeActivity(String label) {
+        this.label = label;
+    }
+
+    public String label() {
+        return label;
+    }
+
+    public boolean isFailed() {
+        return this == DOWN || this == FENCING || this == FENCED || this == NOT_FENCED;
+    }
+}

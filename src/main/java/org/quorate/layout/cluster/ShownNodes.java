@@ -1,0 +1,137 @@
+package org.quorate.layout.cluster;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
+import org.quorate.finding.Finding;
+import org.quorate.finding.Severity;
+import org.quorate.model.ElementId;
+import org.quorate.model.Info;
+import org.quorate.simulate.Status;
+import org.quorate.simulate.sizing.Connection;
+import org.quorate.simulate.sizing.Connections;
+import org.quorate.simulate.whatif.ClusterCondition;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Snapshot;
+
+/// Lists the nodes of the Cluster view with their holders and activities.
+public final class ShownNodes {
+
+    private final Snapshot step;
+    private final Outage outage;
+    private final Map<String, Snapshot.Run> runs = new HashMap<>();
+    private final Map<String, NodeActivity> fencing = new HashMap<>();
+
+    private ShownNodes(Snapshot step) {
+        this.step = step;
+        ClusterCondition after = step.outcome().after();
+        outage = step.facts().faultTree().outage(after.failed());
+        step.runs().forEach(run -> runs.put(run.fate().instance(), run));
+        step.past().stream().flatMap(outcome -> outcome.fenced().stream())
+                .filter(each -> after.down().contains(each.node()) || after.stuck().contains(each.node()))
+                .forEach(each -> fencing.put(each.node(), result(each)));
+        step.targets().forEach(target -> fencing.put(target.fencing().node(), switch (target.progress()) {
+            case UNTOUCHED, UNNOTICED -> step.facts().nodes().find(target.fencing().node()).filter(outage::works).isPresent()
+                    ? NodeActivity.UNREACHABLE : NodeActivity.DOWN;
+            case WAITING, STARTING -> NodeActivity.FENCING;
+            case SETTLED -> result(target.fencing());
+        }));
+    }
+
+    /// Returns the members, then the other nodes, in normal operation or as the imported status specifies.
+    public static List<ShownNode> of(Facts facts, Info info, List<Finding> findings) {
+        Map<ElementId, List<Finding>> found = new HashMap<>();
+        findings.stream().filter(finding -> finding.severity() != Severity.INFO)
+                .forEach(finding -> finding.subjects().forEach(id -> found.computeIfAbsent(id, _ -> new ArrayList<>()).add(finding)));
+        Map<String, NodeActivity> imported = new HashMap<>();
+        Status.present(facts, info).ifPresent(live -> {
+            live.standby().forEach(name -> imported.put(name, NodeActivity.STANDBY));
+            live.maintenance().forEach(name -> imported.put(name, NodeActivity.MAINTENANCE));
+            live.off().forEach(name -> imported.put(name, NodeActivity.DOWN));
+        });
+        BiFunction<Node, Optional<String>, ShownNode> shown = (node, holder) -> new ShownNode(node, holder,
+                imported.getOrDefault(node.name(), configured(facts, node)),
+                Stream.concat(Stream.of(node.element()), node.machine().stream()).flatMap(id -> found.getOrDefault(id, List.of()).stream()).toList());
+        return Stream.concat(facts.nodes().clusterNodes().stream().map(node -> shown.apply(node, Optional.empty())),
+                Connections.of(facts, info).all().stream().map(each -> shown.apply(node(facts, each), each.holder()))).toList();
+    }
+
+    /// Returns the nodes at a what-if step. A node whose connection has moved is listed twice: as an outline, and at its new place.
+    public static List<ShownNode> at(Snapshot step) {
+        return new ShownNodes(step).list();
+    }
+
+    private static Node node(Facts facts, Connection connection) {
+        return facts.nodes().find(connection.node()).filter(node -> node.element().equals(connection.element()))
+                .orElseGet(() -> new Node(connection.node(), connection.kind() == Connection.Kind.REMOTE ? Node.Kind.REMOTE : Node.Kind.GUEST,
+                        connection.element(), Optional.empty()));
+    }
+
+    private static NodeActivity configured(Facts facts, Node node) {
+        return facts.nodes().isInMaintenance(node.name()) ? NodeActivity.MAINTENANCE
+                : facts.nodes().isStandby(node.name()) ? NodeActivity.STANDBY : NodeActivity.NORMAL;
+    }
+
+    private static NodeActivity result(Outcome.Fencing fenced) {
+        return fenced.possible() ? NodeActivity.FENCED : NodeActivity.NOT_FENCED;
+    }
+
+    private List<ShownNode> list() {
+        List<ShownNode> nodes = new ArrayList<>();
+        step.facts().nodes().clusterNodes().forEach(node -> nodes.add(new ShownNode(node, Optional.empty(), activity(node), List.of())));
+        Connections connections = Connections.at(step);
+        Set<String> members = Set.copyOf(connections.members());
+        Map<String, String> origins = new HashMap<>();
+        (step.past().isEmpty() ? step.outcome() : step.past().getFirst()).fates()
+                .forEach(fate -> fate.from().filter(members::contains).ifPresent(from -> origins.put(fate.instance(), from)));
+        for (Connection connection : connections.all()) {
+            Node node = node(step.facts(), connection);
+            Optional<String> origin = Optional.ofNullable(origins.get(connection.instance()));
+            Optional<Snapshot.Run> run = Optional.ofNullable(runs.get(connection.instance()));
+            // A lost connection stays at its holder until the cluster has decided where it goes.
+            Optional<String> holder = connection.holder().or(() -> run.filter(each -> each.progress() != Snapshot.Progress.SETTLED)
+                    .flatMap(each -> each.fate().from()).filter(members::contains));
+            if (origin.isPresent() && !origin.equals(holder)) {
+                nodes.add(new ShownNode(node, origin, NodeActivity.LEFT, List.of()));
+            }
+            nodes.add(new ShownNode(node, holder, connection.holder().isEmpty() ? disconnected(node, holder.isPresent())
+                    : connected(node, run, !origin.equals(holder)), List.of()));
+        }
+        return nodes;
+    }
+
+    private NodeActivity disconnected(Node node, boolean pending) {
+        NodeActivity own = activity(node);
+        if (own != NodeActivity.NORMAL) {
+            return own;
+        }
+        return pending ? NodeActivity.WAITING : NodeActivity.NORMAL;
+    }
+
+    private NodeActivity connected(Node node, Optional<Snapshot.Run> run, boolean moved) {
+        if (run.filter(each -> each.progress() == Snapshot.Progress.STARTING).isPresent()) {
+            return NodeActivity.STARTING;
+        }
+        NodeActivity own = run.filter(each -> each.progress() == Snapshot.Progress.SETTLED).isPresent() ? resting(node) : activity(node);
+        return own == NodeActivity.NORMAL && moved ? NodeActivity.ARRIVED : own;
+    }
+
+    private NodeActivity activity(Node node) {
+        boolean down = step.outcome().after().down().contains(node.name()) || !outage.works(node);
+        return fencing.getOrDefault(node.name(), down ? NodeActivity.DOWN : resting(node));
+    }
+
+    private NodeActivity resting(Node node) {
+        ClusterCondition after = step.outcome().after();
+        return after.maintenance().contains(node.name()) ? NodeActivity.MAINTENANCE
+                : after.standby().contains(node.name()) ? NodeActivity.STANDBY : configured(step.facts(), node);
+    }
+}
