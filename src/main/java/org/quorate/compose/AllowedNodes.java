@@ -135,8 +135,9 @@ public final class AllowedNodes extends ConstraintList<LocationConstraint> {
 
     Edit scoring(List<Resource> resources, String node, Score score) {
         Fresh fresh = selection.draft().fresh();
-        return changing(resources.stream().flatMap(resource -> lacks(resource, node) ? Stream.of(create(resource, new OnNode(node, score), fresh))
-                : of(resource).stream().filter(each -> peer(each).equals(node)).map(each -> scored(each, score))).toList());
+        return changing(
+                resources.stream().flatMap(resource -> lacks(resource, node) ? Stream.of(create(resource, new OnNode(node, score), fresh))
+                        : of(resource).stream().filter(each -> peer(each).equals(node)).map(each -> scored(each, score))).toList());
     }
 
     /// Whether "Only these nodes" is on. Empty: the resources differ.

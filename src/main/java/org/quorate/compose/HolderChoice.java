@@ -25,13 +25,15 @@ public final class HolderChoice {
         AllowedNodes allowed = new AllowedNodes(selection);
         int rival = selection.placed().stream().flatMap(resource -> allowed.of(resource).stream())
                 .filter(row -> !allowed.peer(row).equals(member)).mapToInt(AllowedNodes::weight).reduce(0, Math::max);
-        int own = selection.placed().stream().flatMap(resource -> allowed.of(resource).stream()).mapToInt(AllowedNodes::weight).reduce(0, Math::max);
+        int own = selection.placed().stream().flatMap(resource -> allowed.of(resource).stream()).mapToInt(AllowedNodes::weight).reduce(0,
+                Math::max);
         return List.of(offer("Prefer", Score.of(Math.max(own, Score.add(rival, Location.PREFERENCE.orZero()))), allowed, shows),
                 offer("Allow", Score.of(0), allowed, shows), offer("Avoid", Score.MINUS_INFINITY, allowed, shows));
     }
 
     private Offer offer(String verb, Score score, AllowedNodes allowed, List<ElementId> shows) {
         String label = "%s %s for %s".formatted(verb, member, selection.title());
-        return new Offer("%s (score %s)".formatted(label, score.text()), Edit.of(label, allowed.scoring(selection.placed(), member, score).change()), shows);
+        return new Offer("%s (score %s)".formatted(label, score.text()),
+                Edit.of(label, allowed.scoring(selection.placed(), member, score).change()), shows);
     }
 }

@@ -14,11 +14,13 @@ final class ClusterSection {
     private record Paper(double width, double height) {
 
         double scale(List<BandPages.Page> bands) {
-            return bands.stream().mapToDouble(band -> Math.min(width / band.width(), height / band.height())).reduce(MM_PER_PIXEL, Math::min);
+            return bands.stream().mapToDouble(band -> Math.min(width / band.width(), height / band.height())).reduce(MM_PER_PIXEL,
+                    Math::min);
         }
     }
 
-    private ClusterSection() {}
+    private ClusterSection() {
+    }
 
     static List<Html> of(Review review) {
         BandPages pages = new BandPages(review.design(), review.facts(), review.result().findings());
@@ -30,7 +32,9 @@ final class ClusterSection {
         Paper paper = across ? ACROSS : UPRIGHT;
         return List.of(Html.of("section", Html.of("h2", "Cluster"), bands.stream().map(band -> figure(band, paper.scale(bands))).toList(),
                 pages.legend(paper.width() / MM_PER_PIXEL).map(legend -> figure(legend, MM_PER_PIXEL)).stream().toList(),
-                pages.folds().stream().map(fold -> Html.of("p", fold.getKey() + ": " + ServicesSection.members(fold.getValue()) + ".").styled("small")).toList())
+                pages.folds().stream()
+                        .map(fold -> Html.of("p", fold.getKey() + ": " + ServicesSection.members(fold.getValue()) + ".").styled("small"))
+                        .toList())
                 .styled(across ? "cluster wide new" : "cluster"));
     }
 

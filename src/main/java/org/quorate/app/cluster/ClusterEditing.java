@@ -38,7 +38,8 @@ final class ClusterEditing {
         DesignSession session = model.session();
         ResourceSelection.of(session.design(), session.facts(), nodes.stream().map(each -> each.node().element()).distinct().toList())
                 .filter(_ -> model.isEditable()).ifPresent(resources -> choices.choose(
-                        new HolderChoice(resources, member).offers(nodes.stream().map(ShownNode::id).distinct().toList()), x, y, this::commit));
+                        new HolderChoice(resources, member).offers(nodes.stream().map(ShownNode::id).distinct().toList()), x, y,
+                        this::commit));
     }
 
     private void commit(Offer offer) {
@@ -56,8 +57,10 @@ final class ClusterEditing {
         view.requestFocus();
         SearchList.show(view, "Type the name of a cluster node", place,
                 text -> model.session().facts().nodes().clusterNodes().stream().map(Node::name)
-                        .filter(name -> name.toLowerCase(Locale.ROOT).contains(text)).sorted(Comparator.comparing(name -> !name.equalsIgnoreCase(text)))
-                        .map(name -> new SearchList.Row(name, new FontIcon("mdi2s-server"), () -> place(nodes, name, place.getX(), place.getY()))),
+                        .filter(name -> name.toLowerCase(Locale.ROOT).contains(text))
+                        .sorted(Comparator.comparing(name -> !name.equalsIgnoreCase(text)))
+                        .map(name -> new SearchList.Row(name, new FontIcon("mdi2s-server"),
+                                () -> place(nodes, name, place.getX(), place.getY()))),
                 () -> {});
     }
 }

@@ -40,7 +40,8 @@ final class ClusterKeys extends DiagramKeys<ClusterDiagram> {
         Stream<Stop> links = diagram.links().stream().flatMap(link -> link.network().stream()).map(network -> List.of(network.id()))
                 .flatMap(ids -> diagram.boundsOf(ids).map(line -> new Stop("", ids, new Rect(0, line.y(), line.x(), 1))).stream());
         return Stream.of(model.spots().filter(spot -> !spot.box().isOutline()).map(Stop::of), links,
-                diagram.device().map(card -> new Stop("", List.of(card.device().id()), card.bounds())).stream()).flatMap(stops -> stops).toList();
+                diagram.device().map(card -> new Stop("", List.of(card.device().id()), card.bounds())).stream()).flatMap(stops -> stops)
+                .toList();
     }
 
     @Override
@@ -56,8 +57,9 @@ final class ClusterKeys extends DiagramKeys<ClusterDiagram> {
             default -> member(event.getCode() == KeyCode.PAGE_UP ? -1 : 1);
         }).orElseGet(() -> stops.stream().findFirst()).ifPresent(next -> {
             model.moveCursor(next.key());
-            model.selection().set(Stream.concat(model.selection().ids().stream().filter(id -> event.isShiftDown() && !next.ids().contains(id)),
-                    next.ids().stream()).toList());
+            model.selection()
+                    .set(Stream.concat(model.selection().ids().stream().filter(id -> event.isShiftDown() && !next.ids().contains(id)),
+                            next.ids().stream()).toList());
             view.show(next.bounds());
         });
     }
@@ -67,7 +69,8 @@ final class ClusterKeys extends DiagramKeys<ClusterDiagram> {
                 : dy > 0 ? to.y() - from.bottom() : from.y() - to.bottom();
         ToDoubleFunction<Rect> aside = to -> Math.abs(dx == 0 ? to.right() - from.right() : to.centerY() - from.centerY());
         return stops.stream().filter(stop -> ahead.applyAsDouble(stop.bounds()) >= 0)
-                .min(Comparator.comparingDouble(stop -> ahead.applyAsDouble(stop.bounds()) + SIDEWAYS * aside.applyAsDouble(stop.bounds())));
+                .min(Comparator
+                        .comparingDouble(stop -> ahead.applyAsDouble(stop.bounds()) + SIDEWAYS * aside.applyAsDouble(stop.bounds())));
     }
 
     private Optional<Stop> member(int step) {
@@ -84,7 +87,8 @@ final class ClusterKeys extends DiagramKeys<ClusterDiagram> {
             if (box.isFold()) {
                 view.toggle(box);
             } else {
-                model.probe().ifPresentOrElse(probe -> probe.click(box.first().machine(), false), () -> model.selection().set(box.elements()));
+                model.probe().ifPresentOrElse(probe -> probe.click(box.first().machine(), false),
+                        () -> model.selection().set(box.elements()));
             }
         });
     }

@@ -100,9 +100,11 @@ public final class ClusterModel extends DiagramModel<ClusterDiagram> {
         List<Finding> found = findings();
         ClusterChoices chosen = choices;
         Optional<Snapshot> step = probe().flatMap(Probe::step);
-        layout.run(() -> new ClusterDiagram(step.map(Snapshot::facts).orElse(meaning.facts()), meaning.design().info(), found, chosen, step), next -> {
-            diagram = Optional.of(next);
-            arrived();
-        });
+        layout.run(
+                () -> new ClusterDiagram(step.map(Snapshot::facts).orElse(meaning.facts()), meaning.design().info(), found, chosen, step),
+                next -> {
+                    diagram = Optional.of(next);
+                    arrived();
+                });
     }
 }

@@ -121,8 +121,10 @@ final class ClusterPointer extends DiagramPointer<Spot> {
         List<Shape> shapes = new ArrayList<>();
         dragPoint().ifPresent(point -> {
             Rect from = source().orElseThrow().bounds();
-            Stream.concat(Stream.of(from), member.map(Spot::bounds).stream()).forEach(box -> shapes.add(new Shape.Frame(box.grown(3), Token.ACCENT, 2)));
-            shapes.add(new Shape.Polyline(List.of(new Point(from.centerX(), from.centerY()), point), Token.ACCENT, 2, new Shape.Dash(6, 4)));
+            Stream.concat(Stream.of(from), member.map(Spot::bounds).stream())
+                    .forEach(box -> shapes.add(new Shape.Frame(box.grown(3), Token.ACCENT, 2)));
+            shapes.add(
+                    new Shape.Polyline(List.of(new Point(from.centerX(), from.centerY()), point), Token.ACCENT, 2, new Shape.Dash(6, 4)));
         });
         return shapes;
     }

@@ -10,9 +10,11 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
+import org.quorate.app.canvas.state.Probe;
 import org.quorate.app.control.Labels;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
+import org.quorate.app.sizing.SizingBar;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.theme.Themes;
 import org.quorate.app.view.DiagramLens;
@@ -39,6 +41,7 @@ public final class ClusterView extends DiagramView<ClusterDiagram> {
     private final ClusterModel model;
     private final ClusterEditing editing;
     private final ClusterPointer pointer;
+    private final SizingBar sizing;
     private final Button first = new Button("Add a cluster node");
     private final VBox empty = new VBox(12, Labels.of("This design has no nodes yet.", "muted"), first);
     private final BorderPane pane = new BorderPane(this) {
@@ -55,6 +58,8 @@ public final class ClusterView extends DiagramView<ClusterDiagram> {
         BoxHint hint = new BoxHint();
         getChildren().add(hint);
         pointer = new ClusterPointer(this, editing, actions, hint);
+        sizing = new SizingBar(session, tasks);
+        pane.setTop(sizing);
         first.getStyleClass().add("accent");
         setMinSize(0, 0);
         setPrefSize(0, 0);
@@ -134,7 +139,19 @@ public final class ClusterView extends DiagramView<ClusterDiagram> {
     @Override
     public void seek(Collection<ElementId> ids) {
         List<ElementId> matches = List.copyOf(ids);
-        model.choose(model.choices().withRevealed(matches.isEmpty() ? model.selection().primary().stream().toList() : matches), () -> scrollTo(matches));
+        model.choose(model.choices().withRevealed(matches.isEmpty() ? model.selection().primary().stream().toList() : matches),
+                () -> scrollTo(matches));
+    }
+
+    @Override
+    public void probe(Optional<Probe> probe) {
+        super.probe(probe);
+        sizing.step(probe.flatMap(Probe::step));
+    }
+
+    @Override
+    public boolean isBusy() {
+        return super.isBusy() || sizing.isBusy();
     }
 
     /// Expands or collapses the fold that a box is or belongs to.

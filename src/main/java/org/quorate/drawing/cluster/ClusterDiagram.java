@@ -118,7 +118,8 @@ public final class ClusterDiagram implements LaidOut {
         boolean absent = step.map(now -> now.isCounted()
                 ? member.activity() == NodeActivity.FENCED || partitions().stream().noneMatch(each -> each.nodes().contains(member.name()))
                 : now.votes().partition(member.name()).isEmpty()).orElse(member.activity().isFailed());
-        return absent ? Optional.of(0) : Optional.ofNullable(facts.votes().nodes().get(member.name())).filter(_ -> facts.origins().corosync());
+        return absent ? Optional.of(0)
+                : Optional.ofNullable(facts.votes().nodes().get(member.name())).filter(_ -> facts.origins().corosync());
     }
 
     /// A bundle replica is fenced like a guest of its holder.
@@ -157,7 +158,8 @@ public final class ClusterDiagram implements LaidOut {
         Set<ElementId> wanted = Set.copyOf(ids);
         return Stream.of(layout.spots().stream().filter(spot -> spot.box().shows(wanted)).map(Spot::bounds),
                 device.filter(card -> wanted.contains(card.device().id())).map(DeviceCard::bounds).stream(),
-                layout.frames().stream().filter(frame -> frame.place().id().filter(wanted::contains).isPresent()).map(ClusterLayout.Frame::bounds))
+                layout.frames().stream().filter(frame -> frame.place().id().filter(wanted::contains).isPresent())
+                        .map(ClusterLayout.Frame::bounds))
                 .flatMap(areas -> areas).reduce(Rect::union)
                 .or(() -> links.wires().filter(wire -> wanted.containsAll(wire.ids())).map(Wire::bounds).findFirst());
     }
@@ -171,7 +173,8 @@ public final class ClusterDiagram implements LaidOut {
                 .or(() -> device.filter(card -> card.bounds().contains(x, y)).map(card -> ClusterTarget.of(List.of(card.device().id()))))
                 .or(() -> wires().filter(wire -> wire.distance(x, y) <= reach).min(Comparator.comparingDouble(wire -> wire.distance(x, y)))
                         .map(this::target))
-                .or(() -> layout.frames().stream().filter(frame -> frame.title().contains(x, y)).flatMap(frame -> frame.place().id().stream())
+                .or(() -> layout.frames().stream().filter(frame -> frame.title().contains(x, y))
+                        .flatMap(frame -> frame.place().id().stream())
                         .findFirst().map(id -> ClusterTarget.of(List.of(id))));
     }
 

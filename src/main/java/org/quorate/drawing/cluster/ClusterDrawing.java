@@ -36,8 +36,9 @@ public final class ClusterDrawing {
     public ClusterDrawing(ClusterDiagram diagram, Set<ElementId> selection) {
         this.diagram = diagram;
         this.selection = selection;
-        selectedMembers = diagram.boxes().filter(box -> box.kind() == Node.Kind.CLUSTER && box.shows(selection)).map(box -> box.first().name())
-                .collect(Collectors.toSet());
+        selectedMembers =
+                diagram.boxes().filter(box -> box.kind() == Node.Kind.CLUSTER && box.shows(selection)).map(box -> box.first().name())
+                        .collect(Collectors.toSet());
     }
 
     public DisplayList list() {
@@ -81,7 +82,8 @@ public final class ClusterDrawing {
         Sketch sketch = new Sketch();
         Rect title = frame.title();
         sketch.card(frame.bounds(), 8, Token.RACK, Token.ACCENT, frame.place().id().filter(selection::contains).isPresent() ? 2 : 0);
-        sketch.icon(title.x(), title.centerY() - 7, 14, diagram.choices().groupBy() == ClusterChoices.GroupBy.SITE ? Icon.SITE : Icon.RACK, Token.MUTED);
+        sketch.icon(title.x(), title.centerY() - 7, 14, diagram.choices().groupBy() == ClusterChoices.GroupBy.SITE ? Icon.SITE : Icon.RACK,
+                Token.MUTED);
         sketch.text(title.x() + 19, title.centerY() + 4, frame.place().name(), Sketch.HEADING, Token.MUTED, frame.bounds().right() - 4);
         return sketch.group("place " + number, frame.place().name(), Group.Layer.GROUND, frame.bounds());
     }
@@ -93,8 +95,9 @@ public final class ClusterDrawing {
             case REMOTE -> "Remote nodes";
             case GUEST -> "Guest nodes";
         }).orElse("Not connected");
-        Rect bounds = caption(sketch, caption.y(), title, caption.kind().map(kind -> kind == Node.Kind.CLUSTER ? votes() : "no vote").orElse(""),
-                caption.kind().map(NodeSigns::ink).orElse(Token.MUTED));
+        Rect bounds =
+                caption(sketch, caption.y(), title, caption.kind().map(kind -> kind == Node.Kind.CLUSTER ? votes() : "no vote").orElse(""),
+                        caption.kind().map(NodeSigns::ink).orElse(Token.MUTED));
         return sketch.group("caption " + number, title, Group.Layer.LABELS, bounds);
     }
 
@@ -125,7 +128,8 @@ public final class ClusterDrawing {
         if (isCut(box)) {
             LinkLines.cross(sketch, straight ? end.x() : end.x() - 7, straight ? beside : end.y());
         } else if (strong && straight) {
-            sketch.text(end.x() + 8, beside + 5, ClusterLegend.ports(diagram.facts(), Stream.of(box)), Sketch.SMALL, Token.REMOTE, spot.bounds().right());
+            sketch.text(end.x() + 8, beside + 5, ClusterLegend.ports(diagram.facts(), Stream.of(box)), Sketch.SMALL, Token.REMOTE,
+                    spot.bounds().right());
         }
         return sketch.group("connection " + box.key(), "Connection of " + diagram.title(box), Group.Layer.LINKS,
                 wire.bounds().union(spot.bounds()).grown(8));

@@ -50,7 +50,8 @@ final class ClusterLegend {
         of(Node.Kind.GUEST).map(box -> box.first().activity()).filter(each -> each != NodeActivity.NORMAL && each != NodeActivity.LEFT)
                 .distinct().sorted().forEach(each -> rows.entry(each.label(), NodeSigns.icon(each), NodeSigns.ink(each)));
         if (diagram.boxes().anyMatch(NodeBox::isOutline)) {
-            rows.entry(NodeActivity.LEFT.label(), SAMPLE, (sketch, x, y) -> sketch.dashedFrame(new Rect(x, y - 7, SAMPLE, 14), Token.FAINT));
+            rows.entry(NodeActivity.LEFT.label(), SAMPLE,
+                    (sketch, x, y) -> sketch.dashedFrame(new Rect(x, y - 7, SAMPLE, 14), Token.FAINT));
         }
         for (int i = 0; i < diagram.partitions().size(); i++) {
             Outcome.PartitionOutcome partition = diagram.partitions().get(i);
@@ -58,7 +59,8 @@ final class ClusterLegend {
                     (sketch, x, y) -> sketch.add(new Shape.Frame(new Rect(x, y - 7, SAMPLE, 14), PartitionFrames.ink(partition), 2)));
         }
         if (diagram.source() != Connections.Source.WHAT_IF && diagram.boxes().anyMatch(box -> box.kind() != Node.Kind.CLUSTER)) {
-            rows.entry("Placement: " + (diagram.source() == Connections.Source.IMPORTED ? "imported" : "predicted"), Icon.INFO, Token.MUTED);
+            rows.entry("Placement: " + (diagram.source() == Connections.Source.IMPORTED ? "imported" : "predicted"), Icon.INFO,
+                    Token.MUTED);
         }
         return rows.group();
     }
@@ -93,7 +95,8 @@ final class ClusterLegend {
     }
 
     private void mark(List<Shield> shields, Shield.Mark mark, String text) {
-        if (shields.stream().filter(shield -> shield.state() != Shield.State.NONE).flatMap(shield -> shield.levels().stream()).anyMatch(level -> level.mark() == mark)) {
+        if (shields.stream().filter(shield -> shield.state() != Shield.State.NONE).flatMap(shield -> shield.levels().stream())
+                .anyMatch(level -> level.mark() == mark)) {
             rows.entry(text, NodeSigns.CHIP, (sketch, x, y) -> NodeSigns.level(sketch, x, y - 8, "1", mark));
         }
     }

@@ -17,13 +17,15 @@ import org.quorate.model.Network;
 ///
 /// @param number empty if the design specifies no link
 /// @param broken the members at which the link does not work
-public record CorosyncLink(Optional<Integer> number, Optional<Network> network, List<String> switches, List<Node> members, Set<Node> broken) {
+public record CorosyncLink(Optional<Integer> number, Optional<Network> network, List<String> switches, List<Node> members,
+        Set<Node> broken) {
 
     /// Returns at least one link.
     static List<CorosyncLink> of(Facts facts, Optional<Outage> outage) {
         List<CorosyncLink> links = IntStream.range(0, facts.links().count()).mapToObj(number -> of(facts, number, outage))
                 .filter(link -> !link.members().isEmpty()).toList();
-        return links.isEmpty() ? List.of(new CorosyncLink(Optional.empty(), Optional.empty(), List.of(), facts.nodes().clusterNodes(), Set.of()))
+        return links.isEmpty()
+                ? List.of(new CorosyncLink(Optional.empty(), Optional.empty(), List.of(), facts.nodes().clusterNodes(), Set.of()))
                 : links;
     }
 
@@ -34,7 +36,8 @@ public record CorosyncLink(Optional<Integer> number, Optional<Network> network, 
                 .flatMap(machine -> machine.ports().stream()).filter(port -> network.equals(Optional.of(port.network())))
                 .flatMap(port -> facts.topology().find(port.through(), Element.class).stream()).map(Element::name).distinct().toList();
         return new CorosyncLink(Optional.of(number), facts.topology().find(network, Network.class), switches, members,
-                members.stream().filter(node -> outage.filter(now -> !now.works(node) || !facts.links().works(node, number, now)).isPresent())
+                members.stream()
+                        .filter(node -> outage.filter(now -> !now.works(node) || !facts.links().works(node, number, now)).isPresent())
                         .collect(Collectors.toUnmodifiableSet()));
     }
 

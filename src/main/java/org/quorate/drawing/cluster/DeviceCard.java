@@ -39,7 +39,8 @@ public record DeviceCard(QuorumDevice device, Rect bounds, int votes, List<Strin
                         new Point(bounds.centerX(), middle)), ids));
                 wires.add(Wire.between(x, last.y(), x, last.bottom(), ids));
             }
-            return new DeviceCard(device, bounds, facts.votes().device(), details, outage.filter(now -> !now.works(device.id())).isPresent(), wires);
+            return new DeviceCard(device, bounds, facts.votes().device(), details,
+                    outage.filter(now -> !now.works(device.id())).isPresent(), wires);
         });
     }
 
@@ -51,7 +52,8 @@ public record DeviceCard(QuorumDevice device, Rect bounds, int votes, List<Strin
         Sketch sketch = new Sketch();
         wires.forEach(wire -> wire.draw(sketch, down ? Token.DIM : Token.QDEVICE, 2, Shape.Dash.SOLID));
         double y = wires.getFirst().points().getFirst().y();
-        sketch.text(bounds.x() - 6, y - 23, "TCP " + device.net().getOrDefault("port", "5403"), Sketch.HEADING, Token.QDEVICE, bounds.right());
+        sketch.text(bounds.x() - 6, y - 23, "TCP " + device.net().getOrDefault("port", "5403"), Sketch.HEADING, Token.QDEVICE,
+                bounds.right());
         sketch.text(bounds.x() - 6, y - 8, "from all members", Sketch.SMALL, Token.MUTED, bounds.right());
         if (selected) {
             NodeSigns.selection(sketch, bounds);
@@ -69,6 +71,7 @@ public record DeviceCard(QuorumDevice device, Rect bounds, int votes, List<Strin
         for (int i = 0; i < details.size(); i++) {
             sketch.text(x, bounds.y() + 62 + i * 17, details.get(i), Sketch.SMALL, Token.MUTED, bounds.right() - 4);
         }
-        return sketch.group("quorum device", description(), Group.Layer.ELEMENTS, wires.stream().map(Wire::bounds).reduce(bounds, Rect::union).grown(8));
+        return sketch.group("quorum device", description(), Group.Layer.ELEMENTS,
+                wires.stream().map(Wire::bounds).reduce(bounds, Rect::union).grown(8));
     }
 }

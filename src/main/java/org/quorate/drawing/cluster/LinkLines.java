@@ -66,7 +66,8 @@ record LinkLines(List<CorosyncLink> links, ClusterLayout layout) {
         for (Line line : lines()) {
             CorosyncLink link = links.get(line.index());
             boolean broken = line.member().map(link.broken()::contains).orElse(link.broken().containsAll(link.members()));
-            boolean selected = selection.containsAll(line.wire().ids()) || line.member().map(Node::element).filter(selection::contains).isPresent();
+            boolean selected =
+                    selection.containsAll(line.wire().ids()) || line.member().map(Node::element).filter(selection::contains).isPresent();
             boolean solid = line.index() % 2 == 0 && link.number().isPresent();
             Ink ink = broken || link.number().isEmpty() ? Token.DIM : solid ? Token.CLUSTER_NET : SECOND;
             Sketch sketch = new Sketch();
@@ -88,7 +89,8 @@ record LinkLines(List<CorosyncLink> links, ClusterLayout layout) {
 
     private Rect label(Sketch sketch, CorosyncLink link, double y) {
         Rect caption = ClusterDrawing.caption(sketch, y, link.name(), link.detail(), Token.CLUSTER_NET);
-        String switches = link.switches().size() > 2 ? Count.of(link.switches().size(), "switch", "switches") : String.join(", ", link.switches());
+        String switches =
+                link.switches().size() > 2 ? Count.of(link.switches().size(), "switch", "switches") : String.join(", ", link.switches());
         String shown = Sketch.fitted(switches, Sketch.SMALL, 110);
         double width = Sketch.width(shown, Sketch.SMALL);
         sketch.add(new Shape.Fill(new Rect(layout.right() - width, y - 18, width, 14), Token.CANVAS));
@@ -98,7 +100,8 @@ record LinkLines(List<CorosyncLink> links, ClusterLayout layout) {
 
     static void cross(Sketch sketch, double x, double y) {
         for (int slope : List.of(-5, 5)) {
-            sketch.add(new Shape.Polyline(List.of(new Point(x - 5, y - slope), new Point(x + 5, y + slope)), Token.ERROR, 2, Shape.Dash.SOLID));
+            sketch.add(new Shape.Polyline(List.of(new Point(x - 5, y - slope), new Point(x + 5, y + slope)), Token.ERROR, 2,
+                    Shape.Dash.SOLID));
         }
     }
 }

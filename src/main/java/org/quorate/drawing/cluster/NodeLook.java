@@ -130,7 +130,8 @@ final class NodeLook {
         double x = at.x() + 28;
         if (box.isFold() || state == Shield.State.NONE || shield.levels().isEmpty()) {
             long alike = box.nodes().stream().filter(node -> diagram.shield(node).state() == state).count();
-            sketch.text(x, top + 12, alike == box.nodes().size() ? state.label : alike + " of " + box.nodes().size(), Sketch.SMALL, state.ink,
+            sketch.text(x, top + 12, alike == box.nodes().size() ? state.label : alike + " of " + box.nodes().size(), Sketch.SMALL,
+                    state.ink,
                     at.right() - 2);
             return;
         }
@@ -156,10 +157,11 @@ final class NodeLook {
     }
 
     private void finding() {
-        box.nodes().stream().flatMap(node -> node.findings().stream()).map(Finding::severity).min(Comparator.naturalOrder()).ifPresent(worst -> {
-            boolean error = worst == Severity.ERROR;
-            sketch.add(new Shape.Fill(new Rect(at.right() - 4, at.y() - 3, 4, 7), Token.HOST));
-            sketch.icon(at.right() - 9, at.y() - 7, 14, error ? Icon.ERROR : Icon.WARNING, error ? Token.ERROR : Token.WARNING);
-        });
+        box.nodes().stream().flatMap(node -> node.findings().stream()).map(Finding::severity).min(Comparator.naturalOrder())
+                .ifPresent(worst -> {
+                    boolean error = worst == Severity.ERROR;
+                    sketch.add(new Shape.Fill(new Rect(at.right() - 4, at.y() - 3, 4, 7), Token.HOST));
+                    sketch.icon(at.right() - 9, at.y() - 7, 14, error ? Icon.ERROR : Icon.WARNING, error ? Token.ERROR : Token.WARNING);
+                });
     }
 }

@@ -17,7 +17,8 @@ final class NodeSigns {
     static final double CHIP = 16;
     private static final int HATCH = 9;
 
-    private NodeSigns() {}
+    private NodeSigns() {
+    }
 
     static Token ink(Node.Kind kind) {
         return switch (kind) {
@@ -58,7 +59,8 @@ final class NodeSigns {
             double down = Math.min(offset, area.height());
             double across = Math.min(offset, area.width());
             sketch.add(new Shape.Polyline(List.of(new Point(area.x() + offset - down, area.y() + down),
-                    new Point(area.x() + across, area.y() + offset - across)), Ink.faded(Token.ERROR, Token.HOST, 0.3), 1, Shape.Dash.SOLID));
+                    new Point(area.x() + across, area.y() + offset - across)), Ink.faded(Token.ERROR, Token.HOST, 0.3), 1,
+                    Shape.Dash.SOLID));
         }
     }
 

@@ -15,7 +15,8 @@ import org.quorate.text.Count;
 /// Outlines the partitions of a what-if step. Members keep their places, so a partition has one frame for each run of neighbours.
 final class PartitionFrames {
 
-    private PartitionFrames() {}
+    private PartitionFrames() {
+    }
 
     static List<Group> draw(ClusterDiagram diagram) {
         List<Group> groups = new ArrayList<>();
@@ -30,7 +31,8 @@ final class PartitionFrames {
                     String label = label(index, partition, frame.width());
                     NodeSigns.chip(sketch, frame.right() - NodeSigns.width(label), row.above() ? frame.bottom() + 1 : frame.y() - 24, label,
                             partition.quorate() ? Token.OK_SOFT : Token.ERROR_SOFT, ink, ink);
-                    groups.add(sketch.group("partition " + groups.size(), description(index, partition), Group.Layer.MARKS, frame.grown(26)));
+                    groups.add(
+                            sketch.group("partition " + groups.size(), description(index, partition), Group.Layer.MARKS, frame.grown(26)));
                 }
             }
         }

@@ -32,7 +32,8 @@ public record Wire(List<Point> points, List<ElementId> ids) {
     }
 
     double distance(double x, double y) {
-        return segments().mapToDouble(part -> Math.hypot(x - Math.clamp(x, part.x(), part.right()), y - Math.clamp(y, part.y(), part.bottom())))
+        return segments()
+                .mapToDouble(part -> Math.hypot(x - Math.clamp(x, part.x(), part.right()), y - Math.clamp(y, part.y(), part.bottom())))
                 .min().orElse(Double.MAX_VALUE);
     }
 

@@ -34,7 +34,8 @@ public final class BandPages {
 
     public List<Page> bands() {
         DisplayList list = drawing.list();
-        return diagram.layout().bands().stream().map(band -> page(new Rect(0, band.y(), list.bounds().width(), band.height()), list.groups(), "Cluster")).toList();
+        return diagram.layout().bands().stream()
+                .map(band -> page(new Rect(0, band.y(), list.bounds().width(), band.height()), list.groups(), "Cluster")).toList();
     }
 
     public Optional<Page> legend(double width) {
@@ -49,7 +50,8 @@ public final class BandPages {
     private Page page(Rect area, List<Group> groups, String title) {
         pictures++;
         String svg = new SvgPainter(Palette.PRINT, 1, 0, "band" + pictures + "-").paint(
-                new DisplayList(View.at(1), area, groups.stream().filter(group -> group.bounds().overlaps(area)).toList()), title, "Cluster view");
+                new DisplayList(View.at(1), area, groups.stream().filter(group -> group.bounds().overlaps(area)).toList()), title,
+                "Cluster view");
         return new Page(svg.substring(svg.indexOf("<svg")), area.width(), area.height());
     }
 }

@@ -180,7 +180,8 @@ final class BandStacking {
             for (int i = 0; i < outwards.size(); i++) {
                 Rect bounds = side.rect(x + tier.indent(), base + Tier.LEAD + i * tier.pitch(), width - tier.indent(), tier.height());
                 double fork = side.y(base + GAP);
-                spots.add(new Spot(outwards.get(i), bounds, Stream.of(origin, new Point(origin.x(), fork), new Point(x + tier.trunk(), fork),
+                spots.add(new Spot(outwards.get(i), bounds, Stream.of(origin, new Point(origin.x(), fork),
+                        new Point(x + tier.trunk(), fork),
                         new Point(x + tier.trunk(), bounds.centerY()), new Point(bounds.x(), bounds.centerY())).distinct().toList()));
             }
         }
@@ -189,7 +190,8 @@ final class BandStacking {
     /// Names read downwards on both sides. Folds stay next to the member and arrivals come last, so that other boxes do not move.
     private static List<NodeBox> outwards(List<NodeBox> boxes, Side side) {
         return (side.above() ? boxes.reversed() : boxes).stream().sorted(Comparator
-                .comparing((NodeBox box) -> box.first().activity() == NodeActivity.ARRIVED || box.first().activity() == NodeActivity.STARTING)
+                .comparing(
+                        (NodeBox box) -> box.first().activity() == NodeActivity.ARRIVED || box.first().activity() == NodeActivity.STARTING)
                 .thenComparing(box -> !box.isFold())).toList();
     }
 

@@ -37,7 +37,8 @@ public record ClusterOutline(List<List<Column>> rows, List<NodeBox> notConnected
     public record Column(NodeBox member, Optional<Place> place, List<NodeBox> guests, List<NodeBox> remotes) {}
 
     public static ClusterOutline of(Facts facts, List<ShownNode> nodes, ClusterChoices choices) {
-        Map<Optional<String>, List<ShownNode>> held = nodes.stream().collect(Collectors.groupingBy(ShownNode::holder, HashMap::new, Collectors.toList()));
+        Map<Optional<String>, List<ShownNode>> held =
+                nodes.stream().collect(Collectors.groupingBy(ShownNode::holder, HashMap::new, Collectors.toList()));
         List<ShownNode> free = held.getOrDefault(Optional.<String>empty(), List.of());
         List<ShownNode> members = ofKind(free, Node.Kind.CLUSTER);
         Map<ElementId, Place> places = places(facts, choices.groupBy());

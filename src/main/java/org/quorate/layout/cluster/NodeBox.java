@@ -25,7 +25,8 @@ public record NodeBox(Form form, List<ShownNode> nodes, Optional<String> fold) {
 
     /// Identifies the box across layouts.
     public String key() {
-        return isFold() ? fold.orElseThrow() : (isOutline() ? "outline " : "node ") + first().node().element().value() + " " + first().name();
+        return isFold() ? fold.orElseThrow()
+                : (isOutline() ? "outline " : "node ") + first().node().element().value() + " " + first().name();
     }
 
     public ShownNode first() {

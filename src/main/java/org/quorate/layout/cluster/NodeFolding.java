@@ -19,7 +19,8 @@ final class NodeFolding {
     /// If more nodes of a fold break the same rule, the fold is marked instead. Otherwise they would hide the rarer findings.
     private static final int MOST_PER_RULE = 8;
 
-    private NodeFolding() {}
+    private NodeFolding() {
+    }
 
     /// @param nodes of one kind and one holder
     /// @param most  the number of nodes with one activity that stay unfolded

@@ -59,7 +59,8 @@ public final class ShownNodes {
         });
         BiFunction<Node, Optional<String>, ShownNode> shown = (node, holder) -> new ShownNode(node, holder,
                 imported.getOrDefault(node.name(), configured(facts, node)),
-                Stream.concat(Stream.of(node.element()), node.machine().stream()).flatMap(id -> found.getOrDefault(id, List.of()).stream()).toList());
+                Stream.concat(Stream.of(node.element()), node.machine().stream()).flatMap(id -> found.getOrDefault(id, List.of()).stream())
+                        .toList());
         return Stream.concat(facts.nodes().clusterNodes().stream().map(node -> shown.apply(node, Optional.empty())),
                 Connections.of(facts, info).all().stream().map(each -> shown.apply(node(facts, each), each.holder()))).toList();
     }
@@ -71,8 +72,9 @@ public final class ShownNodes {
 
     private static Node node(Facts facts, Connection connection) {
         return facts.nodes().find(connection.node()).filter(node -> node.element().equals(connection.element()))
-                .orElseGet(() -> new Node(connection.node(), connection.kind() == Connection.Kind.REMOTE ? Node.Kind.REMOTE : Node.Kind.GUEST,
-                        connection.element(), Optional.empty()));
+                .orElseGet(
+                        () -> new Node(connection.node(), connection.kind() == Connection.Kind.REMOTE ? Node.Kind.REMOTE : Node.Kind.GUEST,
+                                connection.element(), Optional.empty()));
     }
 
     private static NodeActivity configured(Facts facts, Node node) {

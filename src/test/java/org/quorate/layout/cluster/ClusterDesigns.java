@@ -7,7 +7,8 @@ import org.quorate.Designs;
 /// Designs for the tests and the benchmark of the Cluster view.
 public final class ClusterDesigns {
 
-    private ClusterDesigns() {}
+    private ClusterDesigns() {
+    }
 
     /// Returns members with two links, and remote nodes that share one fence device.
     public static Designs of(int members, int remotes) {
