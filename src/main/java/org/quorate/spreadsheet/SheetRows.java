@@ -84,7 +84,8 @@ final class SheetRows {
 
     private boolean isRemark(Line line, String name) {
         boolean isSentence = line.filled() == 1 && line.cell(0).contains(" ") && mapping.sheet().header().filled() > 1;
-        return isSentence || line.cell(0).startsWith("# ") || TableWords.BUNDLED.isTotal(name.isEmpty() ? line.cell(0) : name);
+        boolean isDivider = line.cells().stream().flatMapToInt(String::codePoints).noneMatch(Character::isLetterOrDigit);
+        return isSentence || isDivider || line.cell(0).startsWith("# ") || TableWords.BUNDLED.isTotal(name.isEmpty() ? line.cell(0) : name);
     }
 
     private Map<MachineColumn, String> values(Line line, Optional<Integer> row) {

@@ -35,6 +35,8 @@ class ByKeyboardTest {
         add("cluster node");
         add("virtual");
         add("nginx");
+        // the last choice: a separate resource on each guest node
+        push(KeyCode.UP, KeyCode.ENTER);
         find("rack-1");
         add("cluster node");
         find("rack-2");

@@ -146,6 +146,7 @@ class HostTableCommandTest {
         String tabs = PLAIN.replace("\"Memory, GiB\"", "memory").replace(',', '\t').replace("64", "64G").replace("1.5", "1536 MiB");
         return Stream.of(("\uFEFF" + PLAIN.replace("\n", "\r\n")).getBytes(UTF_8), PLAIN.replace('\n', '\r').getBytes(UTF_8),
                 PLAIN.getBytes(Charset.forName("windows-1252")), ("Server,,,\n\nHosts, as of \"May\n" + PLAIN).getBytes(UTF_8),
+                ("```csv\n" + PLAIN + "---,---\n```\n").getBytes(UTF_8),
                 ("sep=;\n" + semicolons).getBytes(UTF_8), tabs.getBytes(StandardCharsets.UTF_16),
                 tabs.replace("PDU A\tOutlet A\tPDU B\tOutlet B", "PDU\tOutlet\tPDU\tOutlet").getBytes(StandardCharsets.UTF_16LE));
     }

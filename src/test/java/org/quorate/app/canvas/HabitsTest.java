@@ -27,6 +27,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.app.inspector.editor.FoldingSection;
 import org.quorate.drawing.Level;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
@@ -145,7 +146,9 @@ class HabitsTest {
     void typingGoesOnFromTheNameOfANewOptionToItsValue() throws TimeoutException {
         window.select(get(ClusterNode.class, "node1").id());
         window.settle();
-        Frames.after(window.lookup("Add option").match(Button.class::isInstance).queryButton()::fire);
+        Button add = window.lookup("Add option").match(Button.class::isInstance).queryButton();
+        Frames.after(() -> FoldingSection.reveal(add));
+        Frames.after(add::fire);
         Scene scene = canvas().getScene();
         for (String text : List.of("place", "cellar")) {
             Frames.after(() -> {
