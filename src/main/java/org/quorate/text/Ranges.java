@@ -1,9 +1,11 @@
 package org.quorate.text;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /// Many names in few words: `node1 to node16`.
 public final class Ranges {
@@ -29,6 +31,18 @@ public final class Ranges {
             }
         }
         return Names.listed(parts, MOST);
+    }
+
+    /// Returns `web01…64` if the names, in any order, are numbered without a gap; otherwise `web01 and 5 more`.
+    ///
+    /// @param names at least two
+    public static String compact(List<String> names) {
+        List<String> sorted =
+                names.stream().sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())).toList();
+        Matcher last = NUMBERED.matcher(sorted.getLast());
+        return last.matches() && IntStream.range(1, sorted.size()).allMatch(i -> follows(sorted.get(i - 1), sorted.get(i)))
+                ? sorted.getFirst() + "…" + last.group(2)
+                : names.getFirst() + " and " + (names.size() - 1) + " more";
     }
 
     private static boolean follows(String name, String next) {

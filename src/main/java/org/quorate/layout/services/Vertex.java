@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
+import org.quorate.text.Ranges;
 
 /// A box of the Services view, or the junction bar of a resource set.
 ///
@@ -36,11 +37,6 @@ public record Vertex(String key, List<Resource> resources, Set<ElementId> conten
         if (!isFold()) {
             return isJunction() ? "resource set" : resources.getFirst().name();
         }
-        String first = resources.getFirst().name();
-        String last = resources.getLast().name();
-        String stem = first.replaceFirst("\\d+$", "");
-        boolean numbered = resources.stream().map(Resource::name)
-                .allMatch(name -> name.startsWith(stem) && name.substring(stem.length()).matches("\\d+"));
-        return numbered ? first + "…" + last.substring(stem.length()) : first + " and " + (resources.size() - 1) + " more";
+        return Ranges.compact(resources.stream().map(Resource::name).toList());
     }
 }

@@ -137,6 +137,14 @@ class ServiceOutlineTest {
     }
 
     @Test
+    void aFoldIsNamedAsARangeOnlyIfItHasEveryNumber() {
+        Designs unsorted = resources("base");
+        Stream.of("vm9", "vm11", "vm10").forEach(name -> unsorted.resource(name).order("base", name));
+        assertThat(columns(outline(unsorted))).containsOnlyKeys("base", "vm9…11");
+        assertThat(columns(outline(stacks(4).meta("db2", "target-role", "Stopped")))).containsKeys("db1 and 2 more", "db2");
+    }
+
+    @Test
     void aSearchExpandsTheFoldOfItsMatch() {
         ServiceOutline folded = outline(stacks(3));
 
