@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 import javafx.event.Event;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
@@ -19,6 +20,10 @@ import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 import javafx.stage.Window;
 import org.quorate.app.canvas.CanvasView;
+import org.quorate.app.grid.EditableGrid;
+import org.quorate.compose.table.CellRange;
+import org.quorate.compose.table.Table;
+import org.quorate.compose.table.Table.Position;
 
 /// Operates the window and records each action: a click, a key command or a typed value. A value includes the Enter or Tab that ends it,
 /// and goes to whatever has the focus. Opening a menu or list and choosing from it are two clicks. Scrolling a panel is not counted.
@@ -62,6 +67,24 @@ final class TrialUser {
             assertThat(canvas.getLayoutBounds().contains(bounds.getCenterX(), bounds.getMinY())).as("%s is in view", name).isTrue();
             user.clickOnCanvas(name, !name.equals(names[0]));
         }
+    }
+
+    /// Drags over the names from one row to another.
+    void selectRows(String table, String first, String last) throws TimeoutException {
+        selectCells(table, "name", first, last);
+    }
+
+    void selectCells(String table, String column, String first, String last) throws TimeoutException {
+        actions.add("drag from " + first + " to " + last);
+        EditableGrid<?> grid = (EditableGrid<?>) user.find("table-" + table);
+        List<String> names = IntStream.range(0, grid.table().rowCount()).mapToObj(row -> grid.table().cell(new Position(row, 0)).text())
+                .toList();
+        int index = grid.table().columns().stream().map(Table.Column::id).toList().indexOf(column);
+        assertThat(names).contains(first, last);
+        user.activate(() -> {
+            grid.requestFocus();
+            grid.select(new CellRange(new Position(names.indexOf(first), index), new Position(names.indexOf(last), index)));
+        }, null);
     }
 
     void chooseFromMenuBar(String... path) throws TimeoutException {

@@ -44,7 +44,7 @@ final class TutorialUser implements AutoCloseable {
     private final TestWindow program;
     private final Stage stage;
     private final DesignerWindow window;
-    private volatile Optional<Path> fileToSave = Optional.empty();
+    private volatile Optional<Path> namedFile = Optional.empty();
 
     TutorialUser(TestWindow program) throws TimeoutException {
         this.program = program;
@@ -137,15 +137,15 @@ final class TutorialUser implements AutoCloseable {
 
     /// Does not wait for the action to return, because it may open a modal dialog.
     void activate(Runnable action, @Nullable String file) throws TimeoutException {
-        fileToSave = Optional.ofNullable(file).map(program.home()::resolve);
+        namedFile = Optional.ofNullable(file).map(program.home()::resolve);
         Platform.runLater(action);
         settle();
-        Frames.until(() -> fileToSave.map(path -> path.toFile().exists()).orElse(true));
+        Frames.until(() -> namedFile.map(path -> path.toFile().exists()).orElse(true));
     }
 
     private void settle() throws TimeoutException {
         Frames.pass();
-        Frames.until(() -> !window.isOpening() && !window.isBusy());
+        Frames.until(() -> window.isOpening() ? front() != stage.getScene() : !window.isBusy());
     }
 
     private <T extends Node> T field(String label, Class<T> type) {
@@ -231,13 +231,13 @@ final class TutorialUser implements AutoCloseable {
 
         @Override
         public List<Path> openFiles(String title, List<FileKind> kinds, Optional<Path> folder) {
-            throw new AssertionError("The tutorial does not mention the dialog " + title);
+            return saveFile(title, "", kinds, folder).stream().toList();
         }
 
         @Override
         public Optional<Path> saveFile(String title, String name, List<FileKind> kinds, Optional<Path> folder) {
-            assertThat(fileToSave).as("file name in the tutorial for the dialog %s", title).isPresent();
-            return fileToSave;
+            assertThat(namedFile).as("file name in the tutorial for the dialog %s", title).isPresent();
+            return namedFile;
         }
     }
 }

@@ -39,6 +39,9 @@ import org.quorate.simulate.Placement;
 class TwoRoomsTest {
 
     private static final int MOST_ACTIONS = 120;
+    private static final int MOST_ACTIONS_WITH_TABLES = 80;
+    private static final String TABLE_VIEW = "Shortcut+Alt+4";
+    private static final Path SHEETS = Path.of("src/test/resources/trials").toAbsolutePath();
     /// The cabling plan. Both power supplies of a host use the outlet with the same number.
     private static final Map<String, String> OUTLETS =
             Map.of("node1", "3", "node2", "4", "node3", "7", "remote1", "9", "remote2", "12", "remote3", "15", "remote4", "18");
@@ -54,15 +57,74 @@ class TwoRoomsTest {
             addFileSystems(user);
             setUpFencing(user, screen);
             resolveErrors(user, screen);
+            user.select("remote1", "remote2", "remote3", "remote4");
             export(user);
             assertThat(user.actions()).hasSizeLessThanOrEqualTo(MOST_ACTIONS);
         }
+        assertResult(window, "vm1", folder);
+    }
+
+    /// The administrator's spreadsheets list the hosts with their cabling, and the VMs. Writing them is not counted.
+    @Test
+    void isDesignedFromSpreadsheetsInTheTableView(TestWindow window, @TempDir Path folder) throws Exception {
+        try (TutorialUser screen = new TutorialUser(window)) {
+            TrialUser user = new TrialUser(screen);
+            user.pressAndName("Shortcut+O", SHEETS.resolve("two-rooms-hosts.csv").toString());
+            user.click("Import");
+            user.pressAndName("Shortcut+Shift+I", SHEETS.resolve("two-rooms-vms.csv").toString());
+            user.click("Import");
+            user.press(TABLE_VIEW);
+            addServicesInTables(user);
+            addFileSystemsInTables(user);
+            user.chooseFromMenuBar("Cluster", "Set up fencing…");
+            user.click("Add level");
+            user.click("Apply");
+            resolveErrors(user, screen);
+            selectResources(user, "remote1", "remote4");
+            export(user);
+            assertThat(user.actions()).hasSizeLessThanOrEqualTo(MOST_ACTIONS_WITH_TABLES);
+        }
+        assertResult(window, "vm-vm1", folder);
+    }
+
+    private static void addServicesInTables(TrialUser user) throws TimeoutException {
+        user.clickOn("table-part-vms");
+        user.selectRows("vms", "guest1", "guest2");
+        insert(user, "pgsql");
+        user.chooseOffer("A promotable clone");
+        user.press(TABLE_VIEW);
+        user.selectCells("resources", "parameters", "pgsql1", "pgsql1");
+        user.type(TAB, "rep_mode=sync node_list='guest1 guest2' master_ip=10.20.0.200");
+        insert(user, "vip");
+        user.type(ENTER, "10.20.0.200");
+        selectResources(user, "vm-guest3", "vm-guest6");
+        insert(user, "nginx");
+        user.chooseOffer("A clone");
+    }
+
+    private static void addFileSystemsInTables(TrialUser user) throws TimeoutException {
+        for (int first : List.of(1, 3)) {
+            selectResources(user, "remote" + first, "remote" + (first + 1));
+            addTwoFileSystems(user, first);
+        }
+        selectResources(user, "filesystem1", "filesystem4");
+        insert(user, "shared storage");
+    }
+
+    /// Inserting an object shows it in the Hardware view, so each selection returns to the table first.
+    private static void selectResources(TrialUser user, String first, String last) throws TimeoutException {
+        user.press(TABLE_VIEW);
+        user.clickOn("table-tab-resources");
+        user.selectRows("resources", first, last);
+    }
+
+    private static void assertResult(TestWindow window, String opaqueVm, Path folder) throws Exception {
         Design design = TestWindow.read(window.home().resolve("rooms.yaml"));
 
         assertThat(errors(design)).isEmpty();
         assertThat(design.settings().waivers()).isEmpty();
         assertHardware(design);
-        assertPlacement(design);
+        assertPlacement(design, opaqueVm);
         assertThat(Files.readString(window.home().resolve("remotes.xml"))).contains("id=\"remote1\"", "id=\"remote2\"", "id=\"remote3\"",
                 "id=\"remote4\"").doesNotContain("id=\"pgsql1\"");
         OfflineBuild.assertBuilds(design, Files.readString(window.home().resolve("rooms.sh")), folder);
@@ -106,14 +168,18 @@ class TwoRoomsTest {
     private static void addFileSystems(TrialUser user) throws TimeoutException {
         for (int first : List.of(1, 3)) {
             user.select("remote" + first, "remote" + (first + 1));
-            insert(user, "filesystem");
-            user.chooseOffer("fails over");
-            user.type(TAB, "/dev/mapper/lun" + first, "/srv/data" + first, "xfs");
-            user.press("Shortcut+D");
-            user.type(TAB, "/dev/mapper/lun" + (first + 1), "/srv/data" + (first + 1));
+            addTwoFileSystems(user, first);
         }
         user.select("filesystem1", "filesystem2", "filesystem3", "filesystem4");
         insert(user, "shared storage");
+    }
+
+    private static void addTwoFileSystems(TrialUser user, int first) throws TimeoutException {
+        insert(user, "filesystem");
+        user.chooseOffer("fails over");
+        user.type(TAB, "/dev/mapper/lun" + first, "/srv/data" + first, "xfs");
+        user.press("Shortcut+D");
+        user.type(TAB, "/dev/mapper/lun" + (first + 1), "/srv/data" + (first + 1));
     }
 
     private static void insert(TrialUser user, String name) throws TimeoutException {
@@ -153,7 +219,6 @@ class TwoRoomsTest {
 
     private static void export(TrialUser user) throws TimeoutException {
         user.pressAndName("Shortcut+S", "rooms.yaml");
-        user.select("remote1", "remote2", "remote3", "remote4");
         user.pressAndName("Shortcut+Shift+E", "rooms.sh");
         user.chooseFromList("export-format", "CIB");
         user.clickOn("export-part");
@@ -178,7 +243,7 @@ class TwoRoomsTest {
                 .containsExactly("/dev/mapper/lun1", "/dev/mapper/lun2", "/dev/mapper/lun3", "/dev/mapper/lun4");
     }
 
-    private static void assertPlacement(Design design) {
+    private static void assertPlacement(Design design, String opaqueVm) {
         Facts facts = Facts.of(design.topology());
         Placement placement = Placement.estimate(facts, design.info());
 
@@ -192,8 +257,8 @@ class TwoRoomsTest {
             assertThat(allowed(facts, "filesystem" + number))
                     .isEqualTo(number <= 2 ? List.of("remote1", "remote2") : List.of("remote3", "remote4"));
         }
-        assertThat(design.topology().named(Primitive.class, "vm1").orElseThrow().guestNode()).isEmpty();
-        assertThat(allowed(facts, "vm1")).containsExactly("node1", "node2", "node3");
+        assertThat(design.topology().named(Primitive.class, opaqueVm).orElseThrow().guestNode()).isEmpty();
+        assertThat(allowed(facts, opaqueVm)).containsExactly("node1", "node2", "node3");
     }
 
     private static List<String> allowed(Facts facts, String resource) {
