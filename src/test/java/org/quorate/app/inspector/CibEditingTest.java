@@ -108,7 +108,7 @@ class CibEditingTest {
         type("#field-resources .text-field", "front");
         assertThat(colocation().sets().getFirst().resources()).containsExactly("front", "db");
         assertThat(colocation().sets().getFirst().options()).containsExactly(Map.entry("role", "Promoted"));
-        press("Add attribute set");
+        press("Add resource set");
         assertThat(colocation().sets()).hasSize(3);
     }
 

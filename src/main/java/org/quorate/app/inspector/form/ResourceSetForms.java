@@ -55,7 +55,7 @@ final class ResourceSetForms {
     }
 
     private static EditorType<List<ResourceSet>> list(Known... options) {
-        return ListEditor.of(new ListEditor.Items<>(FoldedEditor.of(RecordEditor.of(form(options)), Summary::of), "set",
+        return ListEditor.of(new ListEditor.Items<>(FoldedEditor.of(RecordEditor.of(form(options)), Summary::of), "resource set",
                 context -> Optional.of(ResourceSet.of(Suggestions.resources(context.topology().get()).stream().limit(1).toList(), Map.of())), set -> true));
     }
 

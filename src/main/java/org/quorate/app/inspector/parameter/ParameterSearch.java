@@ -14,6 +14,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -33,7 +34,7 @@ final class ParameterSearch {
 
     private final Function<String, List<Parameter>> addable;
     private final Consumer<Parameter> chosen;
-    private final HBox closed;
+    private final FlowPane closed;
     private final Button open;
     private final TextField field = new TextField();
     private final Label hint = Labels.of("Press Enter to add the selected entry", "muted");
@@ -72,7 +73,7 @@ final class ParameterSearch {
         hint.managedProperty().bind(hint.visibleProperty());
         box.getChildren().setAll(line, results, hint);
         box.getStyleClass().add("parameter-box");
-        closed = new HBox(open, beside);
+        closed = new FlowPane(open, beside);
         node.getChildren().setAll(closed);
     }
 

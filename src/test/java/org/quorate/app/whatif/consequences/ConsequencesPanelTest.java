@@ -30,8 +30,11 @@ class ConsequencesPanelTest {
         window.open(TestWindow.threeNodes());
         window.fail("rack:rack-b");
         window.run(Command.WHAT_IF_END);
-        assertThat(consequences(window)).contains("The remaining nodes keep quorum")
-                .anyMatch(text -> text.matches("\\d+ unaffected resources"));
+        assertThat(consequences(window)).contains("The remaining nodes keep quorum");
+        ListView<?> list = window.lookup("#consequences").queryListView();
+        Frames.after(() -> list.scrollTo(list.getItems().size() - 1));
+        assertThat(consequences(window)).anyMatch(text -> text.matches("\\d+ unaffected resources"));
+        Frames.after(() -> list.scrollTo(0));
         Frames.after(() -> {
             for (int i = 0; i < 20; i++) {
                 window.actions().run(Command.WHAT_IF_BACK);
