@@ -139,7 +139,7 @@ final class LevelCard extends VBox {
             field.setMaxWidth(Double.MAX_VALUE);
             GridPane.setHgrow(field, Priority.ALWAYS);
             Label label = Labels.of(title(setting), "muted");
-            label.setMinWidth(USE_PREF_SIZE);
+            label.setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
             label.setLabelFor(field);
             if (setting == Setting.SECRET) {
                 label.setGraphic(Icons.of("mdi2l-lock-outline", "search-icon"));
@@ -155,7 +155,7 @@ final class LevelCard extends VBox {
         return switch (setting) {
             case AGENT -> "Agent";
             case USER -> "User";
-            case SECRET -> level().usesCommunity() ? "SNMP community" : "Password";
+            case SECRET -> level().usesCommunity() ? "SNMP community\n(secret name)" : "Password\n(secret name)";
             case DISKS -> "Shared disk";
             case TIMEOUT -> "Timeout (s)";
         };

@@ -58,7 +58,7 @@ public final class HistoryPanel implements Panel {
 
     @Override
     public String title() {
-        return "History";
+        return "Undo history";
     }
 
     @Override

@@ -382,7 +382,7 @@ public final class InspectorPanel implements Panel {
         shows.add(show);
         show.run();
         if (!rows.getChildren().isEmpty()) {
-            FoldingSection section = new FoldingSection("Used in", rows);
+            FoldingSection section = new FoldingSection("Objects that refer to this one", rows);
             body.getChildren().add(resources.node().isVisible() ? section.folded() : section);
         }
     }

@@ -11,6 +11,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane.ScrollBarPolicy;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -52,7 +53,7 @@ public final class PreviewPanel implements Panel {
     private static final int SAID = 3;
 
     /// in place of a target: the versions that the design names
-    private static final String DESIGNED = "as designed";
+    private static final String DESIGNED = "Version set in the design";
 
     /// What is to be saved.
     ///
@@ -340,6 +341,7 @@ public final class PreviewPanel implements Panel {
         format.setConverter(new ChoiceWords<>(Format::title));
         format.setOnAction(event -> choose(format.getValue()));
         target.setId("export-target");
+        target.setTooltip(new Tooltip("The version of pcs or Pacemaker to export for"));
         target.setOnAction(event -> {
             wantedTarget = Optional.ofNullable(target.getValue()).filter(wantedFormat.targets()::contains);
             result.refresh();
@@ -365,7 +367,7 @@ public final class PreviewPanel implements Panel {
         Button copy = Buttons.of("Copy", "mdi2c-content-copy", this::copy);
         copy.setMinWidth(Region.USE_PREF_SIZE);
         List.of(format, target, style).forEach(choice -> choice.setMinWidth(Region.USE_PREF_SIZE));
-        HBox what = new HBox(format, target, style);
+        FlowPane what = new FlowPane(8, 6, format, target, style);
         HBox how = new HBox(linked, part, state, new Spacer(), copy, saveButton());
         List.of(what, how).forEach(line -> line.getStyleClass().add("preview-line"));
         VBox head = new VBox(what, how);

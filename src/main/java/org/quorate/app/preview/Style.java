@@ -1,18 +1,19 @@
 package org.quorate.app.preview;
 
+import java.util.Locale;
 import org.quorate.export.ExportOptions;
 
 /// In which way a script says the same.
 public enum Style {
 
     /// shows a plan, asks, and changes the cluster in one step
-    GUARDED("guarded"),
+    GUARDED("Script that shows a plan and asks first"),
     /// the same, from one embedded CIB instead of pcs commands
-    GUARDED_FROM_CIB("guarded, one CIB"),
+    GUARDED_FROM_CIB("Script that asks first, with embedded CIB"),
     /// nothing but commands
-    PLAIN("plain"),
+    PLAIN("Commands only, without checks"),
     /// the commands alone that lead from what was last saved to what is on the screen
-    CHANGES("changes since last save");
+    CHANGES("Only the changes since the last save");
 
     private final String title;
 
@@ -25,7 +26,7 @@ public enum Style {
         if (this == GUARDED_FROM_CIB) {
             return options.isPartial() ? options : options.withBuild("cib");
         }
-        return options.withStyle(title);
+        return options.withStyle(name().toLowerCase(Locale.ROOT));
     }
 
     @Override

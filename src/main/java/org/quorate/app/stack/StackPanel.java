@@ -92,7 +92,7 @@ public final class StackPanel implements Panel {
 
     @Override
     public String title() {
-        return "Stack";
+        return "Node daemons";
     }
 
     @Override

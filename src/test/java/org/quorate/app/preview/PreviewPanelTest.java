@@ -155,11 +155,11 @@ class PreviewPanelTest {
         window.openPanel("export");
         ComboBox<String> target = window.lookup("#export-target").queryComboBox();
         Frames.until(() -> script(window).contains("\nPCS=0.12\n"));
-        assertThat(target.getValue()).isEqualTo("as designed");
+        assertThat(target.getValue()).isEqualTo("Version set in the design");
 
         Frames.after(() -> target.setValue("pcs-0.11"));
         Frames.until(() -> script(window).contains("\nPCS=0.11\n"));
-        Frames.after(() -> target.setValue("as designed"));
+        Frames.after(() -> target.setValue("Version set in the design"));
         Frames.until(() -> script(window).contains("\nPCS=0.12\n"));
     }
 

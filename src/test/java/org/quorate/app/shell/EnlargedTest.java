@@ -40,7 +40,7 @@ class EnlargedTest {
         window.open(TestWindow.threeNodes());
         List<MenuItem> items =
                 window.lookup(".menu-bar").queryAs(MenuBar.class).getMenus().stream().flatMap(menu -> menu.getItems().stream()).toList();
-        assertThat(items).filteredOn(item -> "Presentation size".equals(item.getText())).extracting(MenuItem::getAccelerator)
+        assertThat(items).filteredOn(item -> "Larger text for presentations".equals(item.getText())).extracting(MenuItem::getAccelerator)
                 .containsExactly(KeyCombination.valueOf("Shift+F11"));
     }
 }

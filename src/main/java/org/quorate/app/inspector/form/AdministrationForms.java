@@ -53,7 +53,7 @@ final class AdministrationForms {
         return Form.of(AclRole.Permission.class,
                 Field.of("kind", "Access", Editors.suggesting(Codec.required("A permission"), "", "read", "write", "deny"))
                         .help("read: view only. write: view and change. deny: no access."),
-                Field.of("xpath", "XPath", Editors.suggesting(Codec.TEXT.optional(), "not set", "/cib", "/cib/configuration", "//nodes", "//nvpair[@name='password']"))
+                Field.of("xpath", "Part of the CIB (XPath)", Editors.suggesting(Codec.TEXT.optional(), "not set", "/cib", "/cib/configuration", "//nodes", "//nvpair[@name='password']"))
                         .help("XPath expression that selects parts of the CIB. Set only one of XPath, Object ID and Object type."),
                 Field.of("reference", "Object ID", Editors.naming(Codec.TEXT.optional(), "not set", Suggestions::taggable)).help("CIB ID of the object that the permission applies to"),
                 Field.of("objectType", "Object type", Editors.suggesting(Codec.TEXT.optional(), "not set", "primitive", "nvpair", "node", "rsc_location"))
@@ -88,7 +88,7 @@ final class AdministrationForms {
                 section("Event filter", Field.of("select", "", OptionalEditor.of(RecordEditor.of(select()), "event filter",
                         context -> Optional.of(new Alert.Select(true, true, true, Optional.empty()))))),
                 section("Meta attributes", Field.of("metaAttributes", "", SetForms.sets("timeout", TIMESTAMP, "enabled"))),
-                section("Instance attributes", Field.of("instanceAttributes", "", SetForms.sets())),
+                section("Alert agent parameters", Field.of("instanceAttributes", "", SetForms.sets())),
                 ClusterForms.RAW));
     }
 
@@ -97,7 +97,7 @@ final class AdministrationForms {
                 Field.inRow("value", "Recipient", Editors.line(Codec.required("A recipient"), "address or file")).help("Passed to the alert agent, which is called once per recipient"),
                 Field.of("description", "Description", Editors.optionalText("none")).help(ClusterForms.DESCRIPTION),
                 Field.of("metaAttributes", "Meta attributes", SetForms.sets("timeout", TIMESTAMP, "enabled")).help("Overrides the alert's attributes for this recipient only"),
-                Field.of("instanceAttributes", "Instance attributes", SetForms.sets()).help("Overrides the alert's attributes for this recipient only"),
+                Field.of("instanceAttributes", "Alert agent parameters", SetForms.sets()).help("Overrides the alert's attributes for this recipient only"),
                 Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(SetForms.ID_HELP))
                 .saying(recipient -> recipient.description().orElse(""));
     }

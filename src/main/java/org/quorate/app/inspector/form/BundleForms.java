@@ -33,7 +33,7 @@ final class BundleForms {
     private static Form<Bundle> bundle() {
         return new Form<>(Bundle.class, List.of(
                 section("General", ClusterForms.NAME,
-                        Field.of("child", "Resource", Editors.naming(Codec.TEXT.optional(), "none (container only)", Suggestions::primitives))
+                        Field.of("child", "Resource inside the container", Editors.naming(Codec.TEXT.optional(), "none (container only)", Suggestions::primitives))
                                 .help("Resource that runs inside each replica. If set, each replica is a guest node."),
                         Field.of("description", "Description", Editors.optionalText("none")).help(ClusterForms.DESCRIPTION)),
                 section("Container", Field.of("container", "", RecordEditor.of(container()))),
@@ -56,10 +56,10 @@ final class BundleForms {
                         Known.of("replicas", "Replicas", "promoted-max, or 1", "Number of containers in the whole cluster", "1", "2", "3"),
                         Known.of("replicas-per-host", "Replicas per host", "1 (default)", "Maximum replicas on one node. More than 1 requires a network that does not use the host's ports.", "1", "2"),
                         Known.of("promoted-max", "Promoted replicas", "0 (default)", "Maximum promoted replicas. Above 0, the bundled resource is promotable.", "0", "1"),
-                        Known.of("masters", "Masters (legacy)", "not set", "Deprecated name of promoted-max"),
-                        Known.of("run-command", "Command", "pacemaker-remoted, or image default", "Command that runs as the first process in the container"),
+                        Known.of("masters", "Promoted replicas (legacy: masters)", "not set", "Deprecated name of promoted-max"),
+                        Known.of("run-command", "Command to run in the container", "pacemaker-remoted, or image default", "Command that runs as the first process in the container"),
                         Known.of("network", "Container network", "engine default", "Network passed to the container engine, such as host", "host"),
-                        Known.of("options", "Extra options", "none", "Added unchanged to the command line of the container engine"))));
+                        Known.of("options", "Extra options for the container engine", "none", "Added unchanged to the command line of the container engine"))));
     }
 
     private static Form<Bundle.ContainerNetwork> network() {
@@ -68,8 +68,8 @@ final class BundleForms {
                         Known.of("ip-range-start", "First IP address", "none", "Each replica gets its own IP address, starting with this one"),
                         Known.of("host-interface", "Interface", "automatic", "Host interface for the replica addresses", "eth0"),
                         Known.of("host-netmask", "Netmask", "32 (default)", "Prefix length of the replica addresses", "24", "32"),
-                        Known.of("control-port", "Control port", "3121 (default)", "TCP port of pacemaker-remoted in the container", "3121"),
-                        Known.of("add-host", "Add to /etc/hosts", "true (default)", "Whether each container's /etc/hosts lists the replica names", "true", "false"))),
+                        Known.of("control-port", "Pacemaker Remote port", "3121 (default)", "TCP port of pacemaker-remoted in the container", "3121"),
+                        Known.of("add-host", "Add replica names to /etc/hosts", "true (default)", "Whether each container's /etc/hosts lists the replica names", "true", "false"))),
                 Field.of("ports", "Port mappings", ListEditor.ofRecords("port", port(),
                         context -> Optional.of(new Bundle.PortMapping(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty())),
                         port -> port.port().isPresent() || port.range().isPresent())).help("Ports that are reachable from outside the containers"),
@@ -95,10 +95,10 @@ final class BundleForms {
 
     private static Form<Bundle.StorageMapping> mapping() {
         return Form.of(Bundle.StorageMapping.class,
-                Field.inRow("sourceDir", "Source", Editors.optionalText("host path")).help("Host directory or file, shared by all replicas on that host"),
-                Field.inRow("targetDir", "Target", Editors.optionalText("container path")).help("Mount point inside the container"),
-                Field.of("sourceDirRoot", "Source root", Editors.optionalText("none"))
-                        .help("Alternative to Source: host directory with one subdirectory per replica"),
+                Field.inRow("sourceDir", "Host path", Editors.optionalText("host path")).help("Host directory or file, shared by all replicas on that host"),
+                Field.inRow("targetDir", "Container path", Editors.optionalText("container path")).help("Mount point inside the container"),
+                Field.of("sourceDirRoot", "Host directory for per-replica subdirectories", Editors.optionalText("none"))
+                        .help("Alternative to Host path: host directory with one subdirectory per replica"),
                 Field.of("options", "Mount options", Editors.suggesting(Codec.TEXT.optional(), "none", "rw", "ro", "rw,Z")).help("Passed to the container engine"),
                 Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(SetForms.ID_HELP))
                 .saying(mapping -> mapping.sourceDirRoot().map(root -> "one directory per replica in " + root).orElse(""));

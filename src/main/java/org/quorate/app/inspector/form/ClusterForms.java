@@ -75,8 +75,8 @@ final class ClusterForms {
                         Field.of("machine", "Host or VM", Controls.reference("unknown", Host.class, VirtualMachine.class)).help("Host or virtual machine on which this node runs"),
                         Field.of("nodeId", "Node ID", Editors.optionalText("assigned on export")).help("Corosync nodeid. It must not change while the node is in the cluster."),
                         Field.of("votes", "Quorum votes", Editors.optional(Codec.number(0, 255, ""), "1 (default)")).help("Number of quorum votes of this node"),
-                        Field.of("platform", "Platform", Editors.optionalText("unknown")).help("Architecture, operating system and Pacemaker version. Use identical text for identical nodes."),
-                        Field.of("corosync", "Other options", CorosyncOptions.of("nodelist.node")).help("Other options in this node's nodelist entry in corosync.conf"),
+                        Field.of("platform", "OS and architecture", Editors.optionalText("unknown")).help("Architecture, operating system and Pacemaker version. Use identical text for identical nodes."),
+                        Field.of("corosync", "Other Corosync options of this node", CorosyncOptions.of("nodelist.node")).help("Other options in this node's nodelist entry in corosync.conf"),
                         Field.of("deviations", "corosync.conf differences", Editors.texts("differing option")).help("Imported options whose value differs in this node's corosync.conf")).folded(),
                 RAW));
     }
@@ -93,10 +93,10 @@ final class ClusterForms {
         return new Form<>(QuorumDevice.class, List.of(
                 section("General", NAME,
                         Field.of("place", "Location", Controls.reference("unknown", Site.class, Rack.class, Machine.class)).help("Location of the qnetd host"),
-                        Field.of("model", "Model", Editors.suggesting(Codec.required("A model"), "net", "net")).help("Corosync supports only net, which connects to a qnetd host")),
+                        Field.of("model", "Quorum device model", Editors.suggesting(Codec.required("A model"), "net", "net")).help("Corosync supports only net, which connects to a qnetd host")),
                 section("qnetd", Field.of("net", "", CorosyncOptions.of("quorum.device.net"))),
                 section("corosync-qdevice options", Field.of("options", "", CorosyncOptions.of("quorum.device"))),
-                section("Heuristics", Field.of("heuristics", "", CorosyncOptions.of("quorum.device.heuristics")))));
+                section("Health checks for the vote (heuristics)", Field.of("heuristics", "", CorosyncOptions.of("quorum.device.heuristics")))));
     }
 
     private static Form<Primitive> primitive() {
@@ -113,7 +113,7 @@ final class ClusterForms {
                 sets("Meta attributes", "metaAttributes", KnownParameters.of("meta attribute", KnownOptions::meta, SetForms.sets(META))).folded(),
                 sets("Utilization", "utilization", SetForms.sets("cpu", "memory", "hv_memory")).when(record -> !isFenceDevice(record)).folded(),
                 section("Advanced",
-                        Field.of("template", "Template", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::templates))
+                        Field.of("template", "Resource template", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::templates))
                                 .help("The resource inherits the template's agent, and every setting that the resource does not override"),
                         Field.of("description", "Description", Editors.optionalText("none")).help(DESCRIPTION),
                         Field.of("machine", "Host or VM", Controls.reference("none", VirtualMachine.class, Host.class))
@@ -179,7 +179,7 @@ final class ClusterForms {
                 sets("Clone meta attributes", "metaAttributes", KnownParameters.of("meta attribute",
                         (owner, catalogue) -> OptionCatalogue.CLONE_META.all(), SetForms.sets())).folded(),
                 section("Advanced",
-                        Field.of("child", "Resource", Editors.naming(Codec.required("A resource"), "", Suggestions::clonable)).help("Primitive or group to clone"),
+                        Field.of("child", "Cloned resource", Editors.naming(Codec.required("A resource"), "", Suggestions::clonable)).help("Primitive or group to clone"),
                         Field.of("master", "", Controls.flag("Legacy <master> syntax")).help("Old syntax for a promotable clone. Pacemaker 3.0 does not support it."),
                         Field.of("description", "Description", Editors.optionalText("none")).help(DESCRIPTION),
                         Field.of("instanceAttributes", "Clone parameters", SetForms.sets()).help("Parameters that the cloned resource inherits")).folded(),
@@ -190,7 +190,7 @@ final class ClusterForms {
         return new Form<>(FencingLevel.class, List.of(
                 section("General", NAME),
                 section("Fencing level",
-                        Field.of("target", "Target", target()).help("Nodes that this fencing level applies to"),
+                        Field.of("target", "Nodes to fence", target()).help("Nodes that this fencing level applies to"),
                         Field.of("index", "Level", Editors.suggesting(Codec.required("A level"), "1", "1", "2", "3")).help("Pacemaker tries the levels in ascending order until one succeeds"),
                         Field.of("devices", "Fence devices (all must succeed)", Editors.names("device", Suggestions::fenceDevices)).help("Pacemaker runs the devices in order. The level fails if any device fails.")),
                 RAW));
@@ -216,13 +216,13 @@ final class ClusterForms {
 
     private static Form<FencingLevel.AttributeTarget> attributeTarget() {
         return Form.of(FencingLevel.AttributeTarget.class,
-                Field.of("attribute", "Attribute", Editors.required("An attribute")).help("Name of a node attribute"),
+                Field.of("attribute", "Node attribute", Editors.required("An attribute")).help("Name of a node attribute"),
                 Field.of("value", "Value", Editors.text("")).help("The level applies to nodes where the attribute has this value"));
     }
 
     private static Form<Unmodelled> unmodelled() {
         return new Form<>(Unmodelled.class, List.of(section("Preserved XML", NAME,
-                Field.of("section", "Section", Controls.<String>readOnly(text -> text)).help("CIB section that contains this XML"),
+                Field.of("section", "CIB section", Controls.<String>readOnly(text -> text)).help("CIB section that contains this XML"),
                 Field.of("xml", "XML", Controls.<String>readOnly(XmlMask::of)).help("XML that Quorate cannot edit. It is exported unchanged. Passwords are hidden here."))));
     }
 }

@@ -52,20 +52,20 @@ final class ConstraintForms {
         return new Form<>(LocationConstraint.class, List.of(
                 section("General", ClusterForms.NAME),
                 section("Resource", Field.of("subject", "", subject()),
-                        Field.of("role", "Role", Editors.suggesting(Codec.TEXT.optional(), "any", ROLES)).help(ROLE)),
+                        Field.of("role", "Only in role", Editors.suggesting(Codec.TEXT.optional(), "any", ROLES)).help(ROLE)),
                 section("Placement", Field.of("place", "", place()),
-                        Field.of("discovery", "Resource discovery", Editors.suggesting(Codec.TEXT.optional(), "always (default)", "always", "never", "exclusive"))
+                        Field.of("discovery", "Probing on these nodes (resource-discovery)", Editors.suggesting(Codec.TEXT.optional(), "always (default)", "always", "never", "exclusive"))
                                 .help("resource-discovery: whether Pacemaker probes the resource on this node. exclusive: probe only nodes marked exclusive.")),
                 ClusterForms.RAW));
     }
 
     private static EditorType<LocationConstraint.Subject> subject() {
         return VariantEditor.of(List.of(
-                new VariantEditor.Variant<>("a resource", LocationConstraint.Named.class, RecordEditor.of(named()),
+                new VariantEditor.Variant<>("for one resource", LocationConstraint.Named.class, RecordEditor.of(named()),
                         context -> new LocationConstraint.Named(Suggestions.resources(context.topology().get()).stream().findFirst().orElse("resource"))),
-                new VariantEditor.Variant<>("resources by pattern", LocationConstraint.Pattern.class, RecordEditor.of(pattern()),
+                new VariantEditor.Variant<>("for resources that match a name pattern", LocationConstraint.Pattern.class, RecordEditor.of(pattern()),
                         context -> new LocationConstraint.Pattern("^guest")),
-                new VariantEditor.Variant<>("resource sets", LocationConstraint.Sets.class, RecordEditor.of(ofSets()),
+                new VariantEditor.Variant<>("for resource sets", LocationConstraint.Sets.class, RecordEditor.of(ofSets()),
                         context -> new LocationConstraint.Sets(firstSet(context)))));
     }
 
@@ -93,9 +93,9 @@ final class ConstraintForms {
 
     private static EditorType<LocationConstraint.Place> place() {
         return VariantEditor.of(List.of(
-                new VariantEditor.Variant<>("on a node", LocationConstraint.OnNode.class, RecordEditor.of(onNode()),
+                new VariantEditor.Variant<>("on one named node", LocationConstraint.OnNode.class, RecordEditor.of(onNode()),
                         context -> new LocationConstraint.OnNode(Suggestions.nodes(context.topology().get()).stream().findFirst().orElse("node1"), Score.of(100))),
-                new VariantEditor.Variant<>("by rules", LocationConstraint.ByRules.class, RecordEditor.of(byRules()),
+                new VariantEditor.Variant<>("on nodes that match a rule", LocationConstraint.ByRules.class, RecordEditor.of(byRules()),
                         context -> new LocationConstraint.ByRules(List.of(RuleForms.blank())))));
     }
 
@@ -115,11 +115,11 @@ final class ConstraintForms {
                 section("General", ClusterForms.NAME),
                 section("Colocation",
                         resource("resource", "Resource"),
-                        Field.of("role", "Role", Editors.suggesting(Codec.TEXT.optional(), "any", ROLES)).help(ROLE),
-                        resource("with", "with"),
-                        Field.of("withRole", "Role of the primary", Editors.suggesting(Codec.TEXT.optional(), "any", ROLES)).help("Colocate with the instance of the other resource that has this role"),
+                        Field.of("role", "Only in role", Editors.suggesting(Codec.TEXT.optional(), "any", ROLES)).help(ROLE),
+                        resource("with", "Colocated with"),
+                        Field.of("withRole", "Role that the other resource must have", Editors.suggesting(Codec.TEXT.optional(), "any", ROLES)).help("Colocate with the instance of the other resource that has this role"),
                         colocationScore(),
-                        Field.of("nodeAttribute", "Node attribute", Editors.optionalText("node (default)"))
+                        Field.of("nodeAttribute", "Colocate by node attribute, such as rack", Editors.optionalText("none: the same node (default)"))
                                 .help("Colocate on nodes that share the value of this attribute, such as rack, instead of on one node"),
                         influence()),
                 ClusterForms.RAW));
@@ -130,15 +130,15 @@ final class ConstraintForms {
     }
 
     private static Field influence() {
-        return Field.of("influence", "Influence", Editors.suggesting(Codec.TEXT.optional(), "value of critical (default)", "true", "false"))
-                .help("Whether the dependent resource affects the placement of the primary resource");
+        return Field.of("influence", "May move the other resource (influence)", Editors.suggesting(Codec.TEXT.optional(), "true, unless critical=false (default)", "true", "false"))
+                .help("true: both resources move if the dependent resource cannot stay on its node. false: only the dependent resource stops.");
     }
 
     private static Form<ColocationSetConstraint> colocationSets() {
         return new Form<>(ColocationSetConstraint.class, List.of(
                 section("General", ClusterForms.NAME),
                 section("Colocation", colocationScore(), influence(),
-                        Field.of("sets", "Sets", ResourceSetForms.ofColocation())
+                        Field.of("sets", "Colocated resource sets", ResourceSetForms.ofColocation())
                                 .help("Each set is colocated with the next set. In a sequential set, each member is colocated with the previous member.")),
                 ClusterForms.RAW));
     }
@@ -147,21 +147,21 @@ final class ConstraintForms {
         return new Form<>(OrderConstraint.class, List.of(
                 section("General", ClusterForms.NAME),
                 section("Ordering",
-                        Field.of("firstAction", "First action", Editors.suggesting(Codec.TEXT.optional(), "start (default)", ACTIONS)).help("Action of the first resource that must complete first"),
+                        Field.of("firstAction", "Action to wait for", Editors.suggesting(Codec.TEXT.optional(), "start (default)", ACTIONS)).help("Action of the first resource that must complete first"),
                         resource("first", "First resource"),
-                        Field.of("thenAction", "Then action", Editors.suggesting(Codec.TEXT.optional(), "first action (default)", ACTIONS)).help("Action that waits for the first action"),
-                        resource("then", "Then resource"),
+                        Field.of("thenAction", "Action that waits", Editors.suggesting(Codec.TEXT.optional(), "same action (default)", ACTIONS)).help("Action that waits for the first action"),
+                        resource("then", "Resource that waits"),
                         kind(), symmetrical()),
                 ClusterForms.RAW));
     }
 
     private static Field kind() {
-        return Field.of("kind", "Ordering kind", Editors.suggesting(Codec.TEXT.optional(), "Mandatory (default)", "Mandatory", "Optional", "Serialize"))
+        return Field.of("kind", "How strictly the order applies (kind)", Editors.suggesting(Codec.TEXT.optional(), "Mandatory (default)", "Mandatory", "Optional", "Serialize"))
                 .help("Mandatory: always enforced. Optional: only if both actions are in one transition. Serialize: any order, never concurrent.");
     }
 
     private static Field symmetrical() {
-        return Field.of("symmetrical", "Symmetrical", Editors.suggesting(Codec.TEXT.optional(), "true (default)", "true", "false"))
+        return Field.of("symmetrical", "Stop in reverse order (symmetrical)", Editors.suggesting(Codec.TEXT.optional(), "true (default)", "true", "false"))
                 .help("Whether the resources stop in reverse order");
     }
 
@@ -169,7 +169,7 @@ final class ConstraintForms {
         return new Form<>(OrderSetConstraint.class, List.of(
                 section("General", ClusterForms.NAME),
                 section("Ordering", kind(), symmetrical(),
-                        Field.of("sets", "Sets (in order)", ResourceSetForms.ofOrder())
+                        Field.of("sets", "Resource sets (in start order)", ResourceSetForms.ofOrder())
                                 .help("Sets start one after another. So do the members of a sequential set.")),
                 ClusterForms.RAW));
     }
@@ -178,9 +178,9 @@ final class ConstraintForms {
         return new Form<>(TicketConstraint.class, List.of(
                 section("General", ClusterForms.NAME),
                 section("Ticket",
-                        Field.of("ticket", "Ticket", Editors.naming(Codec.required("A ticket"), "", Suggestions::tickets))
+                        Field.of("ticket", "Required ticket", Editors.naming(Codec.required("A ticket"), "", Suggestions::tickets))
                                 .help("The resource runs only while the site holds this ticket. A ticket manager, such as Booth, grants and revokes it."),
-                        Field.of("lossPolicy", "Loss policy", Editors.suggesting(Codec.TEXT.optional(), "stop (default)", "stop", "demote", "fence", "freeze"))
+                        Field.of("lossPolicy", "Action if the ticket is lost (loss-policy)", Editors.suggesting(Codec.TEXT.optional(), "stop (default)", "stop", "demote", "fence", "freeze"))
                                 .help("Action when the ticket is revoked: stop or demote the resources, fence their nodes, or freeze them")),
                 section("Dependent resources", Field.of("subject", "", ticketSubject())),
                 ClusterForms.RAW));
@@ -188,15 +188,15 @@ final class ConstraintForms {
 
     private static EditorType<TicketConstraint.Subject> ticketSubject() {
         return VariantEditor.of(List.of(
-                new VariantEditor.Variant<>("a resource", TicketConstraint.Named.class, RecordEditor.of(ticketNamed()), context -> new TicketConstraint.Named(
+                new VariantEditor.Variant<>("for one resource", TicketConstraint.Named.class, RecordEditor.of(ticketNamed()), context -> new TicketConstraint.Named(
                         Suggestions.resources(context.topology().get()).stream().findFirst().orElse("resource"), Optional.empty())),
-                new VariantEditor.Variant<>("resource sets", TicketConstraint.Sets.class, RecordEditor.of(ticketSets()),
+                new VariantEditor.Variant<>("for resource sets", TicketConstraint.Sets.class, RecordEditor.of(ticketSets()),
                         context -> new TicketConstraint.Sets(firstSet(context)))));
     }
 
     private static Form<TicketConstraint.Named> ticketNamed() {
         return Form.of(TicketConstraint.Named.class, resource("resource", "Resource"),
-                Field.of("role", "Role", Editors.suggesting(Codec.TEXT.optional(), "any", ROLES)).help("Require the ticket only for this role, such as Promoted"));
+                Field.of("role", "Only in role", Editors.suggesting(Codec.TEXT.optional(), "any", ROLES)).help("Require the ticket only for this role, such as Promoted"));
     }
 
     private static Form<TicketConstraint.Sets> ticketSets() {

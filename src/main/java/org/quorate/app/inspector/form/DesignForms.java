@@ -66,7 +66,7 @@ final class DesignForms {
                 Field.of("author", "Author", TextEditor.words("none")),
                 Field.of("revision", "Revision", TextEditor.words("none")),
                 Field.of("pacemaker", "Pacemaker version", Editors.suggesting(Codec.TEXT.optional(), "2.1 (default)", "2.0", "2.1", "3.0")),
-                Field.of("pcs", "pcs", Editors.suggesting(Codec.TEXT.optional(), "0.11 (default)", "0.10", "0.11", "0.12")),
+                Field.of("pcs", "pcs version", Editors.suggesting(Codec.TEXT.optional(), "0.11 (default)", "0.10", "0.11", "0.12")),
                 Field.of("notes", "Notes", TextEditor.area("")))));
     }
 
@@ -78,17 +78,17 @@ final class DesignForms {
 
     private static Form<Intentions> intentions() {
         return new Form<>(Intentions.class, List.of(section("Availability goals",
-                Field.of("survive", "Node failures allowed", Editors.optional(Codec.number(0, 1000, ""), "not set"))
+                Field.of("survive", "Simultaneous node failures to survive", Editors.optional(Codec.number(0, 1000, ""), "not set"))
                         .help("Number of cluster nodes that can fail at the same time without stopping the cluster"),
-                Field.of("failOver", "Failover time (any failure)", Editors.optional(Quantities.SECONDS, "not set"))
+                Field.of("failOver", "Longest failover time (any failure)", Editors.optional(Quantities.SECONDS, "not set"))
                         .help("Longest allowed downtime of a service after any failure, also of a rack or site. What-if compares each failover with this goal"),
                 Field.of("liveMigration", "", Controls.flag("Live migration of VMs")),
                 Field.of("siteFailOver", "", Controls.flag("Automatic site failover"))),
                 section("Room for more guests",
                         Field.of("guestMemory", "Guest memory", Editors.optional(Quantities.MEMORY, "most common")),
                         Field.of("guestCpus", "Guest CPUs", Editors.optional(Codec.number(1, 100_000, ""), "most common")),
-                        Field.of("headroomNodes", "Lost nodes", Editors.optional(Codec.number(1, 1000, ""), "1")),
-                        Field.of("headroomRacks", "Lost racks", Editors.optional(Codec.number(1, 1000, ""), "1"))).folded()));
+                        Field.of("headroomNodes", "Node failures to reserve capacity for", Editors.optional(Codec.number(1, 1000, ""), "1")),
+                        Field.of("headroomRacks", "Rack failures to reserve capacity for", Editors.optional(Codec.number(1, 1000, ""), "1"))).folded()));
     }
 
     private static Form<Cluster> cluster() {
@@ -96,10 +96,8 @@ final class DesignForms {
                 section("Cluster", Field.of("name", "Name", Editors.text("none"))),
                 section("Cluster properties", Field.of("properties", "", KnownParameters.of("property", KnownOptions::ofCluster,
                         SetForms.sets(names(OptionCatalogue.CLUSTER_PROPERTIES))))),
-                section("Resource defaults", Field.of("resourceDefaults", "", KnownParameters.of("default",
-                        KnownOptions::ofAllResources, SetForms.sets(names(OptionCatalogue.PRIMITIVE_META))))),
-                section("Operation defaults", Field.of("operationDefaults", "", KnownParameters.of("default",
-                        KnownOptions::ofOperations, SetForms.sets(names(OptionCatalogue.OPERATION))))),
+                section("Resource defaults", Field.of("resourceDefaults", "", KnownParameters.of("default", KnownOptions::ofAllResources, SetForms.sets(names(OptionCatalogue.PRIMITIVE_META))))),
+                section("Operation defaults", Field.of("operationDefaults", "", KnownParameters.of("default", KnownOptions::ofOperations, SetForms.sets(names(OptionCatalogue.OPERATION))))),
                 section("Corosync", Field.of("corosync", "", RecordEditor.of(corosync()))),
                 section("SBD", Field.of("sbd", "", OptionalEditor.of(RecordEditor.of(sbd()), "SBD",
                         context -> Optional.of(new Sbd(List.of(), Map.of(), Map.of()))))),
@@ -119,7 +117,7 @@ final class DesignForms {
 
     private static Form<Corosync> corosync() {
         return Form.of(Corosync.class,
-                Field.of("transport", "Transport", Editors.suggesting(Codec.TEXT.optional(), "knet (default)", "knet", "udp", "udpu")),
+                Field.of("transport", "Corosync transport", Editors.suggesting(Codec.TEXT.optional(), "knet (default)", "knet", "udp", "udpu")),
                 Field.of("links", "Corosync links", ListEditor.ofRecords("Corosync link", link(),
                         context -> Optional.of(new Corosync.Link(0, Optional.empty(), Map.of())), link -> true)),
                 Field.of("totem", "Totem options", CorosyncOptions.of("totem")),
@@ -127,7 +125,7 @@ final class DesignForms {
                 Field.of("logging", "Logging options", CorosyncOptions.of("logging")),
                 Field.of("subsystems", "Logging by subsystem", ListEditor.ofRecords("subsystem", subsystem(),
                         context -> Optional.of(new Corosync.Subsystem("", Map.of())), subsystem -> !subsystem.name().isBlank())),
-                Field.of("sections", "Other sections", ListEditor.ofRecords("section", otherSection(),
+                Field.of("sections", "Other corosync.conf sections", ListEditor.ofRecords("section", otherSection(),
                         context -> Optional.of(new Corosync.Section("system", Map.of())), section -> !section.path().isBlank())),
                 Field.of("layout", "Layout of the imported file", TextEditor.area("default pcs layout"))
                         .help("Text of the imported corosync.conf; {} marks a value from another field. Edit comments, and options that have no field, here."));

@@ -115,7 +115,7 @@ final class PhysicalForms {
                 section("BMC",
                         Field.of("controller", "", OptionalEditor.of(RecordEditor.of(controller()), "BMC",
                                 context -> Optional.of(new ManagementController(Optional.empty(), Optional.empty(), Optional.empty())))),
-                        Field.of("watchdog", "Watchdog", Editors.suggesting(Codec.TEXT.optional(), "none", "/dev/watchdog", "softdog"))),
+                        Field.of("watchdog", "Watchdog device", Editors.suggesting(Codec.TEXT.optional(), "none", "/dev/watchdog", "softdog"))),
                 section("Capacity",
                         Field.of("cores", "CPU cores", Editors.optional(Codec.number(1, 100_000, ""), "unknown")),
                         Field.of("memory", "Memory", Editors.optional(Quantities.MEMORY, "unknown")),

@@ -21,10 +21,10 @@ import org.quorate.model.ResourceSet;
 /// Source: Pacemaker Explained, "Resource Sets"
 final class ResourceSetForms {
 
-    private static final Known SEQUENTIAL = Known.of("sequential", "Sequential", "true (default)",
+    private static final Known SEQUENTIAL = Known.of("sequential", "Members depend on each other (sequential)", "true (default)",
             "true: each member depends on the previous member. false: the members are independent of each other.", "true", "false");
-    private static final Known ROLE = Known.of("role", "Role", "any", "The constraint applies only to members in this role", "Started", "Promoted", "Unpromoted", "Stopped");
-    private static final Known ORDERING = Known.of("ordering", "Ordering", "as listed", "Deprecated; use Sequential. Pacemaker 3.0 ignores this option.", "group", "listed");
+    private static final Known ROLE = Known.of("role", "Only in role", "any", "The constraint applies only to members in this role", "Started", "Promoted", "Unpromoted", "Stopped");
+    private static final Known ORDERING = Known.of("ordering", "Order of colocated members (deprecated)", "as listed", "Deprecated; use sequential. Pacemaker 3.0 ignores this option.", "group", "listed");
 
     private ResourceSetForms() {
     }
@@ -44,10 +44,10 @@ final class ResourceSetForms {
 
     static EditorType<List<ResourceSet>> ofOrder() {
         return list(SEQUENTIAL,
-                Known.of("require-all", "Require all", "true (default)", "false: the next resource set can start as soon as one member of this set is active", "true", "false"),
-                Known.of("action", "Action", "start", "Action that the members must complete before the next set", "start", "stop", "promote", "demote"),
+                Known.of("require-all", "Next set waits for all members (require-all)", "true (default)", "false: the next resource set can start as soon as one member of this set is active", "true", "false"),
+                Known.of("action", "Action to wait for", "start", "Action that the members must complete before the next set", "start", "stop", "promote", "demote"),
                 ROLE,
-                Known.of("kind", "Kind", "from the constraint", "How strictly Pacemaker enforces the order within the set", "Mandatory", "Optional", "Serialize"), ORDERING);
+                Known.of("kind", "How strictly the order applies (kind)", "from the constraint", "How strictly Pacemaker enforces the order within the set", "Mandatory", "Optional", "Serialize"), ORDERING);
     }
 
     static EditorType<List<ResourceSet>> ofTicket() {
@@ -64,7 +64,7 @@ final class ResourceSetForms {
                 Field.of("resources", "Members (in order)", Editors.names("member", Suggestions::placeable))
                         .help("Resource names. A tag or template means all resources that use it."),
                 Field.of("options", "", OptionsEditor.of(options)),
-                Field.of("reference", "Reference (id-ref)", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::resourceSets))
+                Field.of("reference", "Resource set to reuse instead (id-ref)", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::resourceSets))
                         .help("CIB ID of another resource set to reuse instead of defining this one"),
                 Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(SetForms.ID_HELP));
     }

@@ -48,15 +48,15 @@ final class RuleForms {
         return Form.of(CibRule.class,
                 Field.of("expressions", "Conditions", ListEditor.of(new ListEditor.Items<>(condition(), "condition",
                         context -> Optional.of(CibRule.NodeExpression.of("#kind", "eq", "cluster")), expression -> true))).help("Conditions under which the rule applies"),
-                Field.of("booleanOp", "Operator", Editors.suggesting(Codec.TEXT.optional(), "and (default)", "and", "or"))
+                Field.of("booleanOp", "Combine the conditions with", Editors.suggesting(Codec.TEXT.optional(), "and (default)", "and", "or"))
                         .help("and: all conditions must be true. or: at least one must be true."),
                 Field.of("score", "Score", Editors.suggesting(Codec.TEXT.optional(), "none", "INFINITY", "-INFINITY", "100"))
                         .help("Location constraints only: score for each node that matches the conditions"),
-                Field.of("scoreAttribute", "Score attribute", Editors.optionalText("none"))
+                Field.of("scoreAttribute", "Node attribute to use as the score", Editors.optionalText("none"))
                         .help("Location constraints only: node attribute whose value is used as the score"),
-                Field.of("role", "Role", Editors.suggesting(Codec.TEXT.optional(), "any", "Started", "Promoted", "Unpromoted"))
+                Field.of("role", "Only in role", Editors.suggesting(Codec.TEXT.optional(), "any", "Started", "Promoted", "Unpromoted"))
                         .help("Location constraints only: the rule applies only when the resource has this role"),
-                Field.of("reference", "Reference (id-ref)", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::rules))
+                Field.of("reference", "Rule to reuse instead (id-ref)", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::rules))
                         .help("CIB ID of another rule to reuse instead of defining this one"),
                 Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(SetForms.ID_HELP));
     }
@@ -91,14 +91,15 @@ final class RuleForms {
 
     private static Form<CibRule.NodeExpression> nodeExpression() {
         return Form.of(CibRule.NodeExpression.class,
-                Field.of("attribute", "Attribute", Editors.suggesting(Codec.required("An attribute"), "", "#kind", "#uname"))
+                Field.of("attribute", "Node attribute", Editors.suggesting(Codec.required("An attribute"), "", "#kind", "#uname"))
                         .help("Node attribute to test. #uname is the node name; #kind is cluster, remote or container"),
                 Field.of("operation", "Comparison", Editors.suggesting(Codec.required("A comparison"), "", "eq", "ne", "lt", "lte", "gt", "gte", "defined", "not_defined"))
                         .help("eq: equal. ne: not equal. lt, lte: less than, at most. gt, gte: greater than, at least. defined: the attribute is set."),
                 Field.of("value", "Value", Editors.optionalText("")).help("Value to compare with. Leave empty for defined and not_defined."),
-                Field.of("type", "Type", Editors.suggesting(Codec.TEXT.optional(), "string (default)", "string", "integer", "number", "version"))
+                Field.of("type", "Data type for the comparison",
+                        Editors.suggesting(Codec.TEXT.optional(), "number for lt, lte, gt, gte; else string", "string", "integer", "number", "version"))
                         .help("Compare the values as text, numbers or versions"),
-                Field.of("valueSource", "Value source", Editors.suggesting(Codec.TEXT.optional(), "literal (default)", "literal", "param", "meta"))
+                Field.of("valueSource", "Read Value as text or as a parameter name", Editors.suggesting(Codec.TEXT.optional(), "literal: as text (default)", "literal", "param", "meta"))
                         .help("With param or meta, Value is the name of a parameter or meta attribute of the resource"),
                 Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(SetForms.ID_HELP));
     }
@@ -107,9 +108,9 @@ final class RuleForms {
         return Form.of(CibRule.DateExpression.class,
                 Field.of("operation", "Comparison", Editors.suggesting(Codec.required("A comparison"), "", "in_range", "date_spec", "gt", "lt"))
                         .help("in_range: between Start and End. date_spec: matches the date specification. gt: after Start. lt: before End."),
-                Field.of("start", "Start", Editors.optionalText("none")).help("ISO 8601 date, such as 2026-12-24 or 2026-12-24 18:00:00Z"),
-                Field.of("end", "End", Editors.optionalText("none")).help("ISO 8601 date. With in_range, you can set a duration instead."),
-                Field.of("spec", "Date specification", OptionalEditor.of(RecordEditor.of(time()), "date specification",
+                Field.of("start", "Start date", Editors.optionalText("none")).help("ISO 8601 date, such as 2026-12-24 or 2026-12-24 18:00:00Z"),
+                Field.of("end", "End date", Editors.optionalText("none")).help("ISO 8601 date. With in_range, you can set a duration instead."),
+                Field.of("spec", "Recurring times (date_spec)", OptionalEditor.of(RecordEditor.of(time()), "date specification",
                         context -> workingHours().spec())).help("For date_spec: a number or a range, such as 1-5, for each field"),
                 Field.of("duration", "Duration", OptionalEditor.of(RecordEditor.of(duration()), "duration",
                         context -> Optional.of(new CibRule.TimeParts(Optional.empty(), Map.of("hours", "1"))))).help("For in_range: length of the period after Start"),
@@ -128,8 +129,8 @@ final class RuleForms {
                         known("years", "Years", "Calendar years"),
                         known("yeardays", "Days of the year", "Matching days, from 1 to 366"),
                         known("weeks", "Weeks", "ISO 8601 week numbers, from 1 to 53"),
-                        known("weekyears", "Week years", "ISO 8601 week years, which can differ from calendar years around 1 January"),
-                        known("moon", "Moon", "Moon phase: 0 is new, 4 is full. Pacemaker 3.0 does not support it."))),
+                        known("weekyears", "ISO week years", "ISO 8601 week years, which can differ from calendar years around 1 January"),
+                        known("moon", "Moon phase", "Moon phase: 0 is new, 4 is full. Pacemaker 3.0 does not support it."))),
                 Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(SetForms.ID_HELP));
     }
 
@@ -155,10 +156,10 @@ final class RuleForms {
 
     private static Form<CibRule.AgentPattern> agent() {
         return Form.of(CibRule.AgentPattern.class,
-                Field.of("standard", "Class", Editors.suggesting(Codec.TEXT.optional(), "any", "ocf", "systemd", "stonith", "lsb", "service"))
+                Field.of("standard", "Agent class", Editors.suggesting(Codec.TEXT.optional(), "any", "ocf", "systemd", "stonith", "lsb", "service"))
                         .help("Resource agent standard"),
-                Field.of("provider", "Provider", Editors.suggesting(Codec.TEXT.optional(), "any", "heartbeat", "pacemaker")).help("Provider of an OCF agent"),
-                Field.of("type", "Type", Editors.optionalText("any")).help("Agent name, such as IPaddr2"));
+                Field.of("provider", "Agent provider", Editors.suggesting(Codec.TEXT.optional(), "any", "heartbeat", "pacemaker")).help("Provider of an OCF agent"),
+                Field.of("type", "Agent name", Editors.optionalText("any")).help("Agent name, such as IPaddr2"));
     }
 
     private static Form<CibRule.OperationExpression> operationExpression() {

@@ -47,9 +47,9 @@ final class SetForms {
         return Form.of(NvSet.class,
                 Field.inRow("pairs", "", pairs(usual)),
                 Field.of("rule", "", OptionalEditor.of(RuleForms.whenever(), "rule", context -> Optional.of(RuleForms.blank()))),
-                Field.of("score", "Score", Editors.suggesting(Codec.TEXT.optional(), "0 (default)", "INFINITY", "100", "-INFINITY"))
+                Field.of("score", "Precedence over other sets (score)", Editors.suggesting(Codec.TEXT.optional(), "0 (default)", "INFINITY", "100", "-INFINITY"))
                         .help("If several sets define the same attribute, the set with the highest score takes precedence"),
-                Field.of("reference", "Reference (id-ref)", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::sets))
+                Field.of("reference", "Attribute set to reuse instead (id-ref)", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::sets))
                         .help("CIB ID of another attribute set to reuse instead of defining this one"),
                 Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(ID_HELP),
                 Field.of("foreign", "Preserved XML", Editors.foreign()).help("XML that Quorate cannot edit. It is exported unchanged."))
@@ -76,9 +76,9 @@ final class SetForms {
                 Field.inRow("interval", "Interval", Editors.line(ParameterEditor.INTERVAL, "10s")).help("Time between runs. 0s: the operation does not recur."),
                 Field.inRow("options", "Timeout", OptionsEditor.alone(timeout)).help("The operation fails if it takes longer than this"),
                 Field.of("options", "", OptionsEditor.besides(timeout,
-                        Known.of(operationOption("on-fail"), "On failure", "restart; fence for stop"),
-                        Known.of(operationOption("role"), "Role", "any"), known("start-delay", "Start delay"), known("enabled", "Enabled"),
-                        Known.of(operationOption("interval-origin"), "Interval origin", "resource start"), known("record-pending", "Record pending"),
+                        Known.of(operationOption("on-fail"), "Action on failure", "restart; fence for stop"),
+                        Known.of(operationOption("role"), "Only in role", "any"), known("start-delay", "Start delay"), known("enabled", "Enabled"),
+                        Known.of(operationOption("interval-origin"), "Time from which intervals are counted", "resource start"), known("record-pending", "Show in status while running (record-pending)"),
                         known("description", "Description"))),
                 Field.of("attributes", "Parameters", sets("OCF_CHECK_LEVEL")).help("Passed to the agent for this operation only"),
                 Field.of("meta", "Meta attributes", KnownParameters.of("meta attribute", KnownOptions::ofOperations, sets())).help("Options that control how Pacemaker runs this operation"),
@@ -109,7 +109,7 @@ final class SetForms {
     static Form<Operations> operationSet() {
         return new Form<>(Operations.class, List.of(Form.section("", Field.of("list", "", operationList())),
                 Form.section("Shared with other resources",
-                        Field.of("reference", "Reference (id-ref)", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::operations))
+                        Field.of("reference", "Operations to reuse instead (id-ref)", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::operations))
                                 .help("CIB ID of another resource's operations, to reuse instead of defining them here"),
                         Field.of("id", "CIB ID", Editors.optionalText("none")).help("ID that other resources can refer to, to reuse these operations")).folded()));
     }

@@ -69,12 +69,12 @@ final class ValueForms {
     }
 
     private static Form<Value.Secret> secret() {
-        return Form.of(Value.Secret.class, Field.of("name", "Secret", Editors.required("A name"))
+        return Form.of(Value.Secret.class, Field.of("name", "Secret name", Editors.required("A name"))
                 .help("Name that the exported script uses to ask for the secret. The design never stores the secret itself."));
     }
 
     private static Form<Value.Shared> shared() {
-        return Form.of(Value.Shared.class, Field.of("pair", "Pair", Editors.naming(Codec.required("A CIB ID"), "", Suggestions::pairs))
+        return Form.of(Value.Shared.class, Field.of("pair", "ID of the name/value pair to reuse", Editors.naming(Codec.required("A CIB ID"), "", Suggestions::pairs))
                 .help("CIB ID of the name/value pair to reuse"));
     }
 

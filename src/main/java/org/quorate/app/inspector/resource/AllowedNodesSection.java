@@ -16,6 +16,7 @@ import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Hints;
+import org.quorate.app.control.Labels;
 import org.quorate.app.inspector.editor.Editor;
 import org.quorate.app.inspector.editor.RowButtons;
 import org.quorate.compose.AllowedNodes;
@@ -29,6 +30,7 @@ final class AllowedNodesSection {
     private final ResourceContext context;
     private final ToggleSwitch only = new ToggleSwitch();
     private final Label onlyLabel = new Label();
+    private final Label unlisted = Labels.of("", "muted");
     private final Button add;
     private final ConstraintSection section;
     private @Nullable AllowedNodes nodes;
@@ -53,7 +55,8 @@ final class AllowedNodesSection {
                 this::addHandle);
         add = RowButtons.of("Add node", "mdi2p-plus", this::pick);
         add.setId("add-allowed-nodes");
-        section.node().getChildren().add(add);
+        unlisted.setId("unlisted-nodes");
+        section.node().getChildren().add(ResourceContext.line(add, ResourceContext.gap(), unlisted));
         section.node().addEventFilter(MouseEvent.MOUSE_DRAGGED, event -> mark(target(event)));
         section.node().addEventFilter(MouseEvent.MOUSE_RELEASED, event -> {
             mark(Optional.empty());
@@ -76,6 +79,14 @@ final class AllowedNodesSection {
         only.setDisable(present.onlyLock().isPresent());
         only.pseudoClassStateChanged(MIXED, on.isEmpty());
         onlyLabel.setText(on.isPresent() ? "Only these nodes" : "Only these: " + Editor.MIXED);
+        unlisted.setText(on.map(restricted -> unlisted(present, restricted)).orElse(""));
+    }
+
+    private static String unlisted(AllowedNodes nodes, boolean restricted) {
+        if (!nodes.others().isEmpty()) {
+            return "The constraints above also apply";
+        }
+        return restricted ? "Unlisted nodes are not allowed" : "Unlisted nodes are also allowed";
     }
 
     private AllowedNodes nodes() {

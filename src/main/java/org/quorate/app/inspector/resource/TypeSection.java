@@ -39,6 +39,8 @@ import org.quorate.text.Count;
 final class TypeSection {
 
     private static final int PREVIEW_LINES = 12;
+    private static final Map<String, String> MEANINGS = Map.of("clone-max", "Instances", "promoted-max", "Promoted instances",
+            "interleave", "Apply ordering per node", "notify", "Tell instances about starts and stops");
 
     private final ResourceContext context;
     private final Map<ResourceType, ToggleButton> buttons = new EnumMap<>(ResourceType.class);
@@ -168,7 +170,7 @@ final class TypeSection {
     }
 
     private Region flag(Supplier<Setting> setting) {
-        Editor<Boolean> box = Controls.flag(setting.get().attribute()).create(context.forms(),
+        Editor<Boolean> box = Controls.flag(label(setting.get())).create(context.forms(),
                 change -> context.session().commit(setting.get().change(change.apply(false).toString())));
         shows.add(() -> setting.get().value().map(Boolean::valueOf).ifPresentOrElse(box::show, () -> box.showNothing(Editor.MIXED)));
         return box.node();
@@ -177,10 +179,15 @@ final class TypeSection {
     private Region number(Supplier<Setting> setting, String prompt) {
         Editor<String> field = context.field(prompt, setting);
         shows.add(() -> ResourceContext.show(field, setting.get()));
-        Label label = Labels.of(setting.get().attribute(), "field-label");
+        Label label = Labels.of(label(setting.get()), "field-label");
         label.setLabelFor(field.node());
         field.node().getStyleClass().add("clone-number");
         return ResourceContext.line(label, field.node());
+    }
+
+    private static String label(Setting setting) {
+        String name = setting.attribute();
+        return MEANINGS.containsKey(name) ? "%s (%s)".formatted(MEANINGS.get(name), name) : name;
     }
 
     private TypeChoice choice() {

@@ -192,10 +192,11 @@ public final class TimelineBar extends VBox {
     private String detail(Playthrough.Moment moment) {
         List<String> parts = new ArrayList<>(List.of("Step " + (playthrough.now() + 1) + (body.getChildren().size() == 1 ? " of " + playthrough.moments().size() : "")));
         if (moment.step().kind() != TimelineStep.Kind.EVENT) {
-            parts.add("estimate, at worst " + StandingsReading.clock(moment.bound()));
+            parts.add("Ends at about %s, at the latest at %s".formatted(StandingsReading.clock(moment.time()),
+                    StandingsReading.clock(moment.bound())));
         }
         if (!moment.step().origin().isEmpty()) {
-            parts.add(moment.step().origin());
+            parts.add("Duration of this step: " + moment.step().origin());
         }
         return String.join(" · ", parts);
     }

@@ -65,8 +65,9 @@ final class Fen63NotByAFloatingAddress implements Rule {
         return targets.stream()
                 .filter(node -> whatIf.refusal().isEmpty() && NodeReturn.of(facts, whatIf, node).interrupted().contains(address.name()))
                 .findFirst()
-                .map(node -> Problem.of("%s, which moves while returning node %s is being unfenced.".formatted(lead, node.name()),
-                        device.primitive().id(), address.id()).withCase("moves")
-                        .because("Unfencing fails while the address is stopped."));
+                .map(node -> Problem
+                        .of("%s may be unable to rejoin: fence device %s, which moves when the node returns.".formatted(node.name(), lead),
+                                device.primitive().id(), address.id()).withCase("moves")
+                        .because("The device must re-enable (unfence) the node. That fails while the address is stopped for the move."));
     }
 }
