@@ -62,8 +62,9 @@ public final class FenceWiring {
     /// The host that a device switches off when it is asked for a name, which need not be a node's: the one whose management controller has the
     /// device's address, or whose power supplies are on the mapped outlets. Empty: not known.
     public Optional<Host> behind(FenceDevice device, String name) {
+        Optional<String> address = device.address();
         List<Host> hosts = topology.all(Host.class).filter(host -> switch (device.agent()) {
-            case CONTROLLER -> device.address().isPresent() && host.controller().flatMap(ManagementController::address).equals(device.address());
+            case CONTROLLER -> address.isPresent() && host.controller().flatMap(ManagementController::address).equals(address);
             case OUTLET -> !device.ports(name).isEmpty() && cut(device, name, host).stream().anyMatch(supply -> supply.outlet().isPresent());
             case CHASSIS, HYPERVISOR, FABRIC, SBD, WATCHDOG, KDUMP, SOFTWARE, PRETENCE, OTHER -> false;
         }).toList();

@@ -53,8 +53,11 @@ final class WorkArea {
         frame = new WindowFrame(views, panels.side(), panels.lower(), panels.right());
         // Each view remembers whether the side panels are folded; outside Hardware they are at first.
         Map<DesignView, Boolean> folded = new HashMap<>();
+        Map<DesignView, Boolean> foldedRight = new HashMap<>();
         views.shownProperty().subscribe((left, entered) -> {
             switchedForImport = false;
+            foldedRight.put(left, frame.isRightFolded());
+            frame.foldRight(foldedRight.getOrDefault(entered, entered instanceof TablesView));
             folded.put(left, frame.sideFoldedProperty().get());
             frame.foldSide(folded.getOrDefault(entered, true));
         });

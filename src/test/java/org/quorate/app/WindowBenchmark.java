@@ -1,8 +1,11 @@
 package org.quorate.app;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -33,6 +36,14 @@ public abstract class WindowBenchmark extends Application {
         DesignerWindow window = new DesignerWindow(stage, TestWindow.program(home, background, background, new ScriptedDialogs()));
         window.show(List.of(file));
         return window;
+    }
+
+    /// @param thread `JavaFX` lays out and paints, `Quantum` renders, `quorate` checks
+    protected static long processorTime(String thread) {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        return Arrays.stream(threads.getThreadInfo(threads.getAllThreadIds()))
+                .filter(info -> info != null && info.getThreadName().startsWith(thread))
+                .mapToLong(info -> threads.getThreadCpuTime(info.getThreadId())).sum();
     }
 
     protected static Actions actions(DesignerWindow window) {

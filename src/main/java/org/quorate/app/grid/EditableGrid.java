@@ -77,7 +77,7 @@ public final class EditableGrid<T extends Table<T>> extends Region {
         this.table = table;
         this.look = look;
         this.listener = listener;
-        view = new GridView(look, () -> new GridCell(this), this::placeMarks);
+        view = new GridView(look, this, this::placeMarks);
         marks = new GridMarks(view);
         pointer = new GridPointer<>(this, view);
         getStyleClass().addAll("grid", "grid-" + look.name().toLowerCase(Locale.ROOT));

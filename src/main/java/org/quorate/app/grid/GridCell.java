@@ -7,11 +7,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.geometry.Insets;
-import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
-import javafx.scene.control.TableCell;
+import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableRow;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.control.Labels;
@@ -20,7 +21,7 @@ import org.quorate.compose.table.Table;
 import org.quorate.compose.table.Table.Position;
 
 /// Shows one cell of an [EditableGrid]. Its state and selection are pseudo-classes.
-final class GridCell extends TableCell<Integer, Integer> {
+final class GridCell extends Region {
 
     private static final PseudoClass CURSOR = PseudoClass.getPseudoClass("cursor");
     private static final PseudoClass CURSOR_ROW = PseudoClass.getPseudoClass("cursor-row");
@@ -38,16 +39,30 @@ final class GridCell extends TableCell<Integer, Integer> {
     private record Icon(String literal, String style) {}
 
     private final EditableGrid<?> grid;
+    private final TableRow<?> row;
+    private final int column;
+    private final Region line = line();
     private final Label value = Labels.of("", "grid-value");
     private @Nullable FontIcon icon;
     private Optional<Icon> shownIcon = Optional.empty();
 
-    GridCell(EditableGrid<?> grid) {
+    GridCell(EditableGrid<?> grid, TableRow<?> row, TableColumn<?, ?> heading) {
         this.grid = grid;
+        this.row = row;
+        column = (Integer) heading.getUserData();
         getStyleClass().add("grid-cell");
-        setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
-        setGraphic(value);
-        addEventHandler(MouseEvent.MOUSE_ENTERED, _ -> offerHint());
+        getStyleClass().addAll(heading.getStyleClass());
+        // Another text then lays out only its label.
+        value.setManaged(false);
+        getChildren().addAll(value, line);
+        addEventFilter(MouseEvent.MOUSE_MOVED, _ -> offerHint());
+    }
+
+    /// Without a GPU, a thin rectangle is drawn much faster than a border or a layered background.
+    static Region line() {
+        Region line = new Region();
+        line.getStyleClass().add("grid-line");
+        return line;
     }
 
     static String text(Table.Cell cell) {
@@ -55,34 +70,28 @@ final class GridCell extends TableCell<Integer, Integer> {
     }
 
     Position position() {
-        return new Position(getIndex(), (Integer) getTableColumn().getUserData());
+        return new Position(row.getIndex(), column);
     }
 
     /// JavaFX also keeps spare cells.
     boolean isInUse() {
-        return hasValue() && getTableRow() != null && getTableRow().isVisible() && getTableRow().getParent() != null
-                && getTableRow().getParent().isVisible();
+        return hasValue() && row.isVisible() && row.getParent() != null && row.getParent().isVisible();
     }
 
     private boolean hasValue() {
-        return getTableColumn() != null && getIndex() >= 0 && getIndex() < grid.rows()
+        return row.getIndex() >= 0 && row.getIndex() < grid.rows()
                 && position().column() < grid.table().columns().size();
-    }
-
-    @Override
-    public void updateIndex(int index) {
-        super.updateIndex(index);
-        paint();
     }
 
     void paint() {
         boolean hasValue = hasValue();
-        boolean isObject = hasValue && getIndex() < grid.table().rowCount();
-        value.setVisible(hasValue);
-        pseudoClassStateChanged(CURSOR_ROW, hasValue && grid.range().cursor().row() == getIndex());
-        pseudoClassStateChanged(SELECTED_ROW, isObject && grid.listener().isSelected(getIndex()));
-        pseudoClassStateChanged(GROUP_END, isObject && grid.listener().endsGroup(getIndex()));
-        pseudoClassStateChanged(NEW_ROW, hasValue && !isObject);
+        boolean isObject = hasValue && row.getIndex() < grid.table().rowCount();
+        setVisible(hasValue);
+        line.setVisible(isObject);
+        mark(this, CURSOR_ROW, hasValue && grid.range().cursor().row() == row.getIndex());
+        mark(this, SELECTED_ROW, isObject && column == GridView.NUMBERS && grid.listener().isSelected(row.getIndex()));
+        mark(this, GROUP_END, isObject && grid.listener().endsGroup(row.getIndex()));
+        mark(this, NEW_ROW, hasValue && !isObject);
         if (!hasValue) {
             return;
         }
@@ -98,15 +107,15 @@ final class GridCell extends TableCell<Integer, Integer> {
         if (at.column() == 0) {
             value.setPadding(new Insets(0, 2, 0, 8 + (isObject ? grid.table().depth(at.row()) * INDENT : 0)));
         }
-        STATES.forEach((state, style) -> mark(style, fill.isEmpty() && cell.state() == state));
-        mark(FILL, fill.isPresent());
-        mark(CURSOR, grid.range().cursor().equals(at));
-        mark(IN_RANGE, grid.range().contains(at) && !grid.range().anchor().equals(grid.range().cursor()));
+        STATES.forEach((state, style) -> mark(value, style, fill.isEmpty() && cell.state() == state));
+        mark(value, FILL, fill.isPresent());
+        mark(value, CURSOR, grid.range().cursor().equals(at));
+        mark(value, IN_RANGE, grid.range().contains(at) && !grid.range().anchor().equals(grid.range().cursor()));
     }
 
-    private void mark(PseudoClass state, boolean on) {
-        if (value.getPseudoClassStates().contains(state) != on) {
-            value.pseudoClassStateChanged(state, on);
+    private static void mark(Region node, PseudoClass state, boolean on) {
+        if (node.getPseudoClassStates().contains(state) != on) {
+            node.pseudoClassStateChanged(state, on);
         }
     }
 
@@ -114,7 +123,7 @@ final class GridCell extends TableCell<Integer, Integer> {
         if (!isObject) {
             return new Icon("mdi2p-plus", "link-icon");
         }
-        Kind kind = grid.listener().kind(getIndex());
+        Kind kind = grid.listener().kind(row.getIndex());
         return new Icon(kind.icon(), kind.style());
     }
 
@@ -144,9 +153,13 @@ final class GridCell extends TableCell<Integer, Integer> {
     /// Explains the state, or shows a value that does not fit.
     private void offerHint() {
         Optional<String> note =
-                hasValue() && position().column() >= 0 && getIndex() < grid.table().rowCount() ? grid.table().note(position())
+                hasValue() && position().column() >= 0 && row.getIndex() < grid.table().rowCount() ? grid.table().note(position())
                         : Optional.empty();
-        setTooltip(note.or(() -> Optional.of(value.getText()).filter(_ -> value.isTextTruncated())).map(text -> {
+        Optional<String> wanted = note.or(() -> Optional.of(value.getText()).filter(_ -> value.isTextTruncated()));
+        if (wanted.equals(Optional.ofNullable(value.getTooltip()).map(Tooltip::getText))) {
+            return;
+        }
+        value.setTooltip(wanted.map(text -> {
             Tooltip hint = new Tooltip(text);
             hint.setWrapText(true);
             hint.setMaxWidth(HINT_WIDTH);
@@ -155,15 +168,8 @@ final class GridCell extends TableCell<Integer, Integer> {
     }
 
     @Override
-    protected double computePrefHeight(double width) {
-        return 0;
-    }
-
-    @Override
     protected void layoutChildren() {
-        if (!getChildren().contains(value)) {
-            super.layoutChildren();
-        }
+        line.resizeRelocate(getWidth() - 1, 0, 1, getHeight());
         value.resizeRelocate(snappedLeftInset(), snappedTopInset(), getWidth() - snappedLeftInset() - snappedRightInset(),
                 getHeight() - snappedTopInset() - snappedBottomInset());
     }

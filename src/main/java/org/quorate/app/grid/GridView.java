@@ -4,27 +4,34 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javafx.beans.property.DoubleProperty;
+import javafx.beans.property.ReadOnlyDoubleProperty;
+import javafx.beans.property.SimpleDoubleProperty;
+import javafx.beans.property.SimpleStringProperty;
 import javafx.css.PseudoClass;
 import javafx.geometry.Orientation;
 import javafx.geometry.Rectangle2D;
+import javafx.scene.Node;
 import javafx.scene.control.IndexedCell;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollBar;
 import javafx.scene.control.Skin;
 import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableRow;
+import javafx.scene.control.TableView;
 import javafx.scene.control.skin.TableColumnHeader;
+import javafx.scene.control.skin.TableHeaderRow;
 import javafx.scene.control.skin.VirtualFlow;
-import org.controlsfx.control.tableview2.TableView2;
+import javafx.scene.input.ScrollEvent;
 import org.jspecify.annotations.Nullable;
 import org.quorate.compose.table.CellRange;
 import org.quorate.compose.table.Table;
 import org.quorate.compose.table.Table.Position;
 
-/// The ControlsFX table inside an [EditableGrid]. It creates only the visible cells, and has no selection of its own.
-final class GridView extends TableView2<Integer> {
+/// The table inside an [EditableGrid]. It creates only the visible cells, and has no selection of its own.
+final class GridView extends TableView<Integer> {
 
     /// The column of the row numbers.
     static final int NUMBERS = -1;
@@ -40,23 +47,35 @@ final class GridView extends TableView2<Integer> {
     private static final double END = 16;
 
     private final GridLook look;
-    private final Supplier<GridCell> cells;
+    private final EditableGrid<?> grid;
+    private final DoubleProperty scrolled = new SimpleDoubleProperty();
+    private final DoubleProperty columnsWidth = new SimpleDoubleProperty();
     private final Runnable laidOut;
 
     /// By column id, so that a width that the user has set outlasts a change of the columns.
     private final Map<String, Double> widths = new HashMap<>();
 
     private List<Table.Column> shown = List.of();
-    private List<TableColumn<Integer, Integer>> values = List.of();
+    private List<TableColumn<Integer, String>> values = List.of();
     private @Nullable VirtualFlow<?> flow;
+    private @Nullable TableHeaderRow header;
     private @Nullable ScrollBar across;
+    /// The pixels of a scroll gesture that have not yet made a whole row.
+    private double unscrolled;
 
     /// @param laidOut runs when cells have moved
-    GridView(GridLook look, Supplier<GridCell> cells, Runnable laidOut) {
+    GridView(GridLook look, EditableGrid<?> grid, Runnable laidOut) {
         this.look = look;
-        this.cells = cells;
+        this.grid = grid;
         this.laidOut = laidOut;
         setFixedCellSize(look.rowHeight());
+        setRowFactory(_ -> new TableRow<>() {
+            @Override
+            protected Skin<?> createDefaultSkin() {
+                return new GridRowSkin(this, grid, GridView.this);
+            }
+        });
+        addEventFilter(ScrollEvent.SCROLL, this::scrollRows);
         setFocusTraversable(false);
         setPlaceholder(new Label());
         // Scrolling then lays out nothing around the table.
@@ -64,19 +83,56 @@ final class GridView extends TableView2<Integer> {
         skinProperty().subscribe((_, skin) -> findParts(skin));
     }
 
-    /// The style sheet of ControlsFX needs the colours of another theme.
-    @Override
-    public @Nullable String getUserAgentStylesheet() {
-        return null;
+    ReadOnlyDoubleProperty scrolled() {
+        return scrolled;
+    }
+
+    ReadOnlyDoubleProperty columnsWidth() {
+        return columnsWidth;
+    }
+
+    /// Keeps the number and the name of a row or of the header above the columns that scroll.
+    void pin(List<? extends Node> cells) {
+        cells.stream().limit(look == GridLook.SHEET ? 2 : 0).forEach(cell -> {
+            cell.setTranslateX(snapPositionX(scrolled.get()));
+            cell.setViewOrder(-1);
+        });
+    }
+
+    private List<TableColumnHeader> headers() {
+        return header == null ? List.of() : header.getRootHeader().getColumnHeaders();
+    }
+
+    private void measureColumns() {
+        columnsWidth.set(getColumns().stream().mapToDouble(column -> snapSizeX(column.getWidth())).sum());
+    }
+
+    /// Scrolls a sheet by whole rows. The number of visible rows then stays the same, and JavaFX reuses them without styling them again.
+    private void scrollRows(ScrollEvent event) {
+        VirtualFlow<?> rows = flow;
+        if (rows == null || look != GridLook.SHEET || Math.abs(event.getDeltaY()) <= Math.abs(event.getDeltaX())) {
+            return;
+        }
+        event.consume();
+        unscrolled -= event.getTextDeltaYUnits() == ScrollEvent.VerticalTextScrollUnits.LINES ? event.getTextDeltaY() * look.rowHeight()
+                : event.getDeltaY();
+        int steps = (int) (unscrolled / look.rowHeight());
+        unscrolled -= steps * look.rowHeight();
+        if (steps != 0 && !getItems().isEmpty()) {
+            layout();
+            rows.scrollToTop(Math.clamp(Math.round((look.headerHeight() - top(0)) / look.rowHeight()) + steps, 0, getItems().size() - 1));
+        }
     }
 
     private void findParts(@Nullable Skin<?> skin) {
         if (skin != null && lookup(".virtual-flow") instanceof VirtualFlow<?> rows) {
             flow = rows;
+            header = (TableHeaderRow) lookup(".column-header-background");
             rows.positionProperty().subscribe(this::requestLayout);
             rows.getChildrenUnmodifiable().stream().filter(ScrollBar.class::isInstance).map(ScrollBar.class::cast)
                     .filter(bar -> bar.getOrientation() == Orientation.HORIZONTAL).findFirst().ifPresent(bar -> {
                         across = bar;
+                        scrolled.bind(bar.valueProperty());
                         bar.valueProperty().subscribe(this::requestLayout);
                     });
         }
@@ -86,14 +142,13 @@ final class GridView extends TableView2<Integer> {
         if (!columns.equals(shown)) {
             shown = columns;
             values = IntStream.range(0, shown.size()).mapToObj(this::valueColumn).toList();
-            getFixedColumns().clear();
             if (look == GridLook.SHEET) {
-                TableColumn<Integer, Integer> numbers = column(NUMBERS, "", NUMBERS_WIDTH, "row-number");
+                TableColumn<Integer, String> numbers = column(NUMBERS, "", NUMBERS_WIDTH, "row-number");
                 getColumns().setAll(Stream.concat(Stream.of(numbers), values.stream()).toList());
-                getFixedColumns().setAll(List.of(numbers, values.getFirst()));
             } else {
                 getColumns().setAll(values);
             }
+            measureColumns();
         }
         if (getItems().size() > rows) {
             getItems().remove(rows, getItems().size());
@@ -102,12 +157,15 @@ final class GridView extends TableView2<Integer> {
         }
     }
 
-    private TableColumn<Integer, Integer> valueColumn(int index) {
+    private TableColumn<Integer, String> valueColumn(int index) {
         Table.Column heading = shown.get(index);
         boolean sheet = look == GridLook.SHEET;
-        TableColumn<Integer, Integer> column = column(index, sheet ? heading.line() : heading.title(),
+        TableColumn<Integer, String> column = column(index, sheet ? heading.line() : heading.title(),
                 widths.getOrDefault(heading.id(), (double) heading.width()), index == 0 ? "name" : heading.isResult() ? "result" : "value");
         column.setResizable(sheet);
+        // A double click on the edge of the header measures these texts.
+        column.setCellValueFactory(row -> new SimpleStringProperty(grid.cell(new Position(row.getValue(), index)).text()));
+        column.widthProperty().subscribe((_, _) -> measureColumns());
         column.widthProperty().subscribe((_, width) -> widths.put(heading.id(), width.doubleValue()));
         if (heading.content() == Table.Content.NUMBER) {
             column.getStyleClass().add("number");
@@ -118,8 +176,8 @@ final class GridView extends TableView2<Integer> {
         return column;
     }
 
-    private TableColumn<Integer, Integer> column(int index, String title, double width, String style) {
-        TableColumn<Integer, Integer> column = new TableColumn<>(title);
+    private TableColumn<Integer, String> column(int index, String title, double width, String style) {
+        TableColumn<Integer, String> column = new TableColumn<>(title);
         column.setUserData(index);
         column.setSortable(false);
         column.setReorderable(false);
@@ -127,7 +185,6 @@ final class GridView extends TableView2<Integer> {
         column.setMinWidth(NUMBERS_WIDTH);
         // With exactly the default width, JavaFX would measure the cells.
         column.setPrefWidth(width == column.getPrefWidth() ? width + 1 : width);
-        column.setCellFactory(_ -> cells.get());
         column.getStyleClass().add(style);
         return column;
     }
@@ -206,11 +263,14 @@ final class GridView extends TableView2<Integer> {
 
     /// Shows new values or another selection.
     void repaint(CellRange range) {
-        lookupAll(".grid-cell").forEach(cell -> ((GridCell) cell).paint());
-        for (javafx.scene.Node node : lookupAll(".column-header")) {
-            if (node instanceof TableColumnHeader header && header.getTableColumn() != null
-                    && header.getTableColumn().getUserData() instanceof Integer index) {
-                header.pseudoClassStateChanged(IN_RANGE, index >= range.left() && index <= range.right());
+        for (Node node : lookupAll(".table-row-cell")) {
+            if (node instanceof TableRow<?> row && row.getSkin() instanceof GridRowSkin skin) {
+                skin.paint();
+            }
+        }
+        for (TableColumnHeader title : headers()) {
+            if (title.getTableColumn().getUserData() instanceof Integer index) {
+                title.pseudoClassStateChanged(IN_RANGE, index >= range.left() && index <= range.right());
             }
         }
         requestLayout();
@@ -224,7 +284,9 @@ final class GridView extends TableView2<Integer> {
     @Override
     protected void layoutChildren() {
         super.layoutChildren();
-        if (flow != null) {
+        if (flow != null && header != null) {
+            header.layout();
+            pin(headers());
             flow.layout();
             laidOut.run();
         }

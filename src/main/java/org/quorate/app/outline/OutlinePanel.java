@@ -243,8 +243,13 @@ public final class OutlinePanel implements Panel {
             for (TreeItem<Outline.Line> above = item.getParent(); above != null; above = above.getParent()) {
                 above.setExpanded(true);
             }
-            tree.getSelectionModel().select(item);
         });
+        int[] rows = selection.ids().stream().map(items::get).mapToInt(tree::getRow).filter(row -> row >= 0).toArray();
+        if (rows.length > 0) {
+            // Selecting a thousand rows one by one takes seconds.
+            tree.getSelectionModel().selectIndices(rows[0], rows);
+            tree.getSelectionModel().select(rows[rows.length - 1]);
+        }
         selection.primary().map(items::get).ifPresent(item -> tree.scrollTo(Math.max(0, tree.getRow(item) - 3)));
         following = false;
     }

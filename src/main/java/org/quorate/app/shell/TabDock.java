@@ -71,6 +71,12 @@ final class TabDock extends VBox {
         return folded.getReadOnlyProperty();
     }
 
+    /// Adds a button for the pointer at the end of the strip.
+    void addButton(Button button) {
+        button.setFocusTraversable(false);
+        strip.getChildren().add(button);
+    }
+
     boolean holds(Panel panel) {
         return tabs.containsKey(panel);
     }

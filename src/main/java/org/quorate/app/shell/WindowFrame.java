@@ -19,6 +19,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
+import org.quorate.app.control.Buttons;
 
 /// The regions of the window: side bar at the left, canvas, tabs below it, tabs at the right. Only the canvas grows with
 /// the window; where it would become too small, side bar and lower tabs fold by themselves.
@@ -39,6 +40,7 @@ public final class WindowFrame extends BorderPane {
     private final Divider sideLine;
     private final Divider lowerLine;
     private final Divider rightLine;
+    private final VBox rightRail = new VBox();
     private final BorderPane regions = new BorderPane();
     private final BorderPane middle = new BorderPane();
     private final StackPane pages = new StackPane();
@@ -58,6 +60,11 @@ public final class WindowFrame extends BorderPane {
         sideLine = new Divider(Side.LEFT, SIDE, NARROW_SIDE, 420, () -> side.setFolded(!side.foldedProperty().get()));
         lowerLine = new Divider(Side.BOTTOM, 216, 100, 600, () -> lower.setFolded(!lower.foldedProperty().get()));
         rightLine = new Divider(Side.RIGHT, 328, 280, 900, () -> rightLine().set(widthFor(right.shownProperty().get())));
+        rightRail.getStyleClass().addAll("rail", "right-rail");
+        rightPanels.forEach(panel -> rightRail.getChildren().add(Buttons.icon("rail-" + panel.id(), panel.icon(), panel.title(), () -> open(panel))));
+        right.addButton(Buttons.icon("fold-right", "mdi2c-chevron-right", "Collapse the panels", () -> foldRight(true)));
+        List.of(rightRail, rightLine, right).forEach(part -> part.managedProperty().bind(part.visibleProperty()));
+        foldRight(false);
         arrange();
         List.of(side, lower, right).forEach(region -> region.addEventHandler(KeyEvent.KEY_PRESSED, this::leave));
         sideLine.sizeProperty().subscribe(size -> sizeSide());
@@ -134,6 +141,20 @@ public final class WindowFrame extends BorderPane {
         side.setFolded(fold);
     }
 
+    /// Folds the panels at the right to their icons, or unfolds them.
+    public void foldRight(boolean fold) {
+        if (fold && getScene() != null && isWithin(getScene().getFocusOwner(), right)) {
+            canvas.requestFocus();
+        }
+        rightRail.setVisible(fold);
+        rightLine.setVisible(!fold);
+        right.setVisible(!fold);
+    }
+
+    public boolean isRightFolded() {
+        return rightRail.isVisible();
+    }
+
     public ReadOnlyBooleanProperty sideFoldedProperty() {
         return side.foldedProperty();
     }
@@ -142,6 +163,7 @@ public final class WindowFrame extends BorderPane {
     public void conceal(Set<String> panels) {
         lower.conceal(panels);
         right.conceal(panels);
+        rightRail.getChildren().forEach(button -> button.setDisable(panels.contains(button.getId().substring("rail-".length()))));
     }
 
     /// Shows what belongs around the canvas.
@@ -150,7 +172,7 @@ public final class WindowFrame extends BorderPane {
         middle.setTop(null);
         middle.setBottom(new VBox(lowerLine, lower));
         regions.setLeft(new HBox(side, sideLine));
-        regions.setRight(new HBox(rightLine, right));
+        regions.setRight(new HBox(rightLine, right, rightRail));
     }
 
     /// What it asks for; the canvas keeps its least width.
@@ -203,6 +225,7 @@ public final class WindowFrame extends BorderPane {
         if (lower.holds(panel)) {
             lower.open(panel);
         } else if (right.holds(panel)) {
+            foldRight(false);
             right.open(panel);
         } else if (side.holds(panel)) {
             side.fill();
@@ -254,6 +277,7 @@ public final class WindowFrame extends BorderPane {
 
     private void enter(Node stop) {
         if (stop == right) {
+            foldRight(false);
             right.shownProperty().get().takeFocus();
         } else if (stop == lower) {
             open(lower.shownProperty().get());

@@ -39,6 +39,7 @@ import org.quorate.compose.table.TableOptions;
 import org.quorate.compose.table.VisibleTable;
 import org.quorate.finding.Finding;
 import org.quorate.model.ElementId;
+import org.quorate.spreadsheet.CsvText;
 
 /// A tab that shows one of its tables, with a filter and a choice of columns. A table is created when it is first needed.
 public final class GridTab implements TableTab {
@@ -56,6 +57,7 @@ public final class GridTab implements TableTab {
     private final Map<Part, Sheet> sheets = new HashMap<>();
     private final Map<Part, ToggleButton> segments = new HashMap<>();
     private final List<Node> controls = new ArrayList<>();
+    private final List<Node> editing = new ArrayList<>();
     private final TextField filter;
     private final StackPane content = new StackPane() {
         @Override
@@ -109,9 +111,22 @@ public final class GridTab implements TableTab {
         return this;
     }
 
-    public GridTab withControl(Node control) {
+    /// Adds a control that what-if disables.
+    GridTab withEditingControl(Node control) {
+        editing.add(control);
         controls.add(control);
         return this;
+    }
+
+    GridTab withExport() {
+        Button button = context.export().button(this::partId, () -> CsvText.rows(visible()));
+        Hints.on(button, "Export the visible rows as CSV");
+        controls.add(button);
+        return this;
+    }
+
+    String partId() {
+        return part.id();
     }
 
     /// The visible rows and columns.
@@ -152,6 +167,7 @@ public final class GridTab implements TableTab {
     @Override
     public void probe(Optional<Probe> now) {
         probe = now;
+        editing.forEach(control -> control.setDisable(now.isPresent()));
         mark();
     }
 

@@ -1,10 +1,15 @@
 package org.quorate.app.table;
 
 import java.util.List;
+import javafx.scene.control.Button;
 import org.quorate.analysis.Facts;
 import org.quorate.app.action.Command;
+import org.quorate.app.control.Buttons;
+import org.quorate.app.control.Hints;
+import org.quorate.app.csv.CsvImport;
 import org.quorate.app.table.GridTab.Part;
 import org.quorate.app.words.Summary;
+import org.quorate.compose.hosts.MachineKind;
 import org.quorate.compose.hosts.MachineTable;
 import org.quorate.compose.resources.ResourceTable;
 import org.quorate.compose.table.ConstraintTable;
@@ -21,11 +26,17 @@ public final class TableTabs {
         GridTab machines = new GridTab("machines", "Hosts and VMs", context,
                 List.of(new Part("hosts", "Hosts", MachineTable::hosts), new Part("vms", "VMs", MachineTable::vms)))
                 .withButton(Command.FILL_DOWN);
-        return List.of(machines,
-                single("resources", "Resources", context, (design, _) -> new ResourceTable(design)).withButton(Command.FILL_DOWN),
-                single("constraints", "Constraints", context, new Constraints()),
+        Button importing =
+                Buttons.of("Import CSV", "mdi2i-import", () -> new CsvImport(context.session(), context.dialogs(), context.tasks())
+                        .choose(machines.partId().equals("vms") ? MachineKind.VM : MachineKind.HOST, context.export().store().folder()));
+        Hints.on(importing, "Import CSV");
+        importing.setId("import-csv");
+        return List.of(machines.withEditingControl(importing).withExport(),
+                single("resources", "Resources", context, (design, _) -> new ResourceTable(design)).withButton(Command.FILL_DOWN)
+                        .withExport(),
+                single("constraints", "Constraints", context, new Constraints()).withExport(),
                 single("fencing", "Fencing", context, new FencingSource(context.tasks())).withButton(Command.FILL_DOWN)
-                        .withButton(Command.FENCE_ALL),
+                        .withButton(Command.FENCE_ALL).withExport(),
                 new CapacityTab(context));
     }
 

@@ -76,10 +76,15 @@ public final class ConstraintTable implements DesignTable {
         return Cell.readOnly(switch (COLUMNS.get(at.column()).id()) {
             case "name" -> constraint.name();
             case "type" -> type(constraint);
-            case "resources" -> String.join(", ", constraint.resources());
+            case "resources" -> resources(constraint);
             case "score" -> strength(constraint).orElse("");
             default -> description.apply(constraint);
         }, State.PLAIN);
+    }
+
+    private static String resources(Constraint constraint) {
+        return constraint instanceof LocationConstraint location && location.subject() instanceof LocationConstraint.Pattern(String regex)
+                ? "/" + regex + "/" : String.join(", ", constraint.resources());
     }
 
     private static String type(Constraint constraint) {

@@ -1,8 +1,6 @@
 package org.quorate.app.canvas;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -247,14 +245,6 @@ public final class CanvasBenchmark extends WindowBenchmark {
                 }
             }
         }.start();
-    }
-
-    /// @param thread `JavaFX` lays out and paints, `Quantum` renders, `quorate` checks
-    private static long processorTime(String thread) {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        return Arrays.stream(threads.getThreadInfo(threads.getAllThreadIds()))
-                .filter(info -> info != null && info.getThreadName().startsWith(thread))
-                .mapToLong(info -> threads.getThreadCpuTime(info.getThreadId())).sum();
     }
 
     private static void report(String name, long[] times, long painting, long rendering) {

@@ -2,10 +2,13 @@ package org.quorate.app.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import javafx.geometry.VerticalDirection;
 import javafx.scene.Node;
 import javafx.scene.control.TextField;
 import javafx.scene.input.Clipboard;
@@ -63,6 +66,56 @@ class TablesViewTest {
 
     private static Primitive primitive(TestWindow window, String name) {
         return window.design().topology().named(Primitive.class, name).orElseThrow();
+    }
+
+    @Test
+    void namesStayInViewWhileTheTableScrolls(TestWindow window) {
+        window.fire("#table-split");
+        EditableGrid<DesignTable> grid = grid(window, "resources");
+        Supplier<List<Double>> edges =
+                () -> grid.lookupAll(".name").stream().map(cell -> cell.localToScene(0, 0).getX()).distinct().toList();
+        List<Double> before = edges.get();
+        go(grid, new Position(0, grid.table().columns().size() - 1));
+        window.moveTo(grid).scroll(30, VerticalDirection.DOWN);
+        Frames.pass();
+
+        assertThat(grid.lookup(".grid-cell.name").getTranslateX()).isPositive();
+        assertThat(edges.get()).isEqualTo(before);
+        assertThat(grid.isInView(0)).isFalse();
+        assertThat(grid.isInView(grid.table().rowCount())).isTrue();
+    }
+
+    @Test
+    void theRightPanelsAreFoldedUntilAConstraintIsChosen(TestWindow window) {
+        window.fire("#table-tab-constraints");
+        window.fire("#fold-right");
+        Node rail = window.lookup(".right-rail").query();
+        assertThat(rail.isVisible()).isTrue();
+        window.run(Command.VIEW_HARDWARE);
+        assertThat(rail.isVisible()).isFalse();
+        window.run(Command.VIEW_TABLE);
+        assertThat(rail.isVisible()).isTrue();
+
+        go(grid(window, "constraints"), new Position(1, 0));
+        assertThat(rail.isVisible()).isFalse();
+        assertThat(window.selection().elements()).singleElement().isInstanceOf(Constraint.class);
+    }
+
+    @Test
+    void theVisibleRowsAreExportedAndImportedAgain(TestWindow window) throws Exception {
+        window.fire("#table-tab-machines");
+        window.interact(() -> window.lookup("#table-filter-machines").queryAs(TextField.class).setText("remote"));
+        Path file = window.home().resolve("visible.csv");
+        window.dialogs().willChoose(file);
+        window.fire("#export-csv");
+        assertThat(Files.readAllLines(file)).hasSize(3);
+
+        Files.writeString(file, Files.readString(file).replace(",64,", ",32,"));
+        window.dialogs().willOpen(file);
+        window.dialogs().willAgree();
+        window.fire("#import-csv");
+        Frames.until(() -> !window.session().isUntouched());
+        assertThat(window.design().topology().named(Host.class, "remote2").flatMap(Host::memory)).contains(32 * 1024);
     }
 
     @Test
