@@ -18,6 +18,13 @@ class ExportPictureTest {
     }
 
     @Test
+    void theClusterViewGivesTheSamePictureEachTime() {
+        String[] call = {"export", SAMPLE, "--format", "svg", "--view", "cluster"};
+
+        assertThat(Answer.to(call).out()).contains(">Link 1<", ">guest1<", ">remote1<").isEqualTo(Answer.to(call).out());
+    }
+
+    @Test
     void theServicesViewIsDrawnWhenItIsAskedFor() {
         assertThat(Answer.to("export", SAMPLE, "--format", "svg", "--view", "services").out()).contains("vm-guest1", "<polyline")
                 .doesNotContain("rack-a");

@@ -104,18 +104,21 @@ public final class ShownNodes {
             if (origin.isPresent() && !origin.equals(holder)) {
                 nodes.add(new ShownNode(node, origin, NodeActivity.LEFT, List.of()));
             }
-            nodes.add(new ShownNode(node, holder, connection.holder().isEmpty() ? disconnected(node, holder.isPresent())
+            nodes.add(new ShownNode(node, holder, connection.holder().isEmpty() ? disconnected(node, holder)
                     : connected(node, run, !origin.equals(holder)), List.of()));
         }
         return nodes;
     }
 
-    private NodeActivity disconnected(Node node, boolean pending) {
+    /// A remote node outlives its holder. A guest node does not.
+    private NodeActivity disconnected(Node node, Optional<String> lastHolder) {
         NodeActivity own = activity(node);
-        if (own != NodeActivity.NORMAL) {
+        if (own != NodeActivity.NORMAL || lastHolder.isEmpty()) {
             return own;
         }
-        return pending ? NodeActivity.WAITING : NodeActivity.NORMAL;
+        boolean hostDown = lastHolder.flatMap(step.facts().nodes()::find)
+                .filter(host -> !outage.works(host) || activity(host) == NodeActivity.FENCED).isPresent();
+        return node.kind() == Node.Kind.GUEST && hostDown ? NodeActivity.DOWN : NodeActivity.WAITING;
     }
 
     private NodeActivity connected(Node node, Optional<Snapshot.Run> run, boolean moved) {
