@@ -21,6 +21,7 @@ import javafx.stage.WindowEvent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.app.action.Command;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.dialog.WindowDialogs;
 import org.quorate.app.document.DesignSession;
@@ -72,10 +73,14 @@ class RandomInputTest {
             input.act();
         }
         try (FrozenWindow frozen = WaitForAsyncUtils.waitForAsyncFx(10_000, () -> new FrozenWindow(input::story))) {
-            long end = System.nanoTime() + duration.toNanos();
-            while (System.nanoTime() < end) {
-                input.act();
-                TimeUnit.MILLISECONDS.sleep(30);
+            List<Command> views = List.of(Command.VIEW_HARDWARE, Command.VIEW_CLUSTER);
+            for (Command view : views) {
+                Frames.after(() -> played.work().actions().run(view));
+                long end = System.nanoTime() + duration.toNanos() / views.size();
+                while (System.nanoTime() < end) {
+                    input.act();
+                    TimeUnit.MILLISECONDS.sleep(30);
+                }
             }
             assertThat(frozen.seen()).isEmpty();
         }

@@ -15,7 +15,8 @@ class ClusterSectionTest {
     @Test
     void theReportDrawsTheClusterAndListsFoldedNodes() {
         StringBuilder html = new StringBuilder();
-        ClusterSection.of(Review.of(ClusterDesigns.of(1, 12).design(), "", new Checker(Rules.standard()))).forEach(part -> part.write(html));
+        ClusterSection.of(Review.of(ClusterDesigns.of(1, 12).design(), "", new Checker(Rules.standard())))
+                .forEach(part -> part.write(html));
 
         assertThat(html).contains(">node1<", "remote1 to remote12");
     }

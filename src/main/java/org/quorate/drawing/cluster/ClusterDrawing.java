@@ -45,6 +45,7 @@ public final class ClusterDrawing {
         List<Group> groups = new ArrayList<>();
         ClusterLayout layout = diagram.layout();
         layout.frames().forEach(frame -> groups.add(frame(frame, groups.size())));
+        layout.bands().stream().skip(1).forEach(band -> groups.add(divider(band, groups.size())));
         layout.captions().forEach(caption -> groups.add(heading(caption, groups.size())));
         groups.addAll(diagram.linkLines().draw(selection));
         diagram.connected().sorted(Comparator.comparing(spot -> !isCut(spot.box()))).forEach(spot -> groups.add(connection(spot)));
@@ -86,6 +87,12 @@ public final class ClusterDrawing {
                 Token.MUTED);
         sketch.text(title.x() + 19, title.centerY() + 4, frame.place().name(), Sketch.HEADING, Token.MUTED, frame.bounds().right() - 4);
         return sketch.group("place " + number, frame.place().name(), Group.Layer.GROUND, frame.bounds());
+    }
+
+    private static Group divider(Rect band, int number) {
+        Sketch sketch = new Sketch();
+        sketch.add(Shape.Line.solid(band.x(), band.y(), band.right(), band.y(), Token.LINE_STRONG, 1));
+        return sketch.group("divider " + number, "Divider", Group.Layer.LINKS, new Rect(band.x(), band.y() - 1, band.width(), 2));
     }
 
     private Group heading(ClusterLayout.Caption caption, int number) {

@@ -2,8 +2,10 @@ package org.quorate.layout.cluster;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Node;
@@ -187,12 +189,13 @@ final class BandStacking {
         }
     }
 
-    /// Names read downwards on both sides. Folds stay next to the member and arrivals come last, so that other boxes do not move.
+    /// Names read downwards on both sides. Arrivals and folds are next to the member, where they stay in view.
     private static List<NodeBox> outwards(List<NodeBox> boxes, Side side) {
-        return (side.above() ? boxes.reversed() : boxes).stream().sorted(Comparator
-                .comparing(
-                        (NodeBox box) -> box.first().activity() == NodeActivity.ARRIVED || box.first().activity() == NodeActivity.STARTING)
-                .thenComparing(box -> !box.isFold())).toList();
+        Set<NodeActivity> arriving = EnumSet.of(NodeActivity.STARTING, NodeActivity.ARRIVED);
+        return (side.above() ? boxes.reversed() : boxes).stream()
+                .sorted(Comparator.comparing((NodeBox box) -> !arriving.contains(box.first().activity()))
+                        .thenComparing(box -> !box.isFold()))
+                .toList();
     }
 
     /// Returns where the row ends.

@@ -115,8 +115,10 @@ class ClusterViewTest {
         Point2D scene = view.localToScene(view.screenToLocal(screen));
         window.clickOn(screen);
         // The robot's double-click becomes two clicks on a busy computer.
-        Frames.after(() -> Stream.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_RELEASED).forEach(type -> view.fireEvent(new MouseEvent(type,
-                scene.getX(), scene.getY(), screen.getX(), screen.getY(), MouseButton.PRIMARY, 2, false, false, false, false, false, false, false, false, false, true, null))));
+        Frames.after(() -> Stream.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_RELEASED)
+                .forEach(type -> view.fireEvent(new MouseEvent(type,
+                        scene.getX(), scene.getY(), screen.getX(), screen.getY(), MouseButton.PRIMARY, 2, false, false, false, false, false,
+                        false, false, false, false, true, null))));
 
         assertThat(window.lookup(".sheet-backdrop").tryQuery()).isPresent();
     }

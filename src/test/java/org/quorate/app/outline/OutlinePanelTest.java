@@ -125,6 +125,8 @@ class OutlinePanelTest {
         window.open(Path.of("samples/review-me"));
         Frames.until(() -> window.finds("FEN-03"));
         window.settle();
+        window.run(Command.VIEW_HARDWARE);
+        window.settle();
         Frames.pass();
         assertThat(window.lookup("#outline .tree-cell").queryAllAs(Node.class))
                 .filteredOn(cell -> String.valueOf(cell.getAccessibleText()).startsWith("shop4"))

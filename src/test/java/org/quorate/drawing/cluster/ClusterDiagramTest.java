@@ -66,7 +66,8 @@ class ClusterDiagramTest {
         ClusterDiagram diagram = diagram(ClusterDesigns.of(2, 2).guest("vm", "guest").location("vm", "node1", "100")
                 .location("remote1", "node2", "100").meta("remote2", "target-role", "Stopped"));
 
-        assertThat(Stream.of("guest", "remote1", "remote2").map(name -> node(diagram, name).holder().orElse(""))).containsExactly("node1", "node2", "");
+        assertThat(Stream.of("guest", "remote1", "remote2").map(name -> node(diagram, name).holder().orElse(""))).containsExactly("node1",
+                "node2", "");
         assertThat(diagram.layout().captions()).anyMatch(caption -> caption.kind().isEmpty());
     }
 
@@ -101,7 +102,8 @@ class ClusterDiagramTest {
 
     @Test
     void shieldsMarkBrokenLevelsAndNodesWithoutFencing() {
-        ClusterDiagram diagram = diagram(Designs.cluster().hosts(3).fence("f", "fence_apc", "node1", "node2").level("node1", 1, "missing").level("node1", 2, "f"));
+        ClusterDiagram diagram = diagram(
+                Designs.cluster().hosts(3).fence("f", "fence_apc", "node1", "node2").level("node1", 1, "missing").level("node1", 2, "f"));
         Shield first = diagram.shield(node(diagram, "node1"));
         ClusterDiagram single = diagram(ClusterDesigns.of(1, 1));
 
@@ -113,12 +115,14 @@ class ClusterDiagramTest {
 
     @Test
     void aMemberWithoutAnAddressIsNotOnTheLink() {
-        assertThat(diagram(ClusterDesigns.of(3, 0).addresses("node2", "10.0.0.2")).links()).extracting(link -> link.members().size()).containsExactly(3, 2);
+        assertThat(diagram(ClusterDesigns.of(3, 0).addresses("node2", "10.0.0.2")).links()).extracting(link -> link.members().size())
+                .containsExactly(3, 2);
     }
 
     @Test
     void aLineStandsForItsConnectionResourceOrNetwork() {
-        ClusterDiagram diagram = diagram(ClusterDesigns.of(2, 0).guest("vm", "guest").network("ring", Network.Purpose.CLUSTER).link(0, "ring"));
+        ClusterDiagram diagram =
+                diagram(ClusterDesigns.of(2, 0).guest("vm", "guest").network("ring", Network.Purpose.CLUSTER).link(0, "ring"));
         Point end = diagram.connected().findFirst().orElseThrow().wire().getLast();
 
         assertThat(diagram.at(end.x() - 4, end.y(), 3).orElseThrow().ids()).containsExactly(node(diagram, "guest").node().element());

@@ -32,8 +32,9 @@ class ClusterWhatIfTest {
     /// Returns the diagram for each second until the cluster is stable.
     private List<ClusterDiagram> after(Event event) {
         List<Outcome> outcomes = WhatIf.of(facts).play(List.of(List.of(event)));
-        return LongStream.rangeClosed(0, outcomes.getLast().settled() / 1000 + 1).mapToObj(second -> new ClusterDiagram(facts, Info.EMPTY, List.of(),
-                ClusterChoices.INITIAL, Optional.of(Snapshot.of(facts, outcomes, second * 1000)))).toList();
+        return LongStream.rangeClosed(0, outcomes.getLast().settled() / 1000 + 1)
+                .mapToObj(second -> new ClusterDiagram(facts, Info.EMPTY, List.of(),
+                        ClusterChoices.INITIAL, Optional.of(Snapshot.of(facts, outcomes, second * 1000)))).toList();
     }
 
     private <E extends Element> List<ClusterDiagram> failing(Class<E> type, String name) {
@@ -56,7 +57,8 @@ class ClusterWhatIfTest {
     void connectionsMoveAndLeaveAnOutline() {
         List<ClusterDiagram> steps = failing(Host.class, "node1");
 
-        assertThat(steps.getLast().boxes().filter(NodeBox::isOutline).flatMap(box -> box.names().stream())).containsExactly("guest2", "remote1");
+        assertThat(steps.getLast().boxes().filter(NodeBox::isOutline).flatMap(box -> box.names().stream())).containsExactly("guest2",
+                "remote1");
         assertThat(node(steps.getFirst(), "guest2").activity()).isEqualTo(NodeActivity.DOWN);
         assertThat(steps).noneMatch(step -> node(step, "remote1").activity().isFailed());
         for (String name : List.of("guest2", "remote1")) {
