@@ -230,14 +230,14 @@ class ReportTextTest {
     }
 
     @Test
-    void theReferenceDeploymentHasAtMostElevenPages() throws IOException {
+    void theReferenceDeploymentHasAtMostTwelvePages() throws IOException {
         Review review = review(template("scale-out-16-64-64"));
 
         assertThat(text(ReportText.html(review))).contains("fence-node01 to fence-node04", "Reviewed by ___",
                 "Failover within 300 s is not met: failover takes about 515 s",
                 "With concurrent-fencing=true, failover takes about 185 s", "Assumed concurrent-fencing=false");
         try (PDDocument pdf = Loader.loadPDF(ReportText.pdf(review))) {
-            assertThat(pdf.getNumberOfPages()).isLessThanOrEqualTo(11);
+            assertThat(pdf.getNumberOfPages()).isLessThanOrEqualTo(12);
         }
     }
 

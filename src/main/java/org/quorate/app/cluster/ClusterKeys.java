@@ -96,6 +96,6 @@ final class ClusterKeys extends DiagramKeys<ClusterDiagram> {
     @Override
     protected void leave(ClusterDiagram diagram) {
         model.selection().clear();
-        view.seek(List.of());
+        view.refold();
     }
 }

@@ -50,6 +50,7 @@ public final class ClusterView extends DiagramView<ClusterDiagram> {
             ClusterView.this.requestFocus();
         }
     };
+    private boolean searching;
 
     public ClusterView(DesignSession session, Selection selection, Themes themes, Tasks tasks, Actions actions) {
         super("cluster-view", themes, true);
@@ -139,8 +140,18 @@ public final class ClusterView extends DiagramView<ClusterDiagram> {
     @Override
     public void seek(Collection<ElementId> ids) {
         List<ElementId> matches = List.copyOf(ids);
-        model.choose(model.choices().withRevealed(matches.isEmpty() ? model.selection().primary().stream().toList() : matches),
-                () -> scrollTo(matches));
+        if (!matches.isEmpty()) {
+            model.choose(model.choices().withRevealed(matches), () -> scrollTo(matches));
+        } else if (searching) {
+            refold();
+        }
+        searching = !matches.isEmpty();
+    }
+
+    /// Returns revealed nodes to their folds, unless they are selected.
+    void refold() {
+        List<ElementId> kept = model.choices().revealed().stream().filter(model.selection()::contains).toList();
+        model.choose(model.choices().withRevealed(kept), () -> scrollTo(kept));
     }
 
     @Override

@@ -82,7 +82,8 @@ public final class ClusterDrawing {
     private Group frame(ClusterLayout.Frame frame, int number) {
         Sketch sketch = new Sketch();
         Rect title = frame.title();
-        sketch.card(frame.bounds(), 8, Token.RACK, Token.ACCENT, frame.place().id().filter(selection::contains).isPresent() ? 2 : 0);
+        boolean selected = frame.place().id().filter(selection::contains).isPresent();
+        sketch.card(frame.bounds(), 8, Token.RACK, selected ? Token.ACCENT : Token.LINE, selected ? 2 : 1);
         sketch.icon(title.x(), title.centerY() - 7, 14, diagram.choices().groupBy() == ClusterChoices.GroupBy.SITE ? Icon.SITE : Icon.RACK,
                 Token.MUTED);
         sketch.text(title.x() + 19, title.centerY() + 4, frame.place().name(), Sketch.HEADING, Token.MUTED, frame.bounds().right() - 4);

@@ -36,7 +36,7 @@ class ClusterViewTest {
     @BeforeEach
     void open(TestWindow shown) throws Exception {
         window = shown;
-        window.open(ClusterDesigns.of(3, 15).guest("vm", "guest").location("vm", "node1", "100").design());
+        window.open(ClusterDesigns.of(3, 30).guest("vm", "guest").location("vm", "node1", "100").design());
         window.run(Command.VIEW_CLUSTER);
         window.settle();
         view = window.lookup("#cluster-view").query();
@@ -90,7 +90,9 @@ class ClusterViewTest {
         tap(KeyCode.RIGHT, KeyCode.UP);
         assertThat(window.selection().ids()).containsExactlyElementsOf(spot("guest").box().ids());
 
-        tap(KeyCode.PAGE_DOWN, KeyCode.UP, KeyCode.ENTER);
+        tap(KeyCode.PAGE_DOWN, KeyCode.UP);
+        assertThat(view.model().choices().revealed()).as("a selected fold stays whole").isEmpty();
+        tap(KeyCode.ENTER);
         ShownNode remote = view.model().selected().findFirst().orElseThrow();
         assertThat(remote.holder()).contains("node2");
         assertThat(spot(remote.name()).box().isFold()).isFalse();

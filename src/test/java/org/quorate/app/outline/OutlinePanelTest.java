@@ -125,8 +125,7 @@ class OutlinePanelTest {
         window.open(Path.of("samples/review-me"));
         Frames.until(() -> window.finds("FEN-03"));
         window.settle();
-        window.run(Command.VIEW_HARDWARE);
-        window.settle();
+        window.run(Command.PANEL_OUTLINE);
         Frames.pass();
         assertThat(window.lookup("#outline .tree-cell").queryAllAs(Node.class))
                 .filteredOn(cell -> String.valueOf(cell.getAccessibleText()).startsWith("shop4"))
