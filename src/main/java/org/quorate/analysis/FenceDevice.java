@@ -125,9 +125,9 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
     ///
     /// Source: Pacemaker Explained, "Default Check Type"; daemons/fenced/fenced_commands.c (`target_list_type`, `can_fence_host_with_device`)
     public Reach reach(String node) {
-        boolean named = false;
-        for (String target : targets) {
-            named |= target.equalsIgnoreCase(node);
+        boolean named = targets.contains(node);
+        for (var each = targets.iterator(); !named && each.hasNext();) {
+            named = each.next().equalsIgnoreCase(node);
         }
         return switch (hostCheck) {
             case "static-list" -> named ? Reach.YES : Reach.NO;

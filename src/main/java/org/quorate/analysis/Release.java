@@ -41,6 +41,15 @@ public final class Release {
                 .filter(numbers -> Arrays.compare(numbers(numbers.group()), numbers(version)) < 0).isPresent();
     }
 
+    /// Whether the target Pacemaker is older than a version with three numbers; empty if neither the design nor the CIB decides that.
+    public static Optional<Boolean> precedes(Topology topology, Info info, String version) {
+        Optional<String> exact =
+                topology.cluster().property("dc-version").map(NUMBERS::matcher).filter(Matcher::lookingAt).map(Matcher::group)
+                        .filter(found -> info.pacemaker().map(found::startsWith).orElse(true));
+        return exact.or(info::pacemaker).filter(known -> known.matches("\\d{1,4}(\\.\\d{1,4}){0,2}") && !version.startsWith(known + "."))
+                .map(known -> Arrays.compare(numbers(known), numbers(version)) < 0);
+    }
+
     private static int[] numbers(String version) {
         return Stream.of(version.split("\\.")).mapToInt(Integer::parseInt).toArray();
     }

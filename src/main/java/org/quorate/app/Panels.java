@@ -51,7 +51,7 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
         return new Panels(new PalettePanel(target),
                 new OutlinePanel(work.session(), work.selection(), work.check(), new OutlinePanel.Requests(requests.show(), requests.seek())),
                 new InspectorPanel(work.session(), work.selection(), work.check(), work.tasks(), requests.why(), requests.remedy(), requests.go(),
-                        setUpFencing),
+                        work.actions()),
                 new PreviewPanel(work.session(), work.selection(), work.check(), Formats.all(work.store()), work.tasks(), dialogs, requests.save()),
                 new ProblemsPanel(work.session(), work.selection(), work.check(), work.checker(), work.tasks(), work.actions(),
                         new ProblemsPanel.Requests(requests.go(), requests.reveal(), requests.room(), requests.field(), requests.remedy())),

@@ -77,6 +77,7 @@ public final class ReportText {
     private static List<Object> body(Review review) {
         ForkJoinTask<Html> figure = ForkJoinTask.adapt(() -> Figure.of(review)).fork();
         ForkJoinTask<List<Html>> services = ForkJoinTask.adapt(() -> ServicesSection.of(review)).fork();
+        ForkJoinTask<List<Html>> sizing = forked(review, () -> SizingSection.of(review));
         ForkJoinTask<List<Html>> upkeep = forked(review, () -> new RollingUpdateSection(review).section());
         ForkJoinTask<List<Html>> tests = forked(review, () -> TestSheet.of(AcceptanceTests.of(review), review));
         ForkJoinTask<List<Html>> capacity = ForkJoinTask.adapt(() -> CapacitySection.of(review)).fork();
@@ -91,7 +92,8 @@ public final class ReportText {
                 foundations.accepted(), foundations.notes(), foundations.unknown(), foundations.ground(),
                 review.changes().map(Changes::values).orElse(List.of()),
                 review.changes().filter(_ -> !review.isRefused()).map(changes -> changes.applying(review.rules())).orElse(List.of()),
-                new Inventory(review).section(), ClusterSection.of(review), services.join(), figure.join(), Software.of(review),
+                new Inventory(review).section(), ClusterSection.of(review), sizing.join(), services.join(), figure.join(),
+                Software.of(review),
                 review.isRefused() ? List.of() : Checklist.of(review),
                 tests.join(), upkeep.join(), signatures(review, front.hasRisks()));
     }

@@ -65,6 +65,9 @@ class PredictionLayoutTest {
                 Fencing:  All 9 nodes can be fenced.
                           Level 3 of remote1 and remote2 requires SBD and a watchdog on those nodes.
                 Capacity: At least 96 GiB of memory stays free (lowest after rack-a fails).
+                Sizing:   3 of at most 32 corosync members.
+                          One member holds up to 2 connections, or 4 after node1 fails.
+                          68 probes at cluster start. Estimated CIB size: 78 kB with its status.
 
                 Room for 20 more guests of 8 GiB; 12 after the loss of any node.
                 Memory is the limit. Guests share CPUs. All 4 guests have a known size.

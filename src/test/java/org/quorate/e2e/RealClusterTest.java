@@ -9,14 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.Designs;
 import org.quorate.RealTool.Outcome;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.pcs.PcsExporter;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.importing.Importer;
+import org.quorate.importing.NamedText;
 import org.quorate.model.AclRole;
 import org.quorate.model.AclTarget;
 import org.quorate.model.Alert;
@@ -32,6 +35,12 @@ import org.quorate.model.Tag;
 import org.quorate.model.TicketConstraint;
 import org.quorate.model.Value;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.Status;
+import org.quorate.simulate.sizing.Connections;
+import org.quorate.simulate.sizing.FailoverLoad;
+import org.quorate.simulate.sweep.SingleFailure;
+import org.quorate.simulate.whatif.WhatIf;
+
 
 /// A design becomes a cluster: one run of its script makes it from fresh hosts and lets remote and guest nodes join, what runs is what was
 /// predicted, a second run has nothing to do, what was changed by hand is planned and not overwritten unseen, and a node that fails is
@@ -96,7 +105,7 @@ class RealClusterTest {
     }
 
     @Test
-    void theScriptMakesTheClusterThatWasDesigned() {
+    void theScriptMakesTheClusterThatWasDesigned() throws UnusableFileException {
         Design design = design();
         try (RealCluster cluster = RealCluster.up(folder, SPECIFICATION)) {
             cluster.write("node1", "/root/build.bash", new PcsExporter().export(design, ExportOptions.DEFAULT).text());
@@ -112,7 +121,11 @@ class RealClusterTest {
             assertThat(again.output()).contains("Nothing to do").doesNotContain("corosync.conf");
 
             assertHandMadeChangesArePlanned(cluster);
+            Facts before = imported(design, cluster);
+            assertConnections(Connections.of(before, design.info()), cluster);
             assertFencedAndRecovered(cluster);
+            WhatIf whatIf = FailoverLoad.simulation(before, design.info());
+            assertConnections(Connections.in(before, SingleFailure.of(whatIf, Part.of(Designs.id("node2"))).outcome().after()), cluster);
         }
     }
 
@@ -155,6 +168,17 @@ class RealClusterTest {
         }
         design.topology().fenceDevices().forEach(device -> assertThat(facts.locations()
                 .allows(device, facts.nodes().find(running.getOrDefault(device.name(), "")).orElseThrow())).as(device.name()).isTrue());
+    }
+
+    private static Facts imported(Design design, RealCluster cluster) throws UnusableFileException {
+        String cib = cluster.run("node1", Map.of(), "cibadmin", "--query").output();
+        return Facts.of(design.topology(), Status.of(Importer.status(List.of(new NamedText("cib.xml", cib)))));
+    }
+
+    private static void assertConnections(Connections expected, RealCluster cluster) {
+        assertThat(expected.all()).hasSize(2);
+        cluster.until("crm_mon shows " + expected.all(), () -> running(cluster.status()),
+                running -> expected.all().stream().allMatch(each -> each.holder().orElseThrow().equals(running.get(each.instance()))));
     }
 
     private static void assertFencedAndRecovered(RealCluster cluster) {

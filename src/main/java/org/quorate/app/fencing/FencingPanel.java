@@ -220,7 +220,7 @@ public final class FencingPanel implements Panel {
         return label;
     }
 
-    static FontIcon icon(Verdict verdict) {
+    public static FontIcon icon(Verdict verdict) {
         return Icons.of(switch (verdict.kind()) {
             case WORKS -> "mdi2c-check-circle";
             case CONDITIONAL -> "mdi2a-alert";

@@ -27,6 +27,8 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.agents.InstalledAgents;
 import org.quorate.analysis.Lazy;
+import org.quorate.app.action.Actions;
+import org.quorate.app.action.Command;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Labels;
 import org.quorate.app.control.WhenVisible;
@@ -43,6 +45,7 @@ import org.quorate.app.inspector.editor.RecordEditor;
 import org.quorate.app.inspector.editor.RowEditor;
 import org.quorate.app.inspector.editor.TextEditor;
 import org.quorate.app.inspector.form.Forms;
+import org.quorate.app.inspector.node.NodeSections;
 import org.quorate.app.inspector.parameter.LiveAgents;
 import org.quorate.app.inspector.resource.ResourceContext;
 import org.quorate.app.inspector.resource.ResourceControls;
@@ -54,6 +57,7 @@ import org.quorate.compose.NewFeed;
 import org.quorate.compose.ResourceType;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Constraint;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -83,6 +87,7 @@ public final class InspectorPanel implements Panel {
     private final ResourceControls resources;
     private final WhySection explanation;
     private final FencingSummary fencing;
+    private final NodeSections nodeSections;
     private final VBox body = new VBox();
     private final ScrollPane scroll = new ScrollPane();
     private final ScrollAnchor anchor;
@@ -99,7 +104,7 @@ public final class InspectorPanel implements Panel {
     /// @param remedy applies a remedy
     /// @param go    leads to an element
     public InspectorPanel(DesignSession session, Selection selection, Derived<?, CheckResult> check, Tasks tasks, Consumer<Finding> why,
-                          Consumer<Fix> remedy, Consumer<ElementId> go, Runnable setUpFencing) {
+                          Consumer<Fix> remedy, Consumer<ElementId> go, Actions actions) {
         this.session = session;
         this.selection = selection;
         this.check = check;
@@ -112,7 +117,8 @@ public final class InspectorPanel implements Panel {
                 () -> NewFeed.of(session.design(), session.facts(), List.copyOf(selection.ids())).ifPresent(session::commit));
         resources = new ResourceControls(new ResourceContext(session, selection, context));
         explanation = new WhySection(tasks, go);
-        fencing = new FencingSummary(setUpFencing);
+        fencing = new FencingSummary(() -> actions.run(Command.FENCE_ALL));
+        nodeSections = new NodeSections(session, tasks, actions, go);
         Region slack = new Region();
         scroll.setContent(new VBox(head, locks, fencing, resources.node(), explanation.node(), new VBox(slack, body)));
         anchor = new ScrollAnchor(scroll, slack);
@@ -154,7 +160,7 @@ public final class InspectorPanel implements Panel {
     }
 
     public boolean isBusy() {
-        return explanation.isBusy();
+        return explanation.isBusy() || nodeSections.isBusy();
     }
 
     public ResourceControls resources() {
@@ -245,7 +251,7 @@ public final class InspectorPanel implements Panel {
         resources.show();
         explanation.show(WhyQuestion.resourceOf(elements, session.facts())
                 .map(resource -> new WhyQuestion(resource, session.meaning(), Optional.empty())));
-        fencing.show(elements, session.facts());
+        fencing.show(elements.size() == 1 && elements.getFirst() instanceof ClusterNode ? List.of() : elements, session.facts());
         List<Object> wanted = new ArrayList<>();
         elements.forEach(element -> wanted.add(element.id()));
         parts.forEach(element -> wanted.add(element.id()));
@@ -275,6 +281,7 @@ public final class InspectorPanel implements Panel {
             add(elements, false);
             parts.forEach(part -> add(List.of(part), true));
             if (elements.size() == 1) {
+                buildNodeSections(elements.getFirst());
                 buildMentions(elements.getFirst());
             } else {
                 buildSelected(elements);
@@ -284,6 +291,13 @@ public final class InspectorPanel implements Panel {
                 .forEach(section -> section.fold(folded.getOrDefault(section.title(), section.isFolded())));
         anchor.release();
         scroll.setVvalue(0);
+    }
+
+    /// The form of a resource is long, so the sections of its node come first.
+    private void buildNodeSections(Element element) {
+        body.getChildren().add(element instanceof Primitive ? 0 : body.getChildren().size(), nodeSections);
+        shows.add(() -> nodeSections.show(element.id()));
+        nodeSections.show(element.id());
     }
 
     private void rememberFold(ActionEvent event) {

@@ -28,6 +28,7 @@ public final class SweepReport {
     private final Caveats caveats;
     private final List<NodeReturn> returns;
     private final QuorumReport quorum;
+    private final SizingReport sizing;
     private final FencingReport fencing;
     private final List<Pinged> pinged;
     private final Optional<HeadroomReport> headroom;
@@ -41,12 +42,13 @@ public final class SweepReport {
         this.caveats = caveats;
         this.facts = facts;
         words = whatIf.words();
+        sizing = SizingReport.of(facts, info, whatIf);
         quorum = new QuorumReport(facts);
         fencing = new FencingReport(facts.fencingMatrix());
     }
 
     public void text(SweepResult result, TextOutput out) {
-        new SweepText(facts, whatIf, result, out).print(caveats, pinged, returns, headroom);
+        new SweepText(facts, whatIf, result, out).print(caveats, sizing, pinged, returns, headroom);
     }
 
     public void json(SweepResult result, PrintStream out) throws IOException {
@@ -111,6 +113,7 @@ public final class SweepReport {
             json.writeObjectFieldStart("quorum");
             quorum.json(json);
             json.writeEndObject();
+            sizing.json(json);
             json.writeArrayFieldStart("fencing");
             fencing.json(json);
             json.writeEndArray();

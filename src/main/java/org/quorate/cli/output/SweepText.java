@@ -38,7 +38,7 @@ final class SweepText {
     }
 
     /// @param returns empty if they were not simulated
-    void print(Caveats caveats, List<Pinged> pinged, List<NodeReturn> returns, Optional<HeadroomReport> headroom) {
+    void print(Caveats caveats, SizingReport sizing, List<Pinged> pinged, List<NodeReturn> returns, Optional<HeadroomReport> headroom) {
         if (caveats.printRefusal(out)) {
             return;
         }
@@ -77,6 +77,7 @@ final class SweepText {
         out.field("Quorum:   ", quorum.summary());
         field("Fencing:  ", fencing.summary(out.isVerbose()));
         field("Capacity: ", capacity());
+        field("Sizing:   ", sizing.lines());
         field("Ping:     ", pinged.stream().filter(each -> !each.lost().isEmpty())
                 .map(each -> "If %s does not respond to %s, %s %s stopped.".formatted(each.address(), some(each.by()), some(each.lost()),
                         Count.form(each.lost().size(), "stays", "stay"))).toList());

@@ -33,7 +33,7 @@ public enum FencingMethod {
         this.defaultAgent = defaultAgent;
     }
 
-    static FencingMethod of(AgentBehaviour agent) {
+    public static FencingMethod of(AgentBehaviour agent) {
         return switch (FenceAgent.of(agent)) {
             case CONTROLLER -> IPMI;
             case OUTLET -> PDU;

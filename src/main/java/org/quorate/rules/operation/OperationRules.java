@@ -25,6 +25,7 @@ public final class OperationRules {
                 new Ops12OptionsInTheirPlace(),
                 new Ops13FailuresAreRecovered(),
                 new Ops14NothingStartsTwice(),
-                new Ops15OneValueForAnOption());
+                new Ops15OneValueForAnOption(),
+                new Ops16IpcLimit());
     }
 }

@@ -3,10 +3,12 @@ package org.quorate.rules.resources;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Probes;
+import org.quorate.model.Info;
 import org.quorate.model.Resource;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.sizing.Sizing;
 import org.quorate.text.Count;
 
 final class Res16ProbeLoad implements Rule {
@@ -26,13 +28,20 @@ final class Res16ProbeLoad implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        return check(facts, Info.EMPTY);
+    }
+
+    /// The rough count decides whether the exact one, which needs the scheduler, is worth computing.
+    @Override
+    public Stream<Problem> check(Facts facts, Info info) {
         Probes probes = facts.probes();
         long remotes = facts.nodes().all().stream().filter(node -> !node.isClusterNode()).count();
         if (probes.count() <= MANY_PROBES || remotes <= MANY_REMOTES || probes.everywhere().isEmpty()) {
             return Stream.empty();
         }
-        return Stream.of(Problem.of("The first cluster start requires %d probes, because %s probed on every node."
-                .formatted(probes.count(), Count.of(probes.everywhere().size(), "resource is", "resources are")),
+        long count = Sizing.probes(facts, info).total();
+        return count <= MANY_PROBES ? Stream.empty() : Stream.of(Problem.of("The first cluster start requires %d probes, because %s probed on every node."
+                .formatted(count, Count.of(probes.everywhere().size(), "resource is", "resources are")),
                         probes.everywhere().stream().map(Resource::id).toList())
                 .because("Probing %d nodes, including %d remote or guest nodes, slows the start."
                         .formatted(facts.nodes().all().size(), remotes)));

@@ -3,6 +3,7 @@ package org.quorate.rules.resources;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Actions;
@@ -15,6 +16,7 @@ import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Constraint;
 import org.quorate.model.Element;
+import org.quorate.model.ElementId;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
@@ -51,7 +53,12 @@ final class Res42StaysWhenNodesReturn implements Rule {
                 Stream.of(true, false).map(isUnset -> all.stream().filter(each -> each.isUnset() == isUnset).toList())
                         .filter(alike -> !alike.isEmpty())
                         .map(alike -> Problem.alike(alike.stream().map(Return::resource).toList(),
-                                some -> problem(facts, alike.stream().filter(each -> some.contains(each.resource())).toList()))));
+                                some -> problem(facts, only(alike, some)))));
+    }
+
+    private static List<Return> only(List<Return> returns, List<? extends Resource> resources) {
+        Set<ElementId> ids = resources.stream().map(Resource::id).collect(Collectors.toSet());
+        return returns.stream().filter(each -> ids.contains(each.resource().id())).toList();
     }
 
     /// No score of an agent and no stickiness outweighs INFINITY.

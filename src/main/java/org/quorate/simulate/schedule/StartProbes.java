@@ -24,14 +24,14 @@ public record StartProbes(Map<String, Integer> byNode) {
         if (problem.options.value("enable-startup-probes").filter(CibBoolean::isFalse).isPresent()) {
             return new StartProbes(Map.of());
         }
-        Map<String, Set<String>> unprobed = startedWithGuests(problem);
-        List<Item> atFirst = candidates(problem);
+        Map<String, Set<String>> startedFirst = startedWithGuests(problem);
+        List<Item> atFirst = candidates(problem).stream().filter(item -> !waitsForContainer(item, start, startedFirst)).toList();
         // Guest nodes are probed in a later transition, when rules can match their names.
         List<Item> later = candidates(problem.in(start.state()));
         for (SchedulerNode node : problem.nodes) {
             if (runsProbes(start, node)) {
                 boolean isGuest = node.kind() == Node.Kind.GUEST;
-                Set<String> known = isGuest ? unprobed.getOrDefault(node.name(), Set.of()) : Set.of();
+                Set<String> known = isGuest ? startedFirst.getOrDefault(node.name(), Set.of()) : Set.of();
                 long count =
                         (isGuest ? later : atFirst).stream().filter(item -> isProbed(item, node) && !known.contains(key(item))).count();
                 if (count > 0) {
@@ -69,6 +69,13 @@ public record StartProbes(Map<String, Integer> byNode) {
                     node -> problem.item(instance).ifPresent(item -> started.computeIfAbsent(node, _ -> new HashSet<>()).add(key(item)))));
         }
         return started;
+    }
+
+    /// The connection of a bundle replica is probed only after its container has started.
+    private static boolean waitsForContainer(Item item, Startup start, Map<String, Set<String>> startedFirst) {
+        Item container = item.container;
+        return item.connection && item.isBundled() && container != null && start.state().activity(container).nodes().isEmpty()
+                && startedFirst.values().stream().noneMatch(started -> started.contains(container.id));
     }
 
     /// One instance represents an anonymous clone.

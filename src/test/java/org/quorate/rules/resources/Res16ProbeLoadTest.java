@@ -23,7 +23,7 @@ class Res16ProbeLoadTest {
     @Test
     void preferencesAreNotEnough() {
         RuleVerdict.of(rule, reference(false))
-                .finds(on(IntStream.rangeClosed(1, 64).mapToObj(i -> "app" + i).toArray(String[]::new)).stating("6144", "64"));
+                .finds(on(IntStream.rangeClosed(1, 64).mapToObj(i -> "app" + i).toArray(String[]::new)).stating("7104", "64"));
     }
 
     @Test

@@ -70,7 +70,7 @@ public final class FoldingSection extends VBox {
         return !body.isManaged();
     }
 
-    void note(String note) {
+    public void note(String note) {
         words.setText(note);
         words.setManaged(!note.isEmpty());
     }

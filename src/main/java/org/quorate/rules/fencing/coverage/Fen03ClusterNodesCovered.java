@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.ManagementNode;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.edit.Edit;
@@ -36,7 +37,7 @@ final class Fen03ClusterNodesCovered implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.nodes().clusterNodes().stream().filter(facts.fencing()::leavesOut)
+        return facts.nodes().clusterNodes().stream().filter(facts.fencing()::leavesOut).filter(_ -> !ManagementNode.runsNoService(facts))
                 .map(node -> problem(facts, node));
     }
 

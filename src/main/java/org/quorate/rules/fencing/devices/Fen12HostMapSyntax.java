@@ -17,8 +17,9 @@ final class Fen12HostMapSyntax implements Rule {
     private static final String MAP = "pcmk_host_map";
     private static final String LIST = "pcmk_host_list";
 
-    private static final Pattern FORM = Pattern.compile("[; \\t]*(?:[\\w.-]+[:=](?:[^:=;\\s\\\\\"]|\\\\.)+(?<!,)(?:[; \\t]+|$))*");
-    private static final Pattern NAMES = Pattern.compile("[ \\t,;]*(?:[\\w.-]+(?:[ \\t,;]+|$))*");
+    // Both are possessive, because backtracking overflows the stack with a thousand nodes.
+    private static final Pattern FORM = Pattern.compile("[; \\t]*(?:[\\w.-]+[:=](?:[^:=;\\s\\\\\"]|\\\\.)+(?<!,)(?:[; \\t]+|$))*+");
+    private static final Pattern NAMES = Pattern.compile("[ \\t,;]*(?:[\\w.-]+(?:[ \\t,;]+|$))*+");
 
     /// a comma that stands where a semicolon is meant: a name and a colon follow
     private static final Pattern COMMA = Pattern.compile(",\\s*(?=[^:=;,\\s]+[:=])");

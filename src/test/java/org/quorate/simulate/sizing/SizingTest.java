@@ -1,0 +1,66 @@
+package org.quorate.simulate.sizing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
+import org.quorate.importing.Importer;
+import org.quorate.importing.NamedText;
+import org.quorate.model.Info;
+import org.quorate.simulate.sweep.SingleFailure;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.WhatIf;
+
+class SizingTest {
+
+    private static Facts cluster() {
+        return Designs.cluster().nodes(3).fenceEach().remote("r1").location("r1", "node1", "100").location("r1", "node2", "50")
+                .guest("vm1", "g1").confine("vm1", "node2").remote("off").meta("off", "target-role", "Stopped").facts();
+    }
+
+    @Test
+    void connectionsBelongToTheirHolders() {
+        Connections connections = Connections.of(cluster(), Info.EMPTY);
+
+        assertThat(connections.heldBy("node1")).extracting(Connection::node).containsExactly("r1");
+        assertThat(connections.heldBy("node2")).extracting(Connection::node).containsExactly("g1");
+        assertThat(connections.notConnected()).extracting(Connection::node).containsExactly("off");
+    }
+
+    @Test
+    void connectionsFollowTheStep() {
+        Facts facts = cluster();
+        Outcome outcome = SingleFailure.of(WhatIf.of(facts), Part.of(Designs.id("node1"))).outcome();
+
+        assertThat(Connections.at(Snapshot.of(facts, List.of(outcome), 0)).notConnected()).hasSize(2);
+        assertThat(Connections.at(Snapshot.of(facts, List.of(outcome), outcome.settled())).heldBy("node2")).hasSize(2);
+    }
+
+    @Test
+    void theWorstFailureRespectsConstraints() {
+        Facts facts = cluster();
+        FailoverLoad load = FailoverLoad.of(facts, WhatIf.of(facts));
+
+        assertThat(load.worst()).contains(new FailoverLoad.Failure("node1", Map.of("node2", 2, "node3", 0), 0));
+        assertThat(load.mostLost().map(FailoverLoad.Failure::member)).contains("node2");
+        assertThat(load.peak("node1")).contains(1);
+    }
+
+    @Test
+    void aMissingFileLeavesItsFiguresUnknown() throws Exception {
+        assertThat(imported("cib.xml").votes()).isEmpty();
+        assertThat(imported("corosync.conf").load()).isEmpty();
+    }
+
+    private static Sizing imported(String file) throws Exception {
+        NamedText text = new NamedText(file, Files.readString(Path.of("samples/review-me", file)));
+        return Sizing.of(Facts.of(Importer.read(List.of(text), false).design().topology()), Info.EMPTY);
+    }
+}
