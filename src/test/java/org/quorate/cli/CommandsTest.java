@@ -426,7 +426,7 @@ class CommandsTest {
     void sweepsSayTogetherWhatIsAlike() {
         String out = run("sweep", "samples/scale-out-16-64-64.yaml").out();
         assertThat(out).containsPattern("\nguest33 +kept +vm-guest33, db33\n31 similar failures +kept +2 resources each");
-        assertThat(out.lines()).hasSizeLessThan(20);
+        assertThat(out.lines().takeWhile(line -> !line.startsWith("Quorum:"))).hasSizeLessThan(17);
         assertThat(Answer.to("sweep", "samples/scale-out-16-64-64.yaml", "--verbose").out()).contains("\nguest64 ", " san-1; individually: guest01, ");
     }
 
