@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 
 /// Something without which an agent does not work, and that its metadata do not tell. Only what old and new agents both ask for is here.
@@ -35,14 +36,17 @@ public final class AgentDemand {
     private final Predicate<AgentSetting> broken;
     private final Optional<String> otherwise;
     private final OptionalInt promoted;
+    /// the parameters that meet the demand when they are set
+    private final List<String> wanted;
 
     private AgentDemand(String text, Optional<String> parameter, Predicate<AgentSetting> broken, Optional<String> otherwise,
-            OptionalInt promoted) {
+            OptionalInt promoted, List<String> wanted) {
         this.text = text;
         this.parameter = parameter;
         this.broken = broken;
         this.otherwise = otherwise;
         this.promoted = promoted;
+        this.wanted = wanted;
     }
 
     /// What is needed, after "needs".
@@ -67,8 +71,7 @@ public final class AgentDemand {
 
     /// Those that a resource is known not to meet.
     public static List<AgentDemand> unmet(Resources resources, Primitive primitive) {
-        boolean isKnown = primitive.agent().provider().filter(PROVIDERS::contains).isPresent();
-        List<AgentDemand> demands = isKnown ? of(primitive.agent().type()) : List.of();
+        List<AgentDemand> demands = of(primitive);
         if (demands.isEmpty()) {
             return demands;
         }
@@ -76,11 +79,27 @@ public final class AgentDemand {
         return demands.stream().filter(demand -> demand.broken.test(setting)).toList();
     }
 
+    /// Returns the parameters that the agent needs in this configuration, whether they are set or not.
+    public static List<String> neededParameters(Resources resources, Primitive primitive) {
+        return of(primitive).stream().filter(demand -> !demand.wanted.isEmpty()).filter(demand -> {
+            List<NvSet> without = primitive.instanceAttributes();
+            for (String name : demand.wanted) {
+                without = NvSet.with(without, name, Optional.empty());
+            }
+            return demand.broken.test(AgentSetting.of(resources, primitive.withInstanceAttributes(without)));
+        }).flatMap(demand -> demand.wanted.stream()).toList();
+    }
+
+    private static List<AgentDemand> of(Primitive primitive) {
+        return primitive.agent().provider().filter(PROVIDERS::contains).isPresent() ? of(primitive.agent().type()) : List.of();
+    }
+
     private static List<AgentDemand> of(String agent) {
         return switch (agent) {
             case "IPaddr2" -> address();
             case "IPsrcaddr" -> List.of(form("destination", ".*/.*", "a network with a prefix length"));
-            case "Route" -> List.of(ONE_A_NODE, start("device or gateway", it -> it.lacks("device") && it.lacks("gateway")));
+            case "Route" -> List.of(ONE_A_NODE,
+                    start("device or gateway", it -> it.lacks("device") && it.lacks("gateway")).metBy("device", "gateway"));
             case "portblock" -> List.of(oneOf("protocol", "tcp", "udp"), oneOf("action", "block", "unblock"),
                     start("action=unblock for tickle_dir and reset_local_on_unblock_stop",
                             it -> it.is("action", "block") && (it.has("tickle_dir") || it.isOn("reset_local_on_unblock_stop"))));
@@ -121,11 +140,13 @@ public final class AgentDemand {
             case "garbd" -> List.of(GCOMM, form(MEMBERS, "([^,]+:\\d+ *,?)+", "a list of addresses with ports"));
             case "conntrackd" -> List.of(ROLES, ONE_A_NODE, ONE_PROMOTED);
             case "SAPInstance" -> List.of(start("ERS_InstanceName in a promotable clone",
-                    it -> it.isPromotable() && it.lacks("ERS_InstanceName")),
+                    it -> it.isPromotable() && it.lacks("ERS_InstanceName"))
+                    .metBy("ERS_InstanceName"),
                     form("InstanceName", SID + "_[A-Z][^_]*\\d\\d_.+", "a profile name (SID_INSTANCE_HOST)").orElse(NO_INSTANCE));
             case "VirtualDomain" -> List.of(number("migration_speed"), number("migration_downtime"),
                     start("either force_stop or snapshot, not both", it -> it.isOn("force_stop") && it.has("snapshot")),
-                    start("backingfile when stateless is set", it -> it.isOn("stateless") && it.lacks("backingfile")));
+                    start("backingfile when stateless is set", it -> it.isOn("stateless") && it.lacks("backingfile"))
+                            .metBy("backingfile"));
             default -> List.of();
         };
     }
@@ -138,7 +159,8 @@ public final class AgentDemand {
                         it -> it.is("ip", IPV4) && it.isOther("cidr_netmask", " *(0*([1-9]|[12]\\d|3[0-2])|\\d+(\\.\\d+){3}) *")),
                 value("cidr_netmask", "cidr_netmask to be 1 to 128",
                         it -> it.is("ip", IPV6) && it.isOther("cidr_netmask", " *(0*([1-9]\\d?|1[01]\\d|12[0-8])|\\d+(\\.\\d+){3}) *")),
-                start("nic for a link-local address", it -> it.is("ip", "(?i)fe80::.*") && it.lacks("nic")),
+                start("nic for a link-local address", it -> it.is("ip", "(?i)fe80::.*") && it.lacks("nic"))
+                        .metBy("nic"),
                 start("an IPv4 address for lvs_support", it -> it.is("ip", IPV6) && it.isOn("lvs_support")),
                 start("at most %d characters in nic:iflabel".formatted(LONGEST_LABEL), it -> !it.is("nic", ".*:.*") && it.value("iflabel")
                         .filter(label -> (it.value("nic").orElse("") + ":" + label).length() > LONGEST_LABEL).isPresent()),
@@ -149,27 +171,34 @@ public final class AgentDemand {
     private static List<AgentDemand> postgres() {
         return List.of(oneOf("rep_mode", "none", "async", "sync", "slave"),
                 ONE_PROMOTED.orElse("PostgreSQL supports only one primary."),
-                start("master_ip for replication", it -> it.is("rep_mode", REPLICATING + "|slave") && it.lacks("master_ip")),
-                start("node_list for replication", it -> it.is("rep_mode", REPLICATING) && it.lacks("node_list")),
-                start("a promotable clone for replication", it -> it.is("rep_mode", REPLICATING) && it.lacksRoles()),
-                start("a resource that is not promotable when rep_mode=slave", it -> it.is("rep_mode", "slave") && it.isPromotable()),
                 start("rep_mode=sync or async in a promotable clone",
                         it -> it.isPromotable() && (it.lacks("rep_mode") || it.is("rep_mode", "none")))
-                        .orElse("Each node runs an independent database, and none can be promoted.").promoting(0),
-                start("monitor_user when monitor_password is set", it -> it.has("monitor_password") && it.lacks("monitor_user")),
+                        .orElse("Each node runs an independent database, and none can be promoted.").promoting(0).metBy("rep_mode"),
+                start("master_ip for replication", it -> it.is("rep_mode", REPLICATING + "|slave") && it.lacks("master_ip"))
+                        .metBy("master_ip"),
+                start("node_list for replication", it -> it.is("rep_mode", REPLICATING) && it.lacks("node_list"))
+                        .metBy("node_list"),
+                start("a promotable clone for replication", it -> it.is("rep_mode", REPLICATING) && it.lacksRoles()),
+                start("a resource that is not promotable when rep_mode=slave", it -> it.is("rep_mode", "slave") && it.isPromotable()),
+                start("monitor_user when monitor_password is set", it -> it.has("monitor_password") && it.lacks("monitor_user"))
+                        .metBy("monitor_user"),
                 form("replication_slot_name", "[a-z0-9_]+", "only lower-case letters, digits and underscores"));
     }
 
     private AgentDemand orElse(String consequence) {
-        return new AgentDemand(text, parameter, broken, Optional.of(consequence), promoted);
+        return new AgentDemand(text, parameter, broken, Optional.of(consequence), promoted, wanted);
+    }
+
+    private AgentDemand metBy(String... parameters) {
+        return new AgentDemand(text, parameter, broken, otherwise, promoted, List.of(parameters));
     }
 
     private AgentDemand promoting(int most) {
-        return new AgentDemand(text, parameter, broken, otherwise, OptionalInt.of(most));
+        return new AgentDemand(text, parameter, broken, otherwise, OptionalInt.of(most), wanted);
     }
 
     private static AgentDemand start(String text, Predicate<AgentSetting> broken) {
-        return new AgentDemand(text, Optional.empty(), broken, Optional.empty(), OptionalInt.empty());
+        return new AgentDemand(text, Optional.empty(), broken, Optional.empty(), OptionalInt.empty(), List.of());
     }
 
     private static AgentDemand form(String parameter, String pattern, String words) {
@@ -177,7 +206,7 @@ public final class AgentDemand {
     }
 
     private static AgentDemand value(String parameter, String text, Predicate<AgentSetting> broken) {
-        return new AgentDemand(text, Optional.of(parameter), broken, Optional.empty(), OptionalInt.empty());
+        return new AgentDemand(text, Optional.of(parameter), broken, Optional.empty(), OptionalInt.empty(), List.of());
     }
 
     private static AgentDemand number(String parameter) {

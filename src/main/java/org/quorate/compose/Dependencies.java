@@ -52,14 +52,18 @@ public final class Dependencies {
         List<Constraint> apart = free.stream().map(pair -> colocation(pair, Score.MINUS_INFINITY, fresh)).toList();
         String primary = names(Pair::primary);
         String dependent = names(Pair::dependent);
+        boolean promotes = pairs.stream().map(Pair::primary).anyMatch(Dependencies::isPromotable);
+        String state = pairs.stream().map(Pair::primary).allMatch(Dependencies::isPromotable) ? " is promoted" : " runs or is promoted";
+        String after = promotes ? primary + state : primary;
+        String where = promotes ? after : primary + " runs";
         String stops = free.stream().anyMatch(pair -> draft.facts().locations().areApart(pair.dependent(), pair.primary()))
                 ? " (no node is eligible for both)" : "";
         return Stream.of(
-                offer("Order and colocation", "%s starts after %s, on the same node%s".formatted(dependent, primary, stops),
+                offer("Order and colocation", "%s starts after %s, on the same node%s".formatted(dependent, after, stops),
                         orders.isEmpty() || together.isEmpty() ? List.of() : Stream.concat(orders.stream(), together.stream()).toList()),
-                offer("Order", "%s starts after %s".formatted(dependent, primary), orders),
-                offer("Colocation", "%s runs where %s runs%s".formatted(dependent, primary, stops), together),
-                offer("Anti-colocation", "%s never runs where %s runs".formatted(dependent, primary), apart)).flatMap(Optional::stream)
+                offer("Order", "%s starts after %s".formatted(dependent, after), orders),
+                offer("Colocation", "%s runs where %s%s".formatted(dependent, where, stops), together),
+                offer("Anti-colocation", "%s never runs where %s".formatted(dependent, where), apart)).flatMap(Optional::stream)
                 .toList();
     }
 

@@ -42,7 +42,7 @@ public final class Gathering {
     /// Each runs where the one before it runs.
     public Offer colocated() {
         Fresh fresh = draft.fresh();
-        String name = fresh.wanted(ConstraintNames.colocation(names(), Score.INFINITY));
+        String name = fresh.wanted(ConstraintNames.colocation(resources.size() == 2 ? names().reversed() : names(), Score.INFINITY));
         Element constraint = resources.size() == 2
                 ? new ColocationConstraint(fresh.id(ColocationConstraint.class, name), name, resources.getLast().name(), Optional.empty(), resources.getFirst().name(),
                         Optional.empty(), Optional.of(Score.INFINITY), Optional.empty(), Optional.empty(), Foreign.NONE)

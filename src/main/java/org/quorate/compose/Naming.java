@@ -118,6 +118,20 @@ public final class Naming {
                 .toList();
     }
 
+    /// Completes an edit so that the generated names of some constraints still describe them. A name that the user chose stays.
+    public static Edit keptDescriptive(Edit edit, List<ElementId> constraints) {
+        return edit.completed((before, edited) -> {
+            Design after = edited;
+            for (Constraint old : constraints.stream().flatMap(id -> before.topology().find(id, Constraint.class).stream()).toList()) {
+                Optional<String> wanted = edited.topology().find(old.id(), Constraint.class).flatMap(now -> ConstraintNames.updated(old, now));
+                if (wanted.isPresent()) {
+                    after = whereFree(old, new Draft(after, Facts.of(after.topology())).fresh().wanted(wanted.get())).apply(after);
+                }
+            }
+            return after;
+        });
+    }
+
     /// A constraint whose name is made of what it speaks of stays so, where that name is free.
     private static Edit withConstraints(Edit renaming) {
         return renaming.completed((before, renamed) -> {

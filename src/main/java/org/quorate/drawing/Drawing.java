@@ -77,7 +77,7 @@ public final class Drawing {
         links = new Links(scene, directory, measure);
         linkLook = new LinkLook(measure);
         this.prospect = prospect;
-        standing = new StandingLook(prospect, measure);
+        standing = new StandingLook(prospect, measure, names);
     }
 
     /// The same, with all but some boxes stepping back.

@@ -19,6 +19,7 @@ import org.quorate.model.Resource;
 /// A service: a primitive, a member of a group, an instance of a clone; and the group around its members.
 final class ServiceLook implements Look {
 
+    static final double NAME_INDENT = 28;
     private static final double SIGN = 12;
 
     private final Scene scene;
@@ -80,7 +81,7 @@ final class ServiceLook implements Look {
         Element group = element(placed);
         Optional<Bundle> bundle = Optional.of(group).filter(Bundle.class::isInstance).map(Bundle.class::cast);
         pen.icon(9, 4, 14, bundle.isPresent() ? Icon.BUNDLE : Icon.GROUP, Token.SVC);
-        double left = signs(group.name(), names.write(placed, 28, 15.2, Font.text(11.5, Weight.SEMI_BOLD), pen.right() - 8, pen), 5, pen);
+        double left = signs(group.name(), names.write(placed, NAME_INDENT, 15.2, Font.text(11.5, Weight.SEMI_BOLD), pen.right() - 8, pen), 5, pen);
         pen.textEnd(pen.right() - 8, 14.8, note(placed, pen).orElse(bundle.map(each -> each.container().engine()).orElse("group")),
                 Font.text(10, Weight.REGULAR), Token.MUTED, left + 8);
     }
@@ -102,7 +103,7 @@ final class ServiceLook implements Look {
         } else {
             pen.icon(9, 6, 14, icon(element, scene.facts()), Token.SVC);
         }
-        double left = names.write(placed, 28, Sizes.SERVICE / 2 + 4.2, Font.text(11.5, Weight.MEDIUM), pen.right() - 8, pen);
+        double left = names.write(placed, NAME_INDENT, Sizes.SERVICE / 2 + 4.2, Font.text(11.5, Weight.MEDIUM), pen.right() - 8, pen);
         String instance = instance(placed.id());
         if (!instance.isEmpty() && group.isEmpty()) {
             left = pen.text(left, Sizes.SERVICE / 2 + 4.2, instance, Font.text(11.5, Weight.REGULAR), Token.MUTED, pen.right() - 8);

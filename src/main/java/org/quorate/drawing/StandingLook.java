@@ -23,9 +23,9 @@ final class StandingLook {
     private final StandingTags tags;
     private final TextMeasure measure;
 
-    StandingLook(Prospect prospect, TextMeasure measure) {
+    StandingLook(Prospect prospect, TextMeasure measure, BoxNames names) {
         this.prospect = prospect;
-        this.tags = new StandingTags(measure);
+        this.tags = new StandingTags(measure, names::of);
         this.measure = measure;
     }
 
@@ -104,7 +104,8 @@ final class StandingLook {
     /// What texts leave free for the sign of a state, in pixels.
     double room(Placed placed, View view) {
         boolean told = !prospect.isUndisturbed() && (prospect.now().of(placed.id()).isPresent() || prospect.wouldBe(placed.id()).isPresent());
-        return !told || !StandingTags.isSign(placed, view) ? 0 : Badge.isCell(placed, view) ? Badge.LEAD : StandingTags.SIGN + 2;
+        boolean isResource = placed.kind() == Box.Kind.SERVICE || placed.kind() == Box.Kind.GROUP;
+        return !told || !(isResource || StandingTags.isSign(placed, view)) ? 0 : Badge.isCell(placed, view) ? Badge.LEAD : StandingTags.SIGN + 2;
     }
 
     /// The tag that says the state, and on a machine the one that says what has come to it; outlined: what would be so.

@@ -1,6 +1,7 @@
 package org.quorate.drawing;
 
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.drawing.Shape.Anchor;
@@ -16,9 +17,11 @@ final class StandingTags {
     static final double SIGN = 13;
 
     private final TextMeasure measure;
+    private final Function<Placed, String> names;
 
-    StandingTags(TextMeasure measure) {
+    StandingTags(TextMeasure measure, Function<Placed, String> names) {
         this.measure = measure;
+        this.names = names;
     }
 
     /// How a tag is drawn.
@@ -59,10 +62,8 @@ final class StandingTags {
                 frame(pen, style, state.ink());
             }
             pen.icon(4, (pen.height() - icon) / 2, icon, state.icon(), state.ink());
-            // half a time says nothing
-            String least = standing.brief().replaceFirst(" at \\d.*", "");
             String words = Stream.of(standing.words(), standing.brief())
-                    .filter(each -> pen.textWidth(each, Font.text(10, Weight.SEMI_BOLD)) <= pen.width() - icon - 12).findFirst().orElse(least);
+                    .filter(each -> pen.textWidth(each, Font.text(10, Weight.SEMI_BOLD)) <= pen.width() - icon - 12).findFirst().orElse(least(standing));
             pen.text(icon + 8, pen.height() / 2 + view.text(10) * 0.36, words, Font.text(10, Weight.SEMI_BOLD), state.ink(), pen.width() - 4);
         }
         return new Group(placed.id().part((placed.id().part() + " " + part).strip()), standing.words(), Group.Layer.MARKS, room, pen.shapes());
@@ -110,7 +111,7 @@ final class StandingTags {
             case HOST -> isFilled(placed, view) ? new Rect(box.right() - 21 * unit, box.y() + 3.5 * unit, 16 * unit, 16 * unit) : row(placed, view);
             case SITE, RACK -> beside(placed, words, (view.isFull() ? 5 : 1) * unit, (view.isFull() ? 18 : 14) * unit);
             case VM -> beside(placed, words, placed.compact() ? 5 : 9, Math.min(18, box.height() - 2));
-            case SERVICE, GROUP -> beside(placed, words, 4, Math.min(18, box.height() - 4));
+            case SERVICE, GROUP -> afterName(placed, beside(placed, words, 4, Math.min(18, box.height() - 4)), standing, view);
             case NETWORK, PDU -> beside(placed, words, 0, box.height());
             case FENCE_DEVICE -> new Rect(box.x() + 9, box.bottom() - 21, box.width() - 11, 18);
             case STORAGE, QUORUM_DEVICE -> new Rect(box.x() + 6, box.bottom() - 21, box.width() - 10, 18);
@@ -133,6 +134,19 @@ final class StandingTags {
             return new Rect(box.x() + 39, box.y() + Sizes.HOST_HEADER - 17.5, box.width() - 45, 17);
         }
         return new Rect(box.x() + 10, box.bottom() - Sizes.PORT_ROW - 28, box.width() - 20, 22);
+    }
+
+    /// Returns the shortest words of a state: half a time says nothing.
+    private static String least(Standing standing) {
+        return standing.brief().replaceFirst(" at \\d.*", "");
+    }
+
+    /// Narrows a tag so that it leaves a resource's name free. Without room for words, the sign remains.
+    private Rect afterName(Placed placed, Rect tag, Standing standing, View view) {
+        double name = ServiceLook.NAME_INDENT + measure.width(names.apply(placed), Font.text(view.text(11.5), Weight.SEMI_BOLD));
+        double free = Math.min(tag.width(), tag.right() - placed.bounds().x() - name - 2);
+        double width = free < measure.width(least(standing), Font.text(view.text(10), Weight.SEMI_BOLD)) + 26 ? tag.height() : free;
+        return new Rect(tag.right() - width, tag.y(), width, tag.height());
     }
 
     /// at the right of the name, as wide as there is room

@@ -1,6 +1,7 @@
 package org.quorate.model;
 
 import java.util.List;
+import java.util.Optional;
 import org.quorate.model.LocationConstraint.Named;
 import org.quorate.model.LocationConstraint.OnNode;
 
@@ -27,6 +28,12 @@ public final class ConstraintNames {
             case OrderSetConstraint sets -> List.of(mandatoryOrder(ResourceSet.resources(sets.sets())));
             default -> List.of();
         };
+    }
+
+    /// Returns a new name for an edited constraint if its name was generated and no longer describes it.
+    public static Optional<String> updated(Constraint before, Constraint after) {
+        boolean isStale = of(before).contains(after.name()) && !of(after).contains(after.name());
+        return of(after).stream().filter(_ -> isStale).findFirst();
     }
 
     public static String location(String resource) {

@@ -7,6 +7,7 @@ import static org.quorate.Designs.id;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.model.ColocationConstraint;
@@ -83,5 +84,12 @@ class DependenciesTest {
                 .extracting(Group::name, Group::members).containsExactly(tuple("both", List.of("a1", "a2", "b1")));
         assertThat(Grouping.of(draft(), List.of(List.of(id("b1"), id("db-clone"))))).isEmpty();
         assertThat(Grouping.of(draft(), List.of(List.of(id("b1"), id("a1"))))).isEmpty();
+    }
+
+    @Test
+    @Tag("wording")
+    void anOfferMentionsThePromotedRoleIfItUsesIt() {
+        assertThat(offers(List.of("db-clone"), List.of("a1"))).allMatch(offer -> offer.effect().contains("db-clone is promoted"));
+        assertThat(offers(List.of("b1"), List.of("a1"))).noneMatch(offer -> offer.effect().contains("promoted"));
     }
 }

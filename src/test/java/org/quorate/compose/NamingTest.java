@@ -102,7 +102,7 @@ class NamingTest {
             design = gathering.colocated().edit().then(gathering.ordered().edit()).apply(design);
         }
         assertThat(best(design, Naming.of(design, id("a"), "z")).topology().all(Constraint.class)).extracting(Constraint::name)
-                .containsExactly("colocation-z-b", "order-c-z", "colocation-z-c-INFINITY", "order-z-c-mandatory", "colocation-z-b-c-INFINITY",
+                .containsExactly("colocation-z-b", "order-c-z", "colocation-c-z-INFINITY", "order-z-c-mandatory", "colocation-z-b-c-INFINITY",
                         "order-z-b-c-mandatory");
     }
 

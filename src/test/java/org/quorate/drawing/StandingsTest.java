@@ -256,7 +256,7 @@ class StandingsTest {
         View view = View.at(0.45).withSpare(true);
         ZoomedArrangement seen = ZoomedArrangement.of(arrangement).at(view);
         Placed host = seen.find(box("host:remote1").id()).orElseThrow();
-        Group tag = new StandingTags(FONTS).state(host, standing, StandingTags.Style.SOLID, view);
+        Group tag = new StandingTags(FONTS, _ -> "remote1").state(host, standing, StandingTags.Style.SOLID, view);
         assertThat(seen.children(host)).isNotEmpty().noneMatch(child -> child.bounds().overlaps(tag.bounds()));
     }
 
@@ -368,5 +368,19 @@ class StandingsTest {
                 .filter(Shape.Fill.class::isInstance).map(ground -> ((Shape.Fill) ground).rect()).toList();
         assertThat(list.groups()).filteredOn(group -> group.name().equals("cannot work")).hasSize(4)
                 .allMatch(sign -> cells.stream().anyMatch(cell -> cell.contains(sign.bounds())));
+    }
+
+    @Test
+    void aTagLeavesTheNameOfAResourceFree() throws UnclearEventException {
+        Placed service = box("backup-1");
+        Standing standing = at(play("host:remote1"), Long.MAX_VALUE).of(service.id()).orElseThrow();
+        for (String name = "a"; ; name += "a") {
+            String shown = name;
+            double end = service.bounds().x() + ServiceLook.NAME_INDENT + FONTS.width(name, Font.text(11.5, Font.Weight.MEDIUM));
+            if (end > service.bounds().right() - 23) {
+                break;
+            }
+            assertThat(new StandingTags(FONTS, _ -> shown).state(service, standing, StandingTags.Style.SOLID, View.at(1)).bounds().x()).isGreaterThan(end);
+        }
     }
 }

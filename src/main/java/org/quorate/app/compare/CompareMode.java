@@ -205,6 +205,7 @@ public final class CompareMode implements Mode {
             leave();
             wanted.taken().run();
             session.commit(Edit.of("Import " + wanted.name(), _ -> design));
+            session.markImported();
         }));
     }
 
@@ -352,6 +353,7 @@ public final class CompareMode implements Mode {
             int next = all.indexOf(change) + 1;
             chosen = next < all.size() ? Optional.of(all.get(next)) : Optional.empty();
             session.commit(result.comparison().takingBack(change));
+            session.markImported();
         }));
     }
 

@@ -20,7 +20,11 @@ public class WrappedCell<T> extends ListCell<T> {
     protected void updateItem(@Nullable T item, boolean empty) {
         super.updateItem(item, empty);
         shown = empty || item == null ? null : view.apply(item);
-        setGraphic(shown);
+        if (shown == null) {
+            setGraphic(null);
+        } else {
+            Rows.show(this, shown);
+        }
     }
 
     /// As wide as the list, so that it never scrolls sideways.

@@ -14,6 +14,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Observed;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
 import org.quorate.model.Limits;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
@@ -39,8 +40,11 @@ public final class DesignSession {
     private boolean telling;
     private boolean savedKnown;
     private Optional<XmlElement> status = Optional.empty();
+    /// the design after the latest opening or import
+    private Design read;
 
     public DesignSession(Design opened, InstantSource clock) {
+        read = opened;
         this.history = new History(opened);
         this.clock = clock;
         this.meaning = new Meaning(opened, Facts.of(opened.topology()));
@@ -150,6 +154,7 @@ public final class DesignSession {
     public void replace(Design opened, Optional<Design> saved, Optional<XmlElement> now) {
         change(() -> {
             status = now;
+            read = opened;
             history = new History(opened, saved.orElse(Design.EMPTY));
             savedKnown = saved.isPresent();
             return true;
@@ -195,6 +200,16 @@ public final class DesignSession {
     /// The design that was last saved or opened; empty: there is none, or it is not known.
     public Optional<Design> saved() {
         return Optional.of(history.saved()).filter(_ -> savedKnown);
+    }
+
+    /// Records that the present design has objects that were imported.
+    public void markImported() {
+        read = design();
+    }
+
+    /// Whether an object was created in this window since the design was last opened, imported or saved.
+    public boolean isNew(ElementId id) {
+        return read.topology().find(id).isEmpty() && history.saved().topology().find(id).isEmpty();
     }
 
     public boolean isUnsaved() {

@@ -220,6 +220,7 @@ public final class DesignStore {
         // the devices that follow from the hosts have done so
         session.completeEdits(UnaryOperator.identity());
         if (session.commit(Edit.of("Merge changes from disk", _ -> both.merged().design()))) {
+            session.markImported();
             merges.add(new Merge(before, session.design(), without, with));
         }
         know(with);

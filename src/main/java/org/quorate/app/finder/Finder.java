@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyEvent;
@@ -26,7 +25,7 @@ import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.MenuName;
 import org.quorate.app.control.Labels;
-import org.quorate.app.control.Rows;
+import org.quorate.app.control.WrappedCell;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.kind.Kind;
 import org.quorate.app.kind.Kinds;
@@ -34,6 +33,9 @@ import org.quorate.model.ElementId;
 
 /// The field over the window: what is typed finds objects by name and commands by what they do; Enter goes there or does it.
 public final class Finder {
+
+    /// in characters; a longer detail gets a line of its own
+    private static final int SHORT_DETAIL = 32;
 
     private final DesignSession session;
     private final Actions actions;
@@ -65,7 +67,7 @@ public final class Finder {
         list.setPrefHeight(320);
         list.setPlaceholder(Labels.of("No matches. Try fewer words.", "muted", "empty-state"));
         list.setFocusTraversable(false);
-        list.setCellFactory(view -> new EntryCell());
+        list.setCellFactory(view -> new WrappedCell<>(Finder::row));
         list.setOnMouseClicked(event -> choose(event.isShiftDown()));
         field.textProperty().subscribe(text -> show());
         field.addEventFilter(KeyEvent.KEY_PRESSED, this::key);
@@ -174,21 +176,16 @@ public final class Finder {
         }
     }
 
-    private static final class EntryCell extends ListCell<Entry> {
-
-        @Override
-        protected void updateItem(@Nullable Entry entry, boolean empty) {
-            super.updateItem(entry, empty);
-            setText(null);
-            setGraphic(null);
-            if (!empty && entry != null) {
-                Label text = new Label(entry.text(), entry.icon().isEmpty() ? null : new FontIcon(entry.icon()));
-                Label detail = new Label(entry.detail());
-                detail.getStyleClass().add("muted");
-                Region space = new Region();
-                HBox.setHgrow(space, Priority.ALWAYS);
-                Rows.show(this, new HBox(8, text, space, detail));
-            }
+    private static Region row(Entry entry) {
+        Label text = Labels.wrapped(entry.text());
+        text.setGraphic(entry.icon().isEmpty() ? null : new FontIcon(entry.icon()));
+        text.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(text, Priority.ALWAYS);
+        Label detail = Labels.wrapped(entry.detail(), "muted");
+        if (entry.detail().length() > SHORT_DETAIL) {
+            return new VBox(text, detail);
         }
+        detail.setMinWidth(Region.USE_PREF_SIZE);
+        return new HBox(8, text, detail);
     }
 }

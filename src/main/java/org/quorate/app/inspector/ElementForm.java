@@ -9,6 +9,7 @@ import org.quorate.app.inspector.editor.Form;
 import org.quorate.app.inspector.editor.FormContext;
 import org.quorate.app.inspector.editor.RecordEditor;
 import org.quorate.app.inspector.form.Forms;
+import org.quorate.compose.Naming;
 import org.quorate.compose.UnitAddresses;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -27,7 +28,8 @@ final class ElementForm<R extends Record> {
         this.session = session;
         ids = elements.stream().map(Element::id).toList();
         editor = RecordEditor.of(form).create(context,
-                change -> commit.accept(UnitAddresses.keptTogether(ElementEdits.of(form, present(), change, session.design()))));
+                change -> commit.accept(Naming.keptDescriptive(UnitAddresses.keptTogether(ElementEdits.of(form, present(), change, session.design())),
+                        ids.stream().filter(session::isNew).toList())));
         editor.node().getStyleClass().add("element-form");
         show();
     }

@@ -114,7 +114,7 @@ public final class InspectorPanel implements Panel {
         WhenVisible.by(scroll, agents::list).run();
         context = new FormContext(() -> session.design().topology(), go, agents::catalogue,
                 () -> session.design().info(),
-                () -> NewFeed.of(session.design(), session.facts(), List.copyOf(selection.ids())).ifPresent(session::commit));
+                () -> NewFeed.of(session.design(), session.facts(), List.copyOf(selection.ids())).ifPresent(session::commit), session::facts);
         resources = new ResourceControls(new ResourceContext(session, selection, context));
         explanation = new WhySection(tasks, go);
         fencing = new FencingSummary(() -> actions.run(Command.FENCE_ALL));

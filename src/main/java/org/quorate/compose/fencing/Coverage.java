@@ -53,7 +53,7 @@ public record Coverage(Map<Node, List<Cell>> cells) {
         NOT_APPLICABLE
     }
 
-    /// @param level   empty if the node is not fenced, or has no levels
+    /// @param level   empty if the node is not fenced, or by a device of no level
     /// @param millis  the typical time from the start of fencing; empty if the node is not fenced
     /// @param reasons sentences
     /// @param unitIsDown whether an attempt fails because a BMC or PDU is down

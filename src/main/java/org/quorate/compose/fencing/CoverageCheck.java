@@ -97,7 +97,8 @@ final class CoverageCheck {
 
     private Cell explained(Node node, Failure failure, FencingPrediction.Target target) {
         Outcome.Fencing fencing = target.fencing();
-        List<String> skipped = skipped(node, failure, fencing.level().orElse(Integer.MAX_VALUE));
+        Optional<Integer> level = fencing.level().or(() -> plannedLevel(node, fencing));
+        List<String> skipped = skipped(node, failure, level.orElse(Integer.MAX_VALUE));
         List<String> reasons = Stream.concat(target.steps().stream().map(TimelineStep::text), skipped.stream()).toList();
         boolean unitIsDown = fencing.reason() instanceof FencingReason.Tried tried && tried.attempts().stream()
                 .anyMatch(attempt -> attempt.reason() instanceof FenceFailure.Now now
@@ -109,8 +110,15 @@ final class CoverageCheck {
             return Cell.of(Status.UNKNOWN, "The fence devices of the cluster are unknown.");
         }
         return doubt(node, failure, fencing).map(reason -> Cell.of(Status.UNKNOWN, "The design does not specify " + reason.text() + "."))
-                .orElseGet(() -> new Cell(skipped.isEmpty() ? Status.FENCED : Status.LEVEL_SKIPPED, fencing.level(),
+                .orElseGet(() -> new Cell(skipped.isEmpty() ? Status.FENCED : Status.LEVEL_SKIPPED, level,
                         Optional.of(target.steps().getLast().typical()), reasons, unitIsDown));
+    }
+
+    /// A node with one complete level needs no fencing topology. Its devices then identify the level of the setup.
+    private Optional<Integer> plannedLevel(Node node, Outcome.Fencing fencing) {
+        List<PlannedLevel> levels = result.setup().levels();
+        return IntStream.rangeClosed(1, levels.size()).boxed().filter(number -> fencing.possible()
+                && result.devices(node, levels.get(number - 1).method()).stream().anyMatch(fencing.devices()::contains)).findFirst();
     }
 
     /// The engine assumes that unspecified parts work. That is no answer where the failure concerns exactly these parts.

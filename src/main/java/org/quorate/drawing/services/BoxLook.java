@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.drawing.Group;
@@ -36,7 +37,8 @@ record BoxLook(Vertex vertex, Rect bounds, BoxContent content, BoxState state, L
             int rest = chips.size() - i - 1;
             double room = right - x - (rest == 0 ? 0 : more(rest).width() + CHIP_GAP);
             boolean fits = i == 0 || chips.get(i).within(room).text().equals(chips.get(i).brief()) || chips.get(i).width() <= room;
-            Chip chip = fits ? chips.get(i).within(room) : more(rest + 1);
+            Chip chip = fits ? chips.get(i).within(room)
+                    : others(chips.get(i - 1), chips.subList(i, chips.size())).within(bounds.right() - 1 - x);
             placed.put(new Rect(x, bounds.bottom() - 8 - Chip.HEIGHT, chip.width(), Chip.HEIGHT), chip);
             x += chip.width() + CHIP_GAP;
             if (!fits) {
@@ -44,6 +46,20 @@ record BoxLook(Vertex vertex, Rect bounds, BoxContent content, BoxState state, L
             }
         }
         return placed;
+    }
+
+    /// After a failed chip, a bare count would read as more failures.
+    static Chip others(Chip previous, List<Chip> hidden) {
+        List<Chip> running = hidden.stream().filter(chip -> chip.node().isPresent() || chip.tone() == Chip.Tone.RUNNING).toList();
+        if (previous.tone() != Chip.Tone.FAILED || running.isEmpty()) {
+            return more(hidden.size());
+        }
+        if (running.size() < hidden.size()) {
+            return new Chip("some up", "…", Chip.Tone.STOPPED, Optional.empty());
+        }
+        return running.stream().allMatch(chip -> chip.node().isPresent())
+                ? new Chip(running.size() + " running", running.size() + " up", Chip.Tone.RUNNING, Optional.empty())
+                : new Chip("rest up", "…", Chip.Tone.RUNNING, Optional.empty());
     }
 
     private static Chip more(int count) {

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.quorate.analysis.AgentDemand;
+import org.quorate.analysis.AgentNeeds;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
@@ -48,27 +50,30 @@ public final class Explainer {
     /// by the instance numbers that users see; the scheduler numbers the instances of a clone again in each run
     private final Map<String, Optional<String>> shown;
     private final RootCauses causes;
+    private final boolean isFresh;
 
-    private Explainer(Facts facts, ClusterState placedIn, ClusterState promotedIn, Map<String, Optional<String>> shown, RootCauses causes) {
+    private Explainer(Facts facts, ClusterState placedIn, ClusterState promotedIn, Map<String, Optional<String>> shown, RootCauses causes,
+            boolean isFresh) {
         this.facts = facts;
         this.placedIn = placedIn;
         this.promotedIn = promotedIn;
         this.shown = shown;
         this.causes = causes;
+        this.isFresh = isFresh;
     }
 
     /// Explains the normal placement, with the scores of the running cluster.
     public static Explainer of(Facts facts, Info info) {
-        ClusterState state =
-                Status.start(facts, info).map(LiveClusterState::start).orElseGet(() -> FreshStart.of(facts, info).startup()).state();
+        var observed = Status.start(facts, info).map(LiveClusterState::start);
+        ClusterState state = observed.orElseGet(() -> FreshStart.of(facts, info).startup()).state();
         Placement placement = Placement.estimate(facts, info);
-        return new Explainer(facts, state, state, placement.nodes(), RootCauses.of(facts, placement));
+        return new Explainer(facts, state, state, placement.nodes(), RootCauses.of(facts, placement), observed.isEmpty());
     }
 
     /// Explains the placement after some events, with the scores that decided it.
     public static Explainer after(Facts facts, Outcome outcome) {
         return new Explainer(facts, outcome.decision().placedIn(), outcome.decision().promotedIn(), outcome.placement(),
-                RootCauses.after(facts, outcome));
+                RootCauses.after(facts, outcome), false);
     }
 
     /// Returns the names that [#explain] accepts, each with the resource or instance that it means. A guest node or VM means its resource.
@@ -108,7 +113,7 @@ public final class Explainer {
         Optional<Resource> outermost = facts.resources().find(resource).map(facts.resources()::outermost);
         boolean isMany = subject.equals(resource) && outermost.filter(each -> each instanceof Clone || each instanceof Bundle).isPresent();
         Answer answer = isMany ? several(run, subject, leaders, table, outermost.filter(Bundle.class::isInstance).isPresent())
-                : new PlacementAnswers(subject, table).single(run.scores(leaders).getFirst().tieBreak(), primaryGround);
+                : new PlacementAnswers(subject, table, isFresh).single(run.scores(leaders).getFirst().tieBreak(), primaryGround);
         Optional<Group> group = facts.resources().groupOf(subject).filter(_ -> !isMany && answer.ground() == Ground.COLOCATION)
                 .filter(each -> !each.members().getFirst().equals(subject));
         String text = group.map(each -> "%s runs on %s with its group. %s".formatted(subject, answer.nodes().getFirst(),
@@ -148,23 +153,35 @@ public final class Explainer {
         return new ScoreTable(List.copyOf(rows.values()));
     }
 
-    private static Answer several(RecordedRun run, String subject, List<String> leaders, ScoreTable table, boolean isBundle) {
+    private Answer several(RecordedRun run, String subject, List<String> leaders, ScoreTable table, boolean isBundle) {
         List<Placed> blocked = leaders.stream().flatMap(leader -> place(run, leader).stream())
                 .filter(placed -> placed.node().isPresent() && !placed.runs()).toList();
         List<String> nodes = blocked.stream().flatMap(placed -> placed.node().stream()).distinct().toList();
-        Answer answer = new PlacementAnswers(subject, table).several(nodes, isBundle ? "the replicas option" : "clone-max");
+        Answer answer = new PlacementAnswers(subject, table, isFresh).several(nodes, isBundle ? "the replicas option" : "clone-max");
         return blocked.stream().flatMap(placed -> placed.reason().stream()).findFirst()
                 .map(reason -> new Answer(answer.nodes(), answer.ground(), "%s The %s on %s cannot run because %s.".formatted(answer.text(),
                         Count.form(nodes.size(), "instance", "instances"), Names.listed(nodes, 3), reason.text()), table))
                 .orElse(answer);
     }
 
-    private static Optional<Answer> promotion(RecordedRun run, String resource) {
+    private Optional<Answer> promotion(RecordedRun run, String resource) {
         List<ScoreRow> rows = new ArrayList<>();
         for (NodeScore score : run.promotion()) {
             rows.add(new ScoreRow(List.of(score), run.isPromoted(score.instance())));
         }
-        return rows.isEmpty() ? Optional.empty() : Optional.of(new PlacementAnswers(resource, new ScoreTable(rows)).promotion());
+        return rows.isEmpty() ? Optional.empty()
+                : Optional.of(new PlacementAnswers(resource, new ScoreTable(rows), isFresh).promotion(refusal(resource)));
+    }
+
+    /// Returns why an agent in the resource promotes no instance, as a clause.
+    private Optional<String> refusal(String resource) {
+        return facts.resources().find(resource).map(facts.resources()::outermost).stream().flatMap(facts.resources()::primitives)
+                .flatMap(primitive -> Stream.concat(
+                        AgentDemand.unmet(facts.resources(), primitive).stream().filter(demand -> demand.promoted().orElse(1) == 0)
+                                .map(AgentDemand::text),
+                        Stream.of("a node list that names the cluster's nodes").filter(_ -> AgentNeeds.listsNoNode(facts, primitive)))
+                        .map(need -> "the %s agent requires %s".formatted(primitive.agent().type(), need)))
+                .findFirst();
     }
 
     /// Returns a sentence about the first stopped member of a running group, or nothing.

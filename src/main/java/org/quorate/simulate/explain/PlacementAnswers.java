@@ -17,13 +17,16 @@ final class PlacementAnswers {
 
     private final String subject;
     private final ScoreTable table;
+    private final boolean isFresh;
     private final List<NodeScore> others;
     private final List<NodeScore> rivals;
 
     /// @param table with at least one chosen row
-    PlacementAnswers(String subject, ScoreTable table) {
+    /// @param isFresh whether the placement is predicted for a first start, before which nothing ran
+    PlacementAnswers(String subject, ScoreTable table, boolean isFresh) {
         this.subject = subject;
         this.table = table;
+        this.isFresh = isFresh;
         others = table.others();
         rivals = others.stream().filter(NodeScore::isEligible).toList();
     }
@@ -65,7 +68,7 @@ final class PlacementAnswers {
         String clause = ground.map(each -> switch (each) {
             case LOCATION -> ", which has the higher location score";
             case ONLY_NODE -> ", the only eligible node for " + primary;
-            case STICKINESS -> ", where stickiness keeps " + primary;
+            case STICKINESS -> isFresh ? "" : ", where stickiness keeps " + primary;
             default -> "";
         }).orElse("");
         return answer(Ground.COLOCATION, "%s must run where %s %s. That is %s%s.".formatted(subject, primary, state, node, clause));
@@ -77,6 +80,10 @@ final class PlacementAnswers {
         if (advantage.ground() != Ground.STICKINESS) {
             return answer(advantage.ground(), "%s runs on %s%s. The score is %s there and %s on %s.".formatted(subject, chosen.node(),
                     advantage.because(), text(chosen), text(rival), best()));
+        }
+        if (isFresh && advantage.withoutStickiness() == total(rival)) {
+            return answer(Ground.STICKINESS, "%s starts on %s, although %s would be equally suitable. Stickiness then keeps it there."
+                    .formatted(subject, chosen.node(), best()));
         }
         return answer(Ground.STICKINESS,
                 "%s stays on %s because of stickiness. Without stickiness, %s would have %s score.".formatted(subject,
@@ -90,7 +97,8 @@ final class PlacementAnswers {
 
     private String criterion(TieBreak tieBreak, String node) {
         return switch (tieBreak) {
-            case CURRENT_NODE -> "%s is already running on %s".formatted(subject, node);
+            case CURRENT_NODE -> isFresh ? "Pacemaker chooses %s at the first start".formatted(node)
+                    : "%s is already running on %s".formatted(subject, node);
             case FREE_CAPACITY -> node + " has more free capacity";
             case FEWEST_RESOURCES -> "Pacemaker had assigned fewer resources to " + node;
             case NODE_NAME -> "the name %s sorts first".formatted(node);
@@ -118,8 +126,13 @@ final class PlacementAnswers {
     }
 
     /// Explains the promoted role. The table may have no chosen row.
-    Answer promotion() {
+    ///
+    /// @param refusal why the agent promotes no instance
+    Answer promotion(Optional<String> refusal) {
         List<NodeScore> chosen = table.chosen();
+        if (chosen.isEmpty() && refusal.isPresent()) {
+            return answer(Ground.NOT_PROMOTED, "No instance of %s is promoted, because %s.".formatted(subject, refusal.get()));
+        }
         if (chosen.isEmpty()) {
             return answer(Ground.NOT_PROMOTED, rivals.isEmpty() ? "No instance of %s is promoted%s.".formatted(subject, exclusions(others))
                     : "No instance of %s is promoted, although %s %s eligible. Check promoted-max, quorum and the ordering constraints."

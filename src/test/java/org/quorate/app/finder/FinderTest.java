@@ -3,6 +3,8 @@ package org.quorate.app.finder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import javafx.geometry.Orientation;
+import javafx.scene.control.ScrollBar;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -110,5 +112,15 @@ class FinderTest {
         }
         assertThat(window.design().topology().all(Primitive.class)).extracting(each -> each.agent().type())
                 .containsExactly("pgsql", "pgsql", "nfsserver", "IPaddr2", "apache");
+    }
+
+    @Test
+    void longEntriesNeedNoHorizontalScrollBar(TestWindow window) {
+        window.run(Command.COMMAND_PALETTE);
+        look(window, "VIP");
+        Frames.pass();
+        assertThat(window.lookup("#finder-list .scroll-bar").queryAllAs(ScrollBar.class)).isNotEmpty()
+                .noneMatch(bar -> bar.isVisible() && bar.getOrientation() == Orientation.HORIZONTAL);
+        window.push(KeyCode.ESCAPE);
     }
 }

@@ -47,7 +47,7 @@ class CoverageTest {
 
     @Test
     void missingHardwareIsUnknown() {
-        assertThat(row(Setups.of(Designs.cluster().nodes(3).fenceEach().design()), 0)).containsExactly("FENCED", "NOT_FENCED", "UNKNOWN",
+        assertThat(row(Setups.of(Designs.cluster().nodes(3).fenceEach().design()), 0)).containsExactly("FENCED 1", "NOT_FENCED", "UNKNOWN",
                 "UNKNOWN");
     }
 
@@ -61,5 +61,11 @@ class CoverageTest {
                     assertThat(whatIf.fencingAfter(events).targets()).extracting(FencingPrediction.Target::fencing)
                             .isEqualTo(whatIf.next(whatIf.running(), events).fenced());
                 });
+    }
+
+    @Test
+    void anIncompleteLaterLevelLeavesTheFirstUnchanged() {
+        FencingSetup ipmi = Setups.paste(Setups.of(Setups.rooms(3).design()), 0, 1, "10.0.9.1\n10.0.9.2\n10.0.9.3");
+        assertThat(row(Setups.of(ipmi.result().design()).adding(FencingMethod.PDU), 1)).startsWith("FENCED 1", "NOT_FENCED");
     }
 }

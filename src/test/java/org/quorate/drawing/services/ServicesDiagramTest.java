@@ -168,4 +168,12 @@ class ServicesDiagramTest {
         }
         return designs;
     }
+
+    @Test
+    void runningInstancesAreNotCountedAsFailures() {
+        Chip down = Chip.of("node1 down", Tone.FAILED);
+        Chip up = new Chip("node2", "node2", Tone.RUNNING, Optional.of("node2"));
+        assertThat(BoxLook.others(down, List.of(up, up))).extracting(Chip::brief, Chip::tone).containsExactly("2 up", Tone.RUNNING);
+        assertThat(BoxLook.others(down, List.of(down)).text()).isEqualTo("+1");
+    }
 }

@@ -165,4 +165,18 @@ class ExplainerTest {
             }
         }
     }
+
+    @Test
+    void aMissingParameterIsNamedAsTheReasonForNoPromotion() {
+        Designs design = cluster().resource("pg", "ocf:heartbeat:pgsql").clone("pg-clone", "pg").meta("pg-clone", "promotable", "true")
+                .meta("pg-clone", "notify", "true");
+        assertThat(why(design, "pg").promotion().orElseThrow().text()).contains("rep_mode").doesNotContain("promoted-max");
+    }
+
+    @Test
+    @Tag("wording")
+    void aFirstStartIsNotExplainedByAnEarlierRun() {
+        assertThat(why(cluster().meta("db", "resource-stickiness", "100"), "db").placement().text()).startsWith("db starts on");
+        assertThat(why(cluster(), "db").placement().text()).doesNotContain("already");
+    }
 }

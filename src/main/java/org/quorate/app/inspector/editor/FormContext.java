@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.quorate.agents.AgentCatalogue;
+import org.quorate.analysis.Facts;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Info;
@@ -16,7 +17,8 @@ import org.quorate.model.Topology;
 /// @param agents   the agents that are known at present
 /// @param info     which versions the design is for
 /// @param feed     lets what is shown draw from a new power feed
-public record FormContext(Supplier<Topology> topology, Consumer<ElementId> go, Supplier<AgentCatalogue> agents, Supplier<Info> info, Runnable feed) {
+public record FormContext(Supplier<Topology> topology, Consumer<ElementId> go, Supplier<AgentCatalogue> agents, Supplier<Info> info, Runnable feed,
+        Supplier<Facts> facts) {
 
     /// Knows the agents that come with the program.
     public FormContext(Supplier<Topology> topology, Consumer<ElementId> go) {
@@ -25,7 +27,7 @@ public record FormContext(Supplier<Topology> topology, Consumer<ElementId> go, S
 
     /// Makes nothing new.
     public FormContext(Supplier<Topology> topology, Consumer<ElementId> go, Supplier<AgentCatalogue> agents, Supplier<Info> info) {
-        this(topology, go, agents, info, () -> { });
+        this(topology, go, agents, info, () -> { }, () -> Facts.of(topology.get()));
     }
 
     /// The elements of some types, in the order of the design.

@@ -1,6 +1,7 @@
 package org.quorate.app.inspector.editor;
 
 import java.util.List;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import javafx.scene.control.ComboBox;
 import javafx.scene.layout.Region;
@@ -31,7 +32,7 @@ public final class VariantEditor<T> implements WideEditor<T> {
         }
     }
 
-    private VariantEditor(List<Variant<? extends T>> variants, FormContext context, Changes<T> changes) {
+    private VariantEditor(List<Variant<? extends T>> variants, BinaryOperator<T> carry, FormContext context, Changes<T> changes) {
         this.variants = variants;
         this.context = context;
         this.changes = changes;
@@ -41,14 +42,19 @@ public final class VariantEditor<T> implements WideEditor<T> {
         kind.setOnAction(event -> {
             Variant<? extends T> chosen = kind.getValue();
             if (chosen != null && (shown == null || shown.variant() != chosen)) {
-                changes.accept(chosen.first().apply(context));
+                changes.make(before -> carry.apply(before, chosen.first().apply(context)));
             }
         });
         node.getStyleClass().add("variant-editor");
     }
 
     public static <T> EditorType<T> of(List<Variant<? extends T>> variants) {
-        return (context, changes) -> new VariantEditor<>(variants, context, changes);
+        return of(variants, (_, first) -> first);
+    }
+
+    /// @param carry combines the previous value with the first value of the chosen kind
+    public static <T> EditorType<T> of(List<Variant<? extends T>> variants, BinaryOperator<T> carry) {
+        return (context, changes) -> new VariantEditor<>(variants, carry, context, changes);
     }
 
     @Override

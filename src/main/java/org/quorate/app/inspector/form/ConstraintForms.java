@@ -5,6 +5,7 @@ import static org.quorate.app.inspector.editor.Form.section;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.app.inspector.editor.Codec;
 import org.quorate.app.inspector.editor.EditorType;
 import org.quorate.app.inspector.editor.Editors;
@@ -15,6 +16,7 @@ import org.quorate.app.inspector.editor.ListEditor;
 import org.quorate.app.inspector.editor.Patterns;
 import org.quorate.app.inspector.editor.RecordEditor;
 import org.quorate.app.inspector.editor.VariantEditor;
+import org.quorate.model.CibRule;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.ColocationSetConstraint;
 import org.quorate.model.LocationConstraint;
@@ -96,7 +98,23 @@ final class ConstraintForms {
                 new VariantEditor.Variant<>("on one named node", LocationConstraint.OnNode.class, RecordEditor.of(onNode()),
                         context -> new LocationConstraint.OnNode(Suggestions.nodes(context.topology().get()).stream().findFirst().orElse("node1"), Score.of(100))),
                 new VariantEditor.Variant<>("on nodes that match a rule", LocationConstraint.ByRules.class, RecordEditor.of(byRules()),
-                        context -> new LocationConstraint.ByRules(List.of(RuleForms.blank())))));
+                        context -> new LocationConstraint.ByRules(List.of(RuleForms.blank())))), ConstraintForms::carried);
+    }
+
+    /// A node becomes the rule that means the same, and a rule passes its score on to the node.
+    private static LocationConstraint.Place carried(LocationConstraint.Place before, LocationConstraint.Place first) {
+        if (before instanceof LocationConstraint.OnNode on && first instanceof LocationConstraint.ByRules) {
+            return new LocationConstraint.ByRules(List.of(new CibRule(Optional.empty(), Optional.of(on.score().text()), Optional.empty(),
+                    Optional.empty(), Optional.empty(), List.of(CibRule.NodeExpression.of("#uname", "eq", on.node())))));
+        }
+        if (before instanceof LocationConstraint.ByRules(List<CibRule> rules) && first instanceof LocationConstraint.OnNode on) {
+            String node = rules.stream().flatMap(rule -> rule.expressions().stream())
+                    .flatMap(each -> each instanceof CibRule.NodeExpression test && test.attribute().equals("#uname")
+                            && test.operation().equals("eq") ? test.value().stream() : Stream.empty()).findFirst().orElse(on.node());
+            return new LocationConstraint.OnNode(node, rules.stream().flatMap(rule -> rule.score().stream()).map(Score::new)
+                    .filter(score -> score.value().isPresent()).findFirst().orElse(on.score()));
+        }
+        return before;
     }
 
     private static Form<LocationConstraint.OnNode> onNode() {

@@ -21,6 +21,7 @@ import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.Parameter;
 import org.quorate.agents.ParameterType;
 import org.quorate.agents.Releases;
+import org.quorate.analysis.AgentDemand;
 import org.quorate.app.inspector.editor.Changes;
 import org.quorate.app.inspector.editor.Editor;
 import org.quorate.app.inspector.editor.EditorType;
@@ -32,6 +33,7 @@ import org.quorate.app.inspector.editor.WideEditor;
 import org.quorate.app.inspector.parameter.ParameterWords.Headings;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
+import org.quorate.model.Primitive;
 import org.quorate.model.Value;
 
 /// Edits what may be known of a list of sets: a typed field for each value of the first set that always applies, and for
@@ -165,6 +167,10 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
         all.stream().filter(parameter -> parameter.required() || ParameterWords.isOftenSet(parameter.name()))
                 .sorted(Comparator.comparing(Parameter::required).reversed().thenComparing(parameter -> ParameterWords.rank(parameter.name())))
                 .forEach(parameter -> shown.put(parameter.name(), parameter));
+        owners.stream().filter(Primitive.class::isInstance).map(Primitive.class::cast)
+                .flatMap(primitive -> AgentDemand.neededParameters(context.facts().get().resources(), primitive).stream())
+                .flatMap(name -> all.stream().filter(parameter -> parameter.name().equals(name)))
+                .forEach(parameter -> shown.putIfAbsent(parameter.name(), parameter));
         values.stream().flatMap(value -> plain(value).stream()).flatMap(set -> set.pairs().stream()).filter(KnownParameters::isPlain)
                 .forEach(pair -> shown.putIfAbsent(pair.name(), describe(pair.name())));
         all.stream().filter(parameter -> wanted.contains(parameter.name())).forEach(parameter -> shown.putIfAbsent(parameter.name(), parameter));

@@ -84,7 +84,7 @@ final class AllowedNodesSection {
 
     private static String unlisted(AllowedNodes nodes, boolean restricted) {
         if (!nodes.others().isEmpty()) {
-            return "The constraints above also apply";
+            return "Unlisted nodes: see rules above";
         }
         return restricted ? "Unlisted nodes are not allowed" : "Unlisted nodes are also allowed";
     }

@@ -20,7 +20,7 @@ sealed interface Row {
         INFO("mdi2i-information", "info"), WAITING("mdi2c-clock-outline", "warning"),
         STAYS("mdi2c-check", "unknown"), MOVED("mdi2a-arrow-right", "warning"), RESTARTED("mdi2r-restart", "warning"), STARTED("mdi2p-play", "ok"),
         PROMOTED("mdi2c-chevron-double-up", "ok"), DEMOTED("mdi2c-chevron-double-down", "warning"),
-        STARTING("mdi2s-sync", "warning"), LOST("mdi2s-stop", "error");
+        STARTING("mdi2s-sync", "warning"), ENDED("mdi2s-stop", "warning"), LOST("mdi2s-stop", "error");
 
         private final String icon;
         private final String severity;

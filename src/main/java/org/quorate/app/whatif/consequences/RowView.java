@@ -71,6 +71,7 @@ final class RowView {
 
     private static Region instance(Row.Instance instance) {
         Label turn = cell(instance.turn(), "turn-" + instance.sign().severity());
+        turn.setWrapText(true);
         turn.setGraphic(icon(instance.sign()));
         Label name = cell(instance.name(), "instance-name");
         name.setGraphic(Kinds.icon(instance.kind(), 15));

@@ -106,7 +106,7 @@ final class Runs {
             case RESTARTED -> row(fate, from, to, Sign.RESTARTED, "restarted" + promoted(fate), fate.why());
             case STARTED -> row(fate, from, to, Sign.STARTED, "started" + promoted(fate), fate.why());
             case BLOCKED -> row(fate, from, to, Sign.ERROR, "blocked", fate.why());
-            case ENDED -> row(fate, from, to, Sign.STAYS, "not needed", fate.why());
+            case ENDED -> row(fate, from, to, Sign.ENDED, "stopped", fate.why());
             case LOST -> row(fate, from, to, Sign.LOST, "stopped", fate.why());
         };
     }

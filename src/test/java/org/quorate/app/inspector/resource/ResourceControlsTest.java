@@ -31,6 +31,7 @@ import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Components;
 import org.quorate.model.Constraint;
 import org.quorate.model.Design;
+import org.quorate.model.LocationConstraint;
 import org.quorate.model.edit.Edit;
 
 /// The resource inspector in the real window.
@@ -65,9 +66,31 @@ class ResourceControlsTest {
 
         window.select(clone.id());
         assertThat(window.lookup("#parameter-config").tryQuery()).isPresent();
+        assertThat(window.lookup("#parameter-master_ip").tryQuery()).isEmpty();
+        window.enter(field("#parameter-rep_mode"), "sync");
+        assertThat(List.of("#parameter-master_ip", "#parameter-node_list")).allMatch(id -> window.lookup(id).tryQuery().isPresent());
         window.fire("#type-single");
         window.fire("#type-apply");
         assertThat(window.selection().ids()).containsExactly(Designs.id("db"));
+    }
+
+    @Test
+    void aLocationKeepsItsScoreAsARuleAndOnlyANewOneIsRenamed() {
+        LocationConstraint before = location();
+        window.commit(Edit.rename(before.id(), "location-db-node1-100"));
+        window.select(before.id());
+        Frames.after(() -> window.lookup("#field-place > .combo-box").queryComboBox().getSelectionModel().selectLast());
+        assertThat(((LocationConstraint.ByRules) location().place()).rules().getFirst().score()).contains("100");
+        assertThat(location().name()).isEqualTo("location-db");
+
+        window.session().markImported();
+        Frames.after(() -> window.lookup("#field-place > .combo-box").queryComboBox().getSelectionModel().selectFirst());
+        assertThat(location().place()).isEqualTo(before.place());
+        assertThat(location().name()).isEqualTo("location-db");
+    }
+
+    private LocationConstraint location() {
+        return window.design().topology().all(LocationConstraint.class).findFirst().orElseThrow();
     }
 
     @Test
@@ -75,8 +98,10 @@ class ResourceControlsTest {
         window.select(Designs.id("ip"));
 
         pick("#add-allowed-nodes", "node1 node3");
+        List<String> unrestricted = window.labels("#unlisted-nodes");
         Frames.after(window.lookup("#only-these-nodes").queryAs(ToggleSwitch.class)::fire);
         assertThat(allowed("ip")).containsExactly("node1", "node3");
+        assertThat(window.labels("#unlisted-nodes")).isNotEqualTo(unrestricted);
 
         window.select(Designs.id("db"));
         window.fire("#add-allowed-nodes");
