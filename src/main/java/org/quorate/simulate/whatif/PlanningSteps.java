@@ -42,7 +42,7 @@ final class PlanningSteps {
             boolean members = course.fenced().stream().anyMatch(each -> facts.nodes().find(each.node()).filter(Node::isClusterNode).isPresent());
             When ready = ready(start, course);
             planned = ready.plus(facts.nodes().all().size() > 50 ? 3 * SECOND / 2 : SECOND / 2, 4 * SECOND + (members ? ELECTION : 0));
-            steps.add(new TimelineStep(Kind.PLAN, Lane.MEMBERSHIP, Ending.DONE, start.typical(), planned.typical(), planned.bound(), "actions planned", plan(course, late), List.of(),
+            steps.add(new TimelineStep(Kind.PLAN, Lane.MEMBERSHIP, Ending.DONE, start.typical(), planned.typical(), planned.bound(), "plan", plan(course, late), List.of(),
                     reason(course) + "typical scheduler run" + (members ? "; DC election at worst" : "")));
         }
         return new Phase(steps, planned);
