@@ -73,6 +73,8 @@ public final class InspectorPanel implements Panel {
     private static final Set<String> REMEMBERED = Set.of("Parameters", "Operations", "Meta attributes", "Utilization");
     /// so many differences have room beside each other
     private static final int COLUMNS = 2;
+    /// A larger selection gets no row per object; the Table view shows those.
+    private static final int MOST_LISTED = 100;
 
     private final DesignSession session;
     private final Selection selection;
@@ -283,7 +285,7 @@ public final class InspectorPanel implements Panel {
             if (elements.size() == 1) {
                 buildNodeSections(elements.getFirst());
                 buildMentions(elements.getFirst());
-            } else {
+            } else if (elements.size() <= MOST_LISTED) {
                 buildSelected(elements);
             }
         }
@@ -322,6 +324,10 @@ public final class InspectorPanel implements Panel {
         rule.setMaxWidth(Double.MAX_VALUE);
         rule.getStyleClass().addAll("card", "finding-card", "info");
         body.getChildren().add(rule);
+        if (elements.size() > MOST_LISTED) {
+            body.getChildren().add(Labels.wrapped("To edit individual values, use the Table view or select fewer objects.", "muted"));
+            return;
+        }
         List<Difference> differences = Difference.of(elements);
         if (!differences.isEmpty()) {
             VBox tables = new VBox();

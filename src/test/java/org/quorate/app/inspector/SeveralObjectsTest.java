@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -50,6 +51,18 @@ class SeveralObjectsTest {
         window = shown;
         window.commit(Edit.put("Begin", List.of(device("fence1", "10.0.0.1", "20s"), device("fence2", "10.0.0.2", "90s"),
                 group("g1", "a", "b"), group("g2", "c"))));
+    }
+
+    @Test
+    void aLargeSelectionIsEditedWithoutARowPerObject() {
+        List<Primitive> many = IntStream.rangeClosed(1, 101).mapToObj(i -> device("fence" + i, "10.0.0." + i, "20s")).toList();
+        window.commit(Edit.put("Add", many));
+        window.select(many.stream().map(Primitive::id).toArray(ElementId[]::new));
+        assertThat(body("#deselect-fence1")).isNull();
+        window.enter(field("#parameter-username"), "operator");
+        assertThat(devices()).extracting(device -> device.parameter("username")).containsOnly(Optional.of("operator"));
+        select("fence1", "fence2");
+        assertThat(body("#deselect-fence1")).isNotNull();
     }
 
     @Test
