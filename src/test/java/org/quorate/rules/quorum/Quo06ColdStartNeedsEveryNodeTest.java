@@ -13,7 +13,7 @@ class Quo06ColdStartNeedsEveryNodeTest {
     @Test
     void twoNodesWaitForEachOther() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2))
-                .finds(on().at("two_node").stating("2"));
+                .finds(on().at("two_node").stating("both"));
     }
 
     @Test
