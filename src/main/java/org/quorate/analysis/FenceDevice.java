@@ -129,6 +129,11 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
         for (var each = targets.iterator(); !named && each.hasNext();) {
             named = each.next().equalsIgnoreCase(node);
         }
+        return reach(named);
+    }
+
+    /// @param named whether the host list or host map has the node
+    Reach reach(boolean named) {
         return switch (hostCheck) {
             case "static-list" -> named ? Reach.YES : Reach.NO;
             case "dynamic-list" -> isOnlyForOne(behaviour(), agent) ? Reach.NO : Reach.UNKNOWN;

@@ -41,6 +41,7 @@ public final class Fencing {
     private final SbdFacts sbd;
     private final List<FenceDevice> devices;
     private final Map<String, FenceDevice> byName = new HashMap<>();
+    private final DevicesByTarget byTarget;
     private final Lazy<Optional<FenceDevice>> watchdogWithList;
     private final boolean known;
     /// by node, as far as somebody has asked
@@ -51,6 +52,7 @@ public final class Fencing {
         this.nodes = nodes;
         this.sbd = sbd;
         this.devices = devices;
+        this.byTarget = new DevicesByTarget(devices);
         devices.forEach(device -> byName.putIfAbsent(device.name(), device));
         this.watchdogWithList = new Lazy<>(() -> devices.stream()
                 .filter(device -> device.agent() == FenceAgent.WATCHDOG && device.listed() && ignored(device).isEmpty()).findFirst());
@@ -130,7 +132,7 @@ public final class Fencing {
     }
 
     private boolean isWatched(String node) {
-        return watchdogWithList.get().map(device -> device.targets().stream().anyMatch(node::equalsIgnoreCase)).orElse(true);
+        return watchdogWithList.get().map(device -> device.targets().contains(node) || device.targets().stream().anyMatch(node::equalsIgnoreCase)).orElse(true);
     }
 
     /// Whether devices that are used together report that a node is fenced, and none of them switches anything off.
@@ -169,7 +171,7 @@ public final class Fencing {
 
     /// The enabled devices that say, or may say, that they can fence a node.
     public Stream<FenceDevice> covering(String node) {
-        return devices.stream().filter(FenceDevice::enabled).filter(device -> device.reach(node) != FenceDevice.Reach.NO);
+        return byTarget.reaching(node).filter(FenceDevice::enabled);
     }
 
     /// The address of the management controller that a device asks for this node alone. All that a CIB tells of a controller.

@@ -15,7 +15,6 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Votes;
 import org.quorate.model.AgentName;
 import org.quorate.model.Design;
-import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.NaturalId;
 import org.quorate.model.NvSet;
@@ -73,9 +72,9 @@ final class FenceByWatchdog implements Countermeasure {
             watched = Changes.cluster(watched, cluster -> cluster.withSbd(Optional.of(sbd)));
             watched = Changes.property(watched, "stonith-watchdog-timeout", Optional.of(Durations.seconds(2 * timeout)));
         }
-        for (ElementId machine : Stream.concat(facts.nodes().clusterNodes().stream(), nodes.stream()).flatMap(node -> node.machine().stream()).toList()) {
-            watched = Changes.element(watched, machine, Host.class, host -> host.withWatchdog(Optional.of(host.watchdog().orElse(DEVICE))));
-        }
+        watched = Edit.put("", Stream.concat(facts.nodes().clusterNodes().stream(), nodes.stream())
+                .flatMap(node -> design.topology().find(node.machine(), Host.class).stream()).distinct()
+                .map(host -> host.withWatchdog(Optional.of(host.watchdog().orElse(DEVICE)))).toList()).apply(watched);
         Optional<FenceDevice> device = facts.fencing().devices().stream().filter(each -> each.agent() == FenceAgent.WATCHDOG && each.enabled() && each.name().equals(Fencing.WATCHDOG)).findFirst();
         String name = device.map(FenceDevice::name).orElse(Fencing.WATCHDOG);
         if (device.isPresent()) {
@@ -84,10 +83,7 @@ final class FenceByWatchdog implements Countermeasure {
             watched = Edit.put("", listed(Primitive.of(NaturalId.free(watched.topology().elements(), Primitive.class, name), name, AgentName.stonith("fence_watchdog")),
                     Stream.concat(facts.nodes().clusterNodes().stream(), nodes.stream()).map(Node::name).distinct().toList())).apply(watched);
         }
-        for (Node node : nodes) {
-            watched = Levels.has(facts, node) ? Levels.appended(watched, node, List.of(name)) : watched;
-        }
-        return watched;
+        return Levels.appendedToEach(watched, facts, nodes, List.of(name));
     }
 
     private static Map<String, String> options(Design design, long timeout) {

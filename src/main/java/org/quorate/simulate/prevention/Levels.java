@@ -1,6 +1,11 @@
 package org.quorate.simulate.prevention;
 
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Design;
@@ -36,14 +41,38 @@ final class Levels {
         return at(design, node, target, Integer.toString(last(levels) + 1), devices);
     }
 
+    /// Appends a level for the nodes that have levels. Nodes that share a pattern or attribute share the new level.
+    static Design appendedToEach(Design design, Facts facts, List<Node> nodes, List<String> devices) {
+        Map<FencingLevel.Target, FencingLevel> added = new LinkedHashMap<>();
+        Set<String> names = names(design);
+        for (Node node : nodes) {
+            List<FencingLevel> levels = facts.fencing().levels(node.name());
+            if (!levels.isEmpty()) {
+                added.computeIfAbsent(levels.getFirst().target(),
+                        target -> level(design, names, node, target, Integer.toString(last(levels) + 1), devices));
+            }
+        }
+        return Edit.put("", List.copyOf(added.values())).apply(design);
+    }
+
     static Design at(Design design, Node node, FencingLevel.Target target, String index, List<String> devices) {
+        return Edit.put("", level(design, names(design), node, target, index, devices)).apply(design);
+    }
+
+    private static Set<String> names(Design design) {
+        return design.topology().all(FencingLevel.class).map(FencingLevel::name).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /// @param names the names in use; receives the new one
+    private static FencingLevel level(Design design, Set<String> names, Node node, FencingLevel.Target target, String index,
+            List<String> devices) {
         String wanted = "fl-%s-%s".formatted(node.name(), index);
         String name = wanted;
-        for (int n = 2; design.topology().named(FencingLevel.class, name).isPresent(); n++) {
+        for (int n = 2; !names.add(name); n++) {
             name = wanted + "-" + n;
         }
-        return Edit.put("", new FencingLevel(NaturalId.free(design.topology().elements(), FencingLevel.class, name), name, target, index, devices,
-                Foreign.NONE)).apply(design);
+        return new FencingLevel(NaturalId.free(design.topology().elements(), FencingLevel.class, name), name, target, index, devices,
+                Foreign.NONE);
     }
 
     /// Behind what fences the node now: where it has no level yet, each device that covers it becomes one, and a single device without any needs none.

@@ -9,6 +9,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.model.Design;
+import org.quorate.model.Topology;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Harm.Hurt;
@@ -72,12 +73,14 @@ public final class Precautions {
         return kinds.flatMap(candidates -> candidates.stream().filter(candidate -> {
             Facts changed = after(trouble, candidate);
             return helps.test(changed) && Legality.holds(trouble.facts(), changed)
-                    && covered(changed).containsAll(covered(trouble.facts()));
+                    && Set.copyOf(covered(changed)).containsAll(covered(trouble.facts()));
         }).limit(1)).map(Candidate::edit).toList();
     }
 
+    /// Rules try the same change for each rack, so equal results share their facts.
     private static Facts after(Trouble trouble, Candidate candidate) {
-        return Facts.of(candidate.edit().apply(trouble.design()).topology());
+        Topology changed = candidate.edit().apply(trouble.design()).topology();
+        return trouble.facts().keep(Facts.class, changed, () -> Facts.of(changed));
     }
 
     private static List<String> covered(Facts facts) {
