@@ -73,6 +73,7 @@ final class ImportPane extends HBox {
         VBox.setVgrow(entries, Priority.ALWAYS);
         VBox preview = new VBox(8, summary, entries, Labels.of("Empty cells keep their values. Nothing is deleted.", "muted"));
         preview.setPrefSize(460, HEIGHT);
+        preview.setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
         getChildren().addAll(columns(), preview);
         show();
     }

@@ -25,6 +25,7 @@ import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import javafx.stage.WindowEvent;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.theme.Themes;
 
@@ -81,6 +82,9 @@ public final class WindowDialogs implements Dialogs {
         // a form is typed into at once; otherwise the first button has the focus
         controls(content).findFirst().filter(TextField.class::isInstance).ifPresent(first -> dialog.setOnShown(_ -> Platform.runLater(first::requestFocus)));
         keepOutOfTheCorner(pane.getScene().getWindow());
+        // JavaFX opens a dialog at its minimum height and then enlarges it, which a busy window manager can miss.
+        body.setMinHeight(Region.USE_PREF_SIZE);
+        pane.getScene().getWindow().addEventHandler(WindowEvent.WINDOW_SHOWN, _ -> body.setMinHeight(Region.USE_COMPUTED_SIZE));
         return dialog.showAndWait().map(ButtonType::getText).orElse(verbs.getLast());
     }
 

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import javafx.scene.Scene;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Region;
 import javafx.stage.Window;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,6 +99,18 @@ class WindowDialogsTest {
             Frames.pass();
             assertThat(dialog.getY()).isPositive();
         }, KeyCode.ESCAPE);
+    }
+
+    @Test
+    void aDialogHasItsFullHeightFromTheStart() throws Exception {
+        Region content = new Region();
+        content.setPrefSize(400, 400);
+        List<Double> heights = new CopyOnWriteArrayList<>();
+        content.sceneProperty().flatMap(Scene::heightProperty).orElse(0).subscribe(height -> heights.add(height.doubleValue()));
+
+        answered(() -> dialogs.choose("Import", content, List.of("Import", "Cancel")), () -> {}, KeyCode.ESCAPE);
+
+        assertThat(heights).filteredOn(height -> height > 0).isNotEmpty().allMatch(height -> height > 400);
     }
 
     private void type(String text) {
