@@ -27,13 +27,18 @@ public record FencingMatrix(List<Row> rows) {
     static FencingMatrix of(Fencing fencing, FencePaths paths, Nodes nodes, Resources resources, Locations locations) {
         List<Row> rows = new ArrayList<>();
         List<Row> byDevice = nodes.all().stream().filter(node -> node.kind() != Node.Kind.GUEST)
-                .<Row>map(node -> new ByDevice(node, ways(node, fencing, paths), fencing.isEnabled(), fencing.isKnown())).toList();
+                .<Row>map(node -> rowOf(node, fencing, paths)).toList();
         rows.addAll(byDevice);
         Map<ElementId, Primitive> machines = new HashMap<>();
         resources.all().filter(Primitive.class::isInstance).map(Primitive.class::cast).filter(primitive -> primitive.guestNode().isPresent())
                 .forEach(primitive -> machines.put(primitive.id(), primitive));
         nodes.of(Node.Kind.GUEST).forEach(guest -> rows.add(withHost(guest, Optional.ofNullable(machines.get(guest.element())), byDevice, locations)));
         return new FencingMatrix(rows);
+    }
+
+    /// Computes the row of one cluster node or remote node, without the rest of the matrix.
+    public static ByDevice rowOf(Node node, Fencing fencing, FencePaths paths) {
+        return new ByDevice(node, ways(node, fencing, paths), fencing.isEnabled(), fencing.isKnown());
     }
 
     private static List<Way> ways(Node node, Fencing fencing, FencePaths paths) {
@@ -115,6 +120,11 @@ public record FencingMatrix(List<Row> rows) {
                     known ? Verdict.of(Verdict.Cause.NOT_COVERED, "no fence device targets " + node.name())
                             : Verdict.of(Verdict.Cause.DEVICES_UNKNOWN, "the fence devices of the cluster"))
                     : Verdict.of(Verdict.Cause.FENCING_DISABLED, "fencing is disabled for the whole cluster");
+        }
+
+        /// Whether the node can be fenced although one of its levels or devices cannot work.
+        public boolean isDegraded() {
+            return verdict().isPossible() && possible().size() < ways.size();
         }
 
         /// The ways that are not out of the question.

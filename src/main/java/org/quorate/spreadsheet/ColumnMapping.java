@@ -73,7 +73,7 @@ public record ColumnMapping(Sheet sheet, List<Optional<MachineColumn>> targets) 
                 .filter(title -> !title.isEmpty()).toList();
     }
 
-    /// Only the table of VMs has the column Runs on.
+    /// Only the table of VMs has the column Fixed host.
     public MachineKind kind() {
         return position(MachineField.RUNS_ON) < 0 ? MachineKind.HOST : MachineKind.VM;
     }

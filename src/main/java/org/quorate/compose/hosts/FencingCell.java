@@ -2,9 +2,10 @@ package org.quorate.compose.hosts;
 
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Fencing;
+import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Verdict;
 import org.quorate.compose.table.Table.Cell;
 import org.quorate.compose.table.Table.State;
 import org.quorate.text.Count;
@@ -33,10 +34,14 @@ final class FencingCell {
         } else if (row.bmcDevice().flatMap(device -> fencing.device(device.name())).filter(device -> sharesBmc
                 || row.host().filter(host -> facts.fencePaths().wiring().misses(device, node.name(), host)).isPresent()).isPresent()) {
             return Cell.readOnly("Wrong BMC", State.ERROR);
-        } else if (!fencing.isByWatchdog(node)
-                && fencing.covering(node.name()).noneMatch(device -> device.reach(node.name()) == FenceDevice.Reach.YES)) {
-            return Cell.readOnly("Unknown", State.UNKNOWN);
         }
-        return Cell.readOnly(Count.of(Math.max(1, fencing.levels(node.name()).size()), "level"), State.GOOD);
+        FencingMatrix.ByDevice coverage = FencingMatrix.rowOf(node, fencing, facts.fencePaths());
+        String levels = Count.of(Math.max(1, fencing.levels(node.name()).size()), "level");
+        return switch (coverage.isDegraded() ? Verdict.Kind.CONDITIONAL : coverage.verdict().kind()) {
+            case WORKS -> Cell.readOnly(levels, State.GOOD);
+            case CONDITIONAL -> Cell.readOnly(levels, State.WARNING);
+            case UNKNOWN -> Cell.readOnly(coverage.unconfirmed().isEmpty() ? levels : "Unknown", State.UNKNOWN);
+            case IMPOSSIBLE -> Cell.readOnly("Not fenced", State.ERROR);
+        };
     }
 }

@@ -4,7 +4,7 @@ package org.quorate.compose.hosts;
 public enum MachineField {
     NAME("name", "Name", 128, "Name"),
     ROLE("role", "Role", 120, "Role"),
-    RUNS_ON("runs-on", "Runs on", 120, "Host"),
+    RUNS_ON("runs-on", "Fixed host", 120, "Host"),
     RACK("rack", "Rack", 84, "Name"),
     SITE("site", "Site", 84, "Name"),
     CPUS("cpus", "CPUs", 60, "Number"),

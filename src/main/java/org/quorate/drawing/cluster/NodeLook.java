@@ -130,7 +130,8 @@ final class NodeLook {
         double x = at.x() + 28;
         if (box.isFold() || state == Shield.State.NONE || shield.levels().isEmpty()) {
             long alike = box.nodes().stream().filter(node -> diagram.shield(node).state() == state).count();
-            sketch.text(x, top + 12, alike == box.nodes().size() ? state.label : alike + " of " + box.nodes().size(), Sketch.SMALL,
+            String label = state == Shield.State.UNKNOWN && box.nodes().size() > 1 ? "Fencing unknown" : state.label;
+            sketch.text(x, top + 12, alike == box.nodes().size() ? label : alike + " of " + box.nodes().size(), Sketch.SMALL,
                     state.ink,
                     at.right() - 2);
             return;

@@ -56,8 +56,7 @@ public record Shield(State state, List<Level> levels, String reason) {
         }
         List<Level> levels = node.ways().stream().filter(_ -> node.enabled())
                 .map(way -> new Level(way, way.verdict().isPossible() ? Mark.PLAIN : Mark.BROKEN)).toList();
-        boolean broken = levels.stream().anyMatch(level -> level.mark() == Mark.BROKEN);
-        return new Shield(broken && verdict.isPossible() ? State.LIMITED : state(verdict), levels, levels.isEmpty() ? verdict.text() : "");
+        return new Shield(node.isDegraded() ? State.LIMITED : state(verdict), levels, levels.isEmpty() ? verdict.text() : "");
     }
 
     private static State state(Verdict verdict) {

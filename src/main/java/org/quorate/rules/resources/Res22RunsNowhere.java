@@ -197,8 +197,9 @@ final class Res22RunsNowhere implements Rule {
                 .flatMap(group -> facts.colocations().constraints().stream().filter(each -> each.resource().equals(member.name()))
                         .findFirst()
                         .map(own -> Problem
-                                .of("%s has no eligible node: %s colocates it with %s, but does not apply to %s in the same group (%s)."
-                                        .formatted(member.name(), own.name(), own.with(), needed, group.name()), own.id(), member.id())
+                                .of(("%s has no eligible node: it must run both with %s (constraint %s) and with %s (group %s), "
+                                        + "which are placed separately.")
+                                        .formatted(member.name(), own.with(), own.name(), needed, group.name()), own.id(), member.id())
                                 .withCase("group-member")));
     }
 

@@ -81,6 +81,16 @@ class MachineTableTest {
     }
 
     @Test
+    void fencingIsGreenOnlyIfTheWiringConfirmsIt() {
+        assertThat(table.cell(at(0, "fencing")).state()).isEqualTo(Table.State.GOOD);
+
+        table = hosts(Design.EMPTY);
+        paste(0, "name", "a\tCluster node\nb\tCluster node\n");
+        paste(0, "bmc-address", "10.0.9.1\tadmin\n10.0.9.2\tadmin\n");
+        assertThat(table.cell(at(0, "fencing")).state()).isEqualTo(Table.State.UNKNOWN);
+    }
+
+    @Test
     void showsHardwareNodeAndFenceDeviceInOneRow() {
         assertThat(IntStream.range(0, table.columns().size()).filter(column -> !table.columns().get(column).optional())
                 .mapToObj(column -> table.cell(new Position(3, column)).text())).containsExactly("remote1", "Remote node", "rack-a", "16",
