@@ -63,6 +63,12 @@ public record Placement(Map<String, Optional<String>> nodes, List<Idle> idle, Se
         });
     }
 
+    /// Returns the placement of the imported status after its pending actions, even if the cluster is not healthy.
+    public static Optional<Placement> imported(Facts facts, Info info) {
+        return Status.present(facts, info).map(live -> Status.start(facts, info).isPresent() ? estimate(facts, info)
+                : facts.keep(Placement.class, List.of("imported", info.pacemaker()), () -> of(live.problem(), live.start().assignment())));
+    }
+
     /// Where everything will run once something can fence. Until then Pacemaker starts nothing, and fencing is drawn last as a rule.
     public static Placement onceFenced(Facts facts, Info info) {
         Placement now = estimate(facts, info);

@@ -21,7 +21,7 @@ import org.quorate.simulate.whatif.Outcome;
 public record WhyQuestion(String resource, Meaning meaning, Optional<Outcome> outcome) {
 
     /// @param assumesFencing whether the explanation is that of the cluster once it has a fence device, as the views draw it
-    record Reply(Optional<Explanation> explanation, boolean assumesFencing) {
+    record Reply(Optional<Explanation> explanation, boolean assumesFencing, boolean isImported) {
     }
 
     /// Returns the resource that one selected resource, VM or guest node means.
@@ -55,9 +55,13 @@ public record WhyQuestion(String resource, Meaning meaning, Optional<Outcome> ou
         Facts facts = meaning.facts();
         Info info = meaning.design().info();
         if (outcome.isPresent()) {
-            return new Reply(Explainer.after(facts, outcome.get()).explain(resource), false);
+            return new Reply(Explainer.after(facts, outcome.get()).explain(resource), false, false);
+        }
+        Optional<Explainer> imported = Explainer.imported(facts, info);
+        if (imported.isPresent()) {
+            return new Reply(imported.get().explain(resource), false, true);
         }
         boolean waits = Placement.estimate(facts, info).waitsForFencing();
-        return new Reply(Explainer.of(waits ? Placement.withFencing(facts) : facts, info).explain(resource), waits);
+        return new Reply(Explainer.of(waits ? Placement.withFencing(facts) : facts, info).explain(resource), waits, false);
     }
 }

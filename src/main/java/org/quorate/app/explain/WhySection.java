@@ -90,6 +90,9 @@ public final class WhySection {
         if (reply.assumesFencing()) {
             placement.body.getChildren().addFirst(Labels.wrapped("No resource starts until the cluster has a fence device.", "muted"));
         }
+        if (reply.isImported()) {
+            placement.body.getChildren().addFirst(Labels.wrapped("Placement: imported, after pending actions.", "muted"));
+        }
         reveal(promotion.section, false);
         explanation.promotion().ifPresent(answer -> {
             fill(promotion, answer, answer.nodes().isEmpty() ? "Why it is not promoted" : "Why it is promoted on " + where(answer.nodes()));

@@ -20,6 +20,7 @@ import org.quorate.layout.services.ServiceLayout;
 import org.quorate.layout.services.ServiceOptions;
 import org.quorate.layout.services.Vertex;
 import org.quorate.model.ElementId;
+import org.quorate.simulate.Placement;
 import org.quorate.simulate.whatif.Snapshot;
 
 /// The state of the Services view: the user's choices, and the diagram.
@@ -38,7 +39,8 @@ public final class ServicesModel extends DiagramModel<ServicesDiagram> {
         }
 
         ServicesDiagram diagram(RowCache cache) {
-            return new ServicesDiagram(meaning.facts(), meaning.design().info(), findings, options, cache);
+            return new ServicesDiagram(meaning.facts(), meaning.design().info(),
+                    Placement.imported(meaning.facts(), meaning.design().info()), findings, options, cache);
         }
 
         Input with(ServiceOptions other) {

@@ -129,7 +129,8 @@ public final class SizingBar extends HBox {
 
     private void show(Figures shown) {
         Sizing sizing = shown.sizing();
-        fill(members, value(shown.up(), sizing.members() > sizing.memberLimit()), note("of " + sizing.memberLimit()), ticks(shown));
+        int total = step.isPresent() ? sizing.members() : sizing.memberLimit();
+        fill(members, value(shown.up(), sizing.members() > sizing.memberLimit()), note("of " + total), ticks(shown.up(), total));
         if (sizing.votes().isEmpty()) {
             fill(votes, value(SizingText.UNKNOWN), note("no corosync.conf"));
         } else {
@@ -183,12 +184,12 @@ public final class SizingBar extends HBox {
         row.getChildren().setAll(parts);
     }
 
-    private static HBox ticks(Figures shown) {
+    private static HBox ticks(int filled, int total) {
         HBox ticks = new HBox(2);
         ticks.setAlignment(Pos.CENTER_LEFT);
-        for (int i = 0; i < shown.sizing().memberLimit(); i++) {
+        for (int i = 0; i < total; i++) {
             Region tick = new Region();
-            tick.getStyleClass().addAll(i < shown.up() ? List.of("sizing-tick", "filled") : List.of("sizing-tick"));
+            tick.getStyleClass().addAll(i < filled ? List.of("sizing-tick", "filled") : List.of("sizing-tick"));
             ticks.getChildren().add(tick);
         }
         return ticks;

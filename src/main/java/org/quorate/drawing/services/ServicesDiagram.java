@@ -49,6 +49,7 @@ public final class ServicesDiagram implements LaidOut {
     private final Map<Edge, Rect> labels;
     private final List<String> notes;
     private final Placement placement;
+    private final boolean isImported;
 
     /// Measures boxes before they have positions.
     private record Sizes(Facts facts, ServiceOutline outline, RootCauses causes) implements Measures {
@@ -89,8 +90,15 @@ public final class ServicesDiagram implements LaidOut {
     }
 
     public ServicesDiagram(Facts facts, Info info, List<Finding> found, ServiceOptions options, RowCache cache) {
+        this(facts, info, Optional.empty(), found, options, cache);
+    }
+
+    /// @param imported replaces the predicted placement
+    public ServicesDiagram(Facts facts, Info info, Optional<Placement> imported, List<Finding> found, ServiceOptions options,
+            RowCache cache) {
         this.facts = facts;
-        placement = Placement.onceFenced(facts, info);
+        placement = imported.orElseGet(() -> Placement.onceFenced(facts, info));
+        isImported = imported.isPresent();
         outline = ServiceOutline.of(facts, placement, found, options);
         Sizes sizes = new Sizes(facts, outline, RootCauses.of(facts, placement));
         layout = ServiceLayout.of(outline, sizes, cache);
@@ -117,6 +125,7 @@ public final class ServicesDiagram implements LaidOut {
     private ServicesDiagram(ServicesDiagram normal, Snapshot step) {
         facts = normal.facts;
         placement = normal.placement;
+        isImported = false;
         outline = normal.outline;
         layout = normal.layout;
         findings = Map.of();
@@ -241,6 +250,6 @@ public final class ServicesDiagram implements LaidOut {
     }
 
     List<String> notes() {
-        return notes;
+        return isImported ? Stream.concat(notes.stream(), Stream.of("Placement: imported")).toList() : notes;
     }
 }

@@ -70,6 +70,12 @@ public final class Explainer {
         return new Explainer(facts, state, state, placement.nodes(), RootCauses.of(facts, placement), observed.isEmpty());
     }
 
+    /// Explains [Placement#imported].
+    public static Optional<Explainer> imported(Facts facts, Info info) {
+        return Status.present(facts, info).map(live -> live.start().state()).flatMap(state -> Placement.imported(facts, info)
+                .map(placement -> new Explainer(facts, state, state, placement.nodes(), RootCauses.of(facts, placement), false)));
+    }
+
     /// Explains the placement after some events, with the scores that decided it.
     public static Explainer after(Facts facts, Outcome outcome) {
         return new Explainer(facts, outcome.decision().placedIn(), outcome.decision().promotedIn(), outcome.placement(),

@@ -229,7 +229,7 @@ public final class Snapshot {
     }
 
     /// A node that is only cut off runs on until the others do something about it.
-    private boolean isAlive(String node) {
+    public boolean isAlive(String node) {
         return facts.nodes().find(node).filter(found -> now.dead().stream().map(death -> death.part().element())
                 .noneMatch(dead -> dead.equals(found.element()) || found.machine().filter(dead::equals).isPresent())).isPresent();
     }

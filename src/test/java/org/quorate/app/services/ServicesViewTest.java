@@ -2,6 +2,8 @@ package org.quorate.app.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -79,6 +81,21 @@ class ServicesViewTest {
 
     private List<List<String>> constraints() {
         return window.design().topology().all(Constraint.class).map(Constraint::resources).toList();
+    }
+
+    @Test
+    void theViewAndTheExplanationFollowTheStatusOfAClusterWithANodeDown() throws Exception {
+        window.open(Files.copy(Path.of("src/test/resources/cases/status-now.xml"), window.home().resolve("cib.xml")));
+        Frames.until(() -> window.design().topology().named(Resource.class, "web").isPresent());
+        window.run(Command.VIEW_SERVICES);
+        window.select(named("db"));
+        window.settle();
+
+        ServicesDiagram diagram = view.model().diagram().orElseThrow();
+        assertThat(diagram.outline().graph().showing(named("db")).flatMap(diagram::state).orElseThrow().chips())
+                .singleElement().satisfies(chip -> assertThat(chip.node()).contains("n1"));
+        assertThat(window.labels("#why .score-node.strong")).containsExactly("n1");
+        assertThat(window.labels("#why .muted")).anyMatch(text -> text.contains("imported"));
     }
 
     @Test

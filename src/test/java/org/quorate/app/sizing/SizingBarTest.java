@@ -34,6 +34,8 @@ class SizingBarTest {
         window.fail("node1");
         window.run(Command.WHAT_IF_END);
         assertThat(values(window)).containsExactly("3", "3", "2", "24");
+        assertThat(window.labels("#sizing-members .sizing-note")).containsExactly("of 4");
+        assertThat(window.lookup("#sizing-members .sizing-tick").queryAll()).hasSize(4);
 
         window.fire("#sizing-details");
         TableView<List<String>> table = window.lookup("#sizing-breakdown").query();

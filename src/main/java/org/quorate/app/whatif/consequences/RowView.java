@@ -27,7 +27,7 @@ final class RowView {
     private static final Pattern BEFORE_SECONDS = Pattern.compile("(?<=\\d) (?=s\\b)");
 
     /// shares of the width: instance, from, arrow, to, turn
-    private static final double[] COLUMNS = {34, 19, 6, 18, 23};
+    private static final double[] COLUMNS = {31, 18, 6, 18, 27};
 
     private final Consumer<ElementId> inspect;
 

@@ -86,7 +86,8 @@ final class Runs {
         Fate fate = run.fate();
         String from = fate.from().orElse(NOWHERE);
         return switch (run.progress()) {
-            case UNTOUCHED -> row(fate, from, from, Sign.STAYS, "unchanged", "");
+            case UNTOUCHED -> isConnection(fate) && !snapshot.isAlive(fate.resource()) ? row(fate, from, "down", Sign.DEAD, "down", fate.resource() + " is down")
+                    : row(fate, from, from, Sign.STAYS, "unchanged", "");
             case UNNOTICED -> row(fate, from, "down", Sign.DEAD, "down", "not detected yet");
             case WAITING -> row(fate, from, fate.from().isPresent() ? "down" : NOWHERE, Sign.WAITING, "waiting",
                     run.waits().isEmpty() ? snapshot.isPlanned() ? fate.to().map("to start on "::concat).orElse("for earlier actions") : "for the scheduler" : "for fencing of " + Names.listed(run.waits(), NAMED));
@@ -118,6 +119,11 @@ final class Runs {
     private Instance row(Fate fate, String from, String to, Sign sign, String turn, String why) {
         Kind kind = facts.resources().find(fate.replica().map(BundleReplica::bundle).orElseGet(fate::resource))
                 .map(resource -> Kinds.of(resource, facts)).orElse(Kind.SERVICE);
-        return new Instance(kind, fate.label(), from, to, sign != Sign.STAYS, sign, turn, why);
+        String note = !isConnection(fate) ? why : why.isEmpty() ? "remote connection" : why + " (remote connection)";
+        return new Instance(kind, fate.label(), from, to, sign != Sign.STAYS, sign, turn, note);
+    }
+
+    private boolean isConnection(Fate fate) {
+        return facts.resources().find(fate.resource()).orElse(null) instanceof Primitive primitive && primitive.isRemoteConnection();
     }
 }

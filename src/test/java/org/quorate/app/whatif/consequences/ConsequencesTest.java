@@ -71,6 +71,16 @@ class ConsequencesTest {
     }
 
     @Test
+    void theConnectionOfAFailedRemoteNodeIsDownAtOnce() throws UnclearEventException {
+        List<Row> rows = rows(Designs.cluster().hosts(3).remote("r1").fenceEach().design(), 0, "r1-host");
+
+        assertThat(all(rows, Instance.class)).singleElement().satisfies(row -> {
+            assertThat(row.sign()).isEqualTo(Sign.DEAD);
+            assertThat(row.why()).contains("connection");
+        });
+    }
+
+    @Test
     void aLostBundleReplicaIsOneRow() throws IOException, UnusableFileException, UnclearEventException {
         String cib = Files.readString(Path.of("src/test/resources/cib-examples/04-bundles.xml"));
         Facts facts = Facts.of(Importer.read(List.of(new NamedText("cib.xml", cib)), false).design().topology());
@@ -181,7 +191,7 @@ class ConsequencesTest {
                 .noneMatch(text -> text.contains("keeps quorum") || text.contains("is fenced"));
         assertThat(all(rows, Instance.class)).isNotEmpty().allSatisfy(row -> {
             assertThat(row.to()).isEqualTo("down");
-            assertThat(row.why()).isEqualTo("not detected yet");
+            assertThat(row.why()).startsWith("not detected yet");
         });
     }
 
