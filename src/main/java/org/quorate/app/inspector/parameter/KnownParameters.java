@@ -1,6 +1,7 @@
 package org.quorate.app.inspector.parameter;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -103,7 +105,9 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
         values = newValues;
         sets.showAll(newValues);
         List<Parameter> shown = shown();
-        if (rows.getChildren().isEmpty() || !List.copyOf(editors.keySet()).equals(shown)) {
+        // An installed agent's own description can arrive while the user types.
+        boolean inUse = rows.isFocusWithin() && names(editors.keySet()).equals(names(shown));
+        if (rows.getChildren().isEmpty() || !inUse && !List.copyOf(editors.keySet()).equals(shown)) {
             rebuild(shown);
         }
         editors.forEach((parameter, editor) -> editor.showAll(values.stream().map(value -> value(value, parameter.name())).toList()));
@@ -122,6 +126,10 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
         label.getStyleClass().add("muted");
         rows.getChildren().setAll(label);
         sets.showNothing(hint);
+    }
+
+    private static Set<String> names(Collection<Parameter> parameters) {
+        return parameters.stream().map(Parameter::name).collect(Collectors.toSet());
     }
 
     private void rebuild(List<Parameter> shown) {

@@ -18,6 +18,7 @@ import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.agents.AgentCatalogue;
+import org.quorate.agents.AgentMetadata;
 import org.quorate.agents.Parameter;
 import org.quorate.app.Frames;
 import org.quorate.app.Stages;
@@ -27,6 +28,7 @@ import org.quorate.app.inspector.editor.FormContext;
 import org.quorate.app.inspector.editor.RecordEditor;
 import org.quorate.app.inspector.form.Forms;
 import org.quorate.model.AgentName;
+import org.quorate.model.Components;
 import org.quorate.model.ElementId;
 import org.quorate.model.Info;
 import org.quorate.model.Nv;
@@ -46,10 +48,11 @@ class KnownParametersTest {
     private final VBox root = new VBox();
     private Editor<Primitive> editor;
     private Primitive shown = primitive("ocf:heartbeat:Dummy");
+    private AgentCatalogue catalogue = AgentCatalogue.bundled();
 
     @Start
     private void start(Stage stage) {
-        FormContext context = new FormContext(() -> Topology.EMPTY, id -> { }, AgentCatalogue::bundled, () -> Info.EMPTY);
+        FormContext context = new FormContext(() -> Topology.EMPTY, id -> { }, () -> catalogue, () -> Info.EMPTY);
         editor = RecordEditor.of(new Forms().of(Primitive.class)).create(context, change -> {
             shown = change.apply(shown);
             changes.add(shown);
@@ -178,6 +181,21 @@ class KnownParametersTest {
         assertThat(field(robot, "login_timeout").localToScene(0, 0).getY()).isEqualTo(field(robot, "power_wait").localToScene(0, 0).getY());
         assertThat(robot.lookup("#field-instanceAttributes .field-label").queryAllAs(Label.class))
                 .allSatisfy(label -> assertThat(label.getWidth()).isGreaterThanOrEqualTo(Math.floor(label.prefWidth(-1))));
+    }
+
+    @Test
+    void typingContinuesWhenTheDescriptionOfItsParameterChanges(FxRobot robot) {
+        show(primitive("stonith:fence_ipmilan"));
+        Frames.after(field(robot, "ip")::requestFocus);
+        robot.write("10.0.", 0);
+        AgentMetadata bundled = catalogue.find(shown.agent()).orElseThrow();
+        catalogue = catalogue.with(Components.with(bundled, "parameters",
+                bundled.parameters().stream().map(each -> Components.with(each, "unique", !each.unique())).toList()));
+        show(shown);
+        robot.write("0.7", 0).push(KeyCode.ENTER);
+        Frames.pass();
+
+        assertThat(shown.parameter("ip")).contains("10.0.0.7");
     }
 
     @Test
