@@ -25,6 +25,7 @@ public abstract class DiagramModel<D extends LaidOut> {
     private Set<ElementId> wanted = Set.of();
     private Runnable afterwards = () -> {};
 
+    @SuppressWarnings("this-escape") // Listeners reach the subclass only in later events of the JavaFX thread.
     protected DiagramModel(DesignSession session, Selection selection) {
         this.session = session;
         this.selection = selection;

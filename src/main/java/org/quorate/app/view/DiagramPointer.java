@@ -28,6 +28,7 @@ public abstract class DiagramPointer<S> {
     private boolean dragged;
     private Optional<S> source = Optional.empty();
 
+    @SuppressWarnings("this-escape") // Listeners reach the subclass only in later events of the JavaFX thread.
     protected DiagramPointer(DiagramView<?> view) {
         this.view = view;
         view.setOnMouseMoved(this::moved);

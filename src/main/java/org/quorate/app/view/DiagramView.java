@@ -53,6 +53,7 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
     private double footHeight;
 
     /// @param centred whether a small diagram is in the middle, instead of at the top left
+    @SuppressWarnings("this-escape") // Listeners reach the subclass only in later events of the JavaFX thread.
     protected DiagramView(String id, Themes themes, boolean centred) {
         lens = new DiagramLens(this::requestLayout, centred);
         colours = new Colours(themes.theme().palette());
