@@ -55,10 +55,8 @@ final class Watch {
 
     private boolean concerns(WatchKey key) {
         Path folder = (Path) key.watchable();
-        boolean isOurs = files.contains(folder)
-                || key.pollEvents().stream()
-                        .anyMatch(event -> event.context() instanceof Path name && files.contains(folder.resolve(name)));
-        key.pollEvents();
+        boolean isOurs = key.pollEvents().stream()
+                .anyMatch(event -> files.contains(folder) || event.context() instanceof Path name && files.contains(folder.resolve(name)));
         key.reset();
         return isOurs;
     }
