@@ -55,6 +55,7 @@ final class ElementForm<R extends Record> {
     }
 
     private List<R> present() {
-        return ids.stream().flatMap(id -> session.design().topology().find(id).stream()).map(form.type()::cast).toList();
+        return ids.stream().flatMap(id -> session.design().topology().find(id).stream()).filter(form.type()::isInstance)
+                .map(form.type()::cast).toList();
     }
 }

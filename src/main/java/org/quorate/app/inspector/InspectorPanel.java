@@ -255,8 +255,7 @@ public final class InspectorPanel implements Panel {
                 .map(resource -> new WhyQuestion(resource, session.meaning(), Optional.empty())));
         fencing.show(elements.size() == 1 && elements.getFirst() instanceof ClusterNode ? List.of() : elements, session.facts());
         List<Object> wanted = new ArrayList<>();
-        elements.forEach(element -> wanted.add(element.id()));
-        parts.forEach(element -> wanted.add(element.id()));
+        Stream.concat(elements.stream(), parts.stream()).forEach(element -> wanted.add(List.of(element.id(), element.getClass())));
         if (!wanted.equals(built) || shows.isEmpty()) {
             built = wanted;
             build(elements, parts);

@@ -54,6 +54,13 @@ class SeveralObjectsTest {
     }
 
     @Test
+    void theFormFollowsAnObjectThatAReloadGivesAnotherType() {
+        select("g2");
+        Frames.after(() -> window.session().replace(Edit.put("", device("g2", "10.0.0.3", "20s")).apply(window.design()), true));
+        assertThat(field("#parameter-ip").getText()).isEqualTo("10.0.0.3");
+    }
+
+    @Test
     void aLargeSelectionIsEditedWithoutARowPerObject() {
         List<Primitive> many = IntStream.rangeClosed(1, 101).mapToObj(i -> device("fence" + i, "10.0.0." + i, "20s")).toList();
         window.commit(Edit.put("Add", many));
