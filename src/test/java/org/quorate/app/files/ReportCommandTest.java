@@ -168,6 +168,7 @@ class ReportCommandTest {
         assertThat(Placement.estimate(window.session().facts()).node("web")).contains("n3");
         assertThat(report(window, "review.html")).content().contains("n3# echo c", "placed as in the CIB status")
                 .doesNotContain("fresh start");
+        window.run(Command.VIEW_HARDWARE);
         Path picture = window.home().resolve("picture.svg");
         window.dialogs().willFill(form -> choose(form, "#picture-format", 2));
         window.dialogs().willAnswer("Save…");
