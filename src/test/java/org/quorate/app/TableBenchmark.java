@@ -26,7 +26,7 @@ import org.quorate.compose.table.TableEdit;
 import org.quorate.compose.table.TableOptions;
 import org.quorate.compose.table.VisibleTable;
 
-/// Measures the Table view with 32 cluster nodes and 1,000 remote nodes: opening, scrolling, and pasting 1,000 rows. Not a test,
+/// Measures the Table view with 32 cluster nodes and up to 1,000 remote nodes: opening, scrolling, and pasting 1,000 rows. Not a test,
 /// because times depend on the machine. Processor time says more on a busy one.
 public final class TableBenchmark extends WindowBenchmark {
 
@@ -65,10 +65,11 @@ public final class TableBenchmark extends WindowBenchmark {
     @Override
     public void start(Stage shown) throws IOException {
         stage = shown;
+        int remotes = Math.min(ROWS, Integer.parseInt(getParameters().getRaw().getFirst()));
         Designs fenced = Designs.cluster().sbd().property("stonith-watchdog-timeout", "10s");
         DesignTable empty = VisibleTable.of(MachineTable.hosts(fenced.design(), fenced.facts()), TableOptions.DEFAULT);
         window = open(stage, TableEdit.paste(empty,
-                CellRange.of(new Position(0, 0)), rows(0, 32, "Cluster node") + rows(32, ROWS, "Remote node")).table().design());
+                CellRange.of(new Position(0, 0)), rows(0, 32, "Cluster node") + rows(32, remotes, "Remote node")).table().design());
         time("open", () -> actions(window).run(Command.VIEW_TABLE), () -> scroll(() -> paste(Platform::exit)));
     }
 
