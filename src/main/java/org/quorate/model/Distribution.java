@@ -1,0 +1,109 @@
+package org.quorate.model;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// A release of a Linux distribution, from `distributions.txt`. A design names it in the `platform` of its cluster nodes.
+///
+/// @param id        its major release, for the command line: `rhel-9`
+/// @param title     `RHEL 9.4`
+/// @param pacemaker the version, with three numbers
+/// @param pcs       the series; empty if the distribution has no pcs
+/// @param defaults  the options that its Pacemaker is built with
+public record Distribution(String id, String title, String pacemaker, Optional<String> pcs, Map<String, String> defaults) {
+
+    private static final String STICKINESS = "resource-stickiness";
+    private static final List<Row> ROWS = read();
+
+    /// @param majorRelease matches the family and major release, and captures the minor release
+    private record Row(Pattern majorRelease, int minor, Distribution distribution) {
+
+        boolean isReachedBy(String text) {
+            Matcher named = majorRelease.matcher(text);
+            return named.find() && (named.group(1) == null || Integer.parseInt(named.group(1)) >= minor);
+        }
+    }
+
+    public Distribution {
+        defaults = Map.copyOf(defaults);
+    }
+
+    /// Returns the choices for a new design: the latest minor release of each major release.
+    public static List<Distribution> offered() {
+        return ROWS.stream().map(row -> row.distribution().id()).distinct().flatMap(id -> find(id).stream()).toList();
+    }
+
+    /// Finds the release in an id, a title or a node's platform. A major release alone means its latest minor release.
+    public static Optional<Distribution> find(String text) {
+        return ROWS.reversed().stream().filter(row -> row.isReachedBy(text)).map(Row::distribution).findFirst();
+    }
+
+    /// Returns the default of an option if all platforms that the cluster nodes specify have the same one.
+    public static Optional<String> commonDefault(Topology topology, String option) {
+        List<Optional<String>> values = topology.all(ClusterNode.class).flatMap(node -> node.platform().stream()).distinct()
+                .map(platform -> find(platform).map(found -> found.defaults().get(option))).distinct().toList();
+        return values.size() == 1 ? values.getFirst() : Optional.empty();
+    }
+
+    /// Adds the stickiness that the distribution writes into a new CIB. An imported CIB that lacks it really has none.
+    public static Topology withInitialDefaults(Topology topology) {
+        Cluster cluster = topology.cluster();
+        if (cluster.validateWith().isPresent() || cluster.property("dc-version").isPresent()
+                || NvSet.names(cluster.resourceDefaults(), STICKINESS)) {
+            return topology;
+        }
+        return commonDefault(topology, STICKINESS)
+                .map(score -> NvSet.with(cluster.resourceDefaults(), STICKINESS, Optional.of(Value.of(score))))
+                .map(sets -> topology.withCluster(cluster.withResourceDefaults(sets))).orElse(topology);
+    }
+
+    /// Sets the platform of the cluster nodes, the target versions and the resource defaults of a new design.
+    public Design applyTo(Design design) {
+        Topology topology = design.topology();
+        List<ClusterNode> nodes =
+                topology.all(ClusterNode.class).map(node -> Components.with(node, "platform", Optional.of(title))).toList();
+        Info info = design.info();
+        return design.withTopology(withInitialDefaults(topology.withElements(topology.elements().with(nodes))))
+                .withInfo(new Info(info.title(), info.author(), info.revision(), info.notes(), Optional.of(pacemaker), pcs));
+    }
+
+    private static List<Row> read() {
+        try (InputStream stream = Objects.requireNonNull(Distribution.class.getResourceAsStream("/distributions.txt"))) {
+            List<Row> rows = new ArrayList<>();
+            List<String> family = List.of();
+            for (String line : new String(stream.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
+                if (line.startsWith(" ")) {
+                    rows.add(row(family, List.of(line.strip().split(" {2,}"))));
+                } else if (!line.startsWith("#")) {
+                    family = List.of(line.split(", "));
+                }
+            }
+            return List.copyOf(rows);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    private static Row row(List<String> family, List<String> cells) {
+        List<String> numbers = List.of(cells.getFirst().split("\\D+"));
+        Pattern majorRelease = Pattern.compile("(?i)\\b(?:" + String.join("|", family) + ")(?: release)?[ -]?" + numbers.getFirst()
+                + "(?:(?:\\.|[ -]?SP)(\\d{1,2}))?\\b");
+        Map<String, String> defaults =
+                cells.stream().skip(3).map(cell -> cell.split("=", 2)).collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+        return new Row(majorRelease, numbers.size() > 1 ? Integer.parseInt(numbers.get(1)) : 0,
+                new Distribution(family.getFirst().toLowerCase(Locale.ROOT) + "-" + numbers.getFirst(),
+                        family.getFirst() + " " + cells.getFirst(),
+                        cells.get(1), Optional.of(cells.get(2)).filter(series -> !series.equals("-")), defaults));
+    }
+}
