@@ -25,6 +25,7 @@ import org.quorate.model.Operation;
 import org.quorate.model.Operations;
 import org.quorate.model.Pdu;
 import org.quorate.model.Primitive;
+import org.quorate.model.Replica;
 import org.quorate.model.Template;
 
 /// Resources.
@@ -77,11 +78,18 @@ final class ResourceForms {
             Field.list("members", Forms.TEXT, "The names of the member primitives, in start order."),
             PARAMETERS, META, NvForms.FOREIGN);
 
+    private static final RecordForm<Replica> REPLICA = RecordForm.of(Replica.class, "a replica", "The copy of a promotable clone's data on one node.",
+            Field.required("node", Forms.TEXT, "The name of the node."),
+            Field.flag("primary", "Whether this replica is promoted before any failure."),
+            Field.optional("mode", Forms.word(Replica.Mode.class), "The replication mode. A witness holds no data."),
+            Field.optional("site", Forms.TEXT, "The SAP HANA site. List the master name server of a site before its workers."));
+
     private static final RecordForm<Clone> CLONE = RecordForm.element(Clone.class, "clone", "A resource that runs on several nodes.",
             DESCRIPTION,
             Field.required("child", Forms.TEXT, "The name of the primitive or group that is cloned.").as("of"),
             PARAMETERS, META,
             Field.flag("master", "Whether the CIB uses the legacy `<master>` element, which Pacemaker 3.0 does not support."),
+            Field.list("replicas", REPLICA, "The replication settings of a promotable clone. Predictions use them; they are not exported.").since(3),
             NvForms.FOREIGN);
 
     private static final RecordForm<Template> TEMPLATE = RecordForm.element(Template.class, "template", "A resource template: settings that several primitives share.",

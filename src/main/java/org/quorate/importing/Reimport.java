@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.corosync.LayoutText;
+import org.quorate.model.Clone;
 import org.quorate.model.Cluster;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.ClusterNode;
@@ -140,6 +141,7 @@ final class Reimport {
             case QuorumDevice device -> Components.with(withId(device, known.id()).withPlace(((QuorumDevice) known).place()), "name", known.name());
             case Primitive primitive when known instanceof Primitive old -> primitive(old, primitive);
             case Primitive primitive -> withId(withOwnMachine(primitive), known.id());
+            case Clone clone when known instanceof Clone old -> SecretNames.kept(old, withId(clone.withReplicas(old.replicas()), old.id()));
             default -> SecretNames.kept(known, withId(fresh, known.id()));
         };
     }

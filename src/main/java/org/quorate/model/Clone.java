@@ -7,12 +7,24 @@ import java.util.Optional;
 ///
 /// @param child  the name of the primitive or group that is cloned
 /// @param master whether it is written in the old form `<master>`, which Pacemaker 3.0 no longer reads
+/// @param replicas the replication settings that the design specifies
 public record Clone(ElementId id, String name, Optional<String> description, String child, List<NvSet> instanceAttributes,
-                    List<NvSet> metaAttributes, boolean master, Foreign foreign) implements Resource {
+                    List<NvSet> metaAttributes, boolean master, List<Replica> replicas, Foreign foreign) implements Resource {
 
     public Clone {
         instanceAttributes = List.copyOf(instanceAttributes);
         metaAttributes = List.copyOf(metaAttributes);
+        replicas = List.copyOf(replicas);
+    }
+
+    /// This constructor is part of the released rule API.
+    public Clone(ElementId id, String name, Optional<String> description, String child, List<NvSet> instanceAttributes,
+                 List<NvSet> metaAttributes, boolean master, Foreign foreign) {
+        this(id, name, description, child, instanceAttributes, metaAttributes, master, List.of(), foreign);
+    }
+
+    public Clone withReplicas(List<Replica> newReplicas) {
+        return new Clone(id, name, description, child, instanceAttributes, metaAttributes, master, newReplicas, foreign);
     }
 
     public Optional<String> meta(String name) {
@@ -24,17 +36,17 @@ public record Clone(ElementId id, String name, Optional<String> description, Str
     }
 
     public Clone withChild(String newChild) {
-        return new Clone(id, name, description, newChild, instanceAttributes, metaAttributes, master, foreign);
+        return new Clone(id, name, description, newChild, instanceAttributes, metaAttributes, master, replicas, foreign);
     }
 
     @Override
     public Clone withInstanceAttributes(List<NvSet> newInstanceAttributes) {
-        return new Clone(id, name, description, child, newInstanceAttributes, metaAttributes, master, foreign);
+        return new Clone(id, name, description, child, newInstanceAttributes, metaAttributes, master, replicas, foreign);
     }
 
     @Override
     public Clone withMetaAttributes(List<NvSet> newMetaAttributes) {
-        return new Clone(id, name, description, child, instanceAttributes, newMetaAttributes, master, foreign);
+        return new Clone(id, name, description, child, instanceAttributes, newMetaAttributes, master, replicas, foreign);
     }
 
     /// How many instances are promoted, if it is promotable.

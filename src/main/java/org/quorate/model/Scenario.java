@@ -75,7 +75,7 @@ public record Scenario(String name, String description, List<List<String>> steps
     }
 
     private static boolean names(String words, Set<String> any) {
-        return Stream.of(words.split("[:+/]")).anyMatch(any::contains);
+        return Stream.of(words.split("[:+/@]")).anyMatch(any::contains);
     }
 
     private static List<String> swapped(List<String> words, String old, String name) {
@@ -84,6 +84,6 @@ public record Scenario(String name, String description, List<List<String>> steps
 
     /// names stand between the signs that part the words of events
     private static String swap(String words, String old, String name) {
-        return Pattern.compile("(?<![^:+/])" + Pattern.quote(old) + "(?![^:+/])").matcher(words).replaceAll(Matcher.quoteReplacement(name));
+        return Pattern.compile("(?<![^:+/@])" + Pattern.quote(old) + "(?![^:+/@])").matcher(words).replaceAll(Matcher.quoteReplacement(name));
     }
 }

@@ -169,12 +169,13 @@ final class References {
             case Primitive primitive -> (primitive.isFenceDevice() && !nodes.isEmpty() ? HostLists.without(primitive, nodes) : primitive).withWiring(primitive.wiring().map(wiring ->
                     new Primitive.Wiring(kept(wiring.unit()), kept(wiring.power()), keptPort(wiring.port()))));
             case Group group -> group.withMembers(keptNames(group.members()));
+            case Clone clone -> clone.withReplicas(clone.replicas().stream().filter(each -> !nodes.contains(each.node())).toList());
             case FencingLevel level -> level.withDevices(keptNames(level.devices()));
             case Constraint constraint -> constraint.withResourceSets(this::keptSets);
             case Tag tag -> tag.withReferences(without(tag.references(), cibIds));
             case AclTarget user -> user.withRoles(without(user.roles(), roles));
             case AclGroup group -> group.withRoles(without(group.roles(), roles));
-            case Site _, SiteLink _, Network _, ClusterNode _, RemoteNodeEntry _, Clone _, Bundle _, Template _, AclRole _, Alert _, Unmodelled _,
+            case Site _, SiteLink _, Network _, ClusterNode _, RemoteNodeEntry _, Bundle _, Template _, AclRole _, Alert _, Unmodelled _,
                  Note _ -> element;
         };
     }

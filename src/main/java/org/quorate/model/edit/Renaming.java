@@ -152,6 +152,7 @@ public final class Renaming {
             case LocationConstraint location -> location.withPlace(placeRenamed(location.place(), old, name));
             case FencingLevel level when level.target() instanceof FencingLevel.NodeTarget(String node) && node.equals(old) ->
                     level.withTarget(new FencingLevel.NodeTarget(name));
+            case Clone clone -> clone.withReplicas(clone.replicas().stream().map(each -> each.node().equals(old) ? each.withNode(name) : each).toList());
             case RemoteNodeEntry entry when entry.name().equals(old) -> entry.withName(name);
             case Primitive primitive when primitive.isFenceDevice() -> HostLists.renamed(primitive, old, name);
             default -> element;

@@ -3,8 +3,10 @@ package org.quorate.app.inspector.form;
 import static org.quorate.app.inspector.editor.Form.section;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.agents.OptionCatalogue;
 import org.quorate.agents.SecretParameters;
 import org.quorate.app.inspector.editor.Codec;
@@ -13,6 +15,7 @@ import org.quorate.app.inspector.editor.EditorType;
 import org.quorate.app.inspector.editor.Editors;
 import org.quorate.app.inspector.editor.Field;
 import org.quorate.app.inspector.editor.Form;
+import org.quorate.app.inspector.editor.ListEditor;
 import org.quorate.app.inspector.editor.OptionalEditor;
 import org.quorate.app.inspector.editor.Patterns;
 import org.quorate.app.inspector.editor.RecordEditor;
@@ -38,6 +41,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.RemoteNodeEntry;
+import org.quorate.model.Replica;
 import org.quorate.model.Site;
 import org.quorate.model.Template;
 import org.quorate.model.Unmodelled;
@@ -61,7 +65,7 @@ final class ClusterForms {
     }
 
     static List<Form<?>> all() {
-        return List.of(node(), entry(), quorumDevice(), primitive(), wiring(), template(), group(), copies(), level(), nodeTarget(), patternTarget(),
+        return List.of(node(), entry(), quorumDevice(), primitive(), wiring(), template(), group(), copies(), replica(), level(), nodeTarget(), patternTarget(),
                 attributeTarget(), unmodelled(), SetForms.set(), SetForms.pair(), SetForms.operation(), SetForms.operationSet());
     }
 
@@ -176,6 +180,9 @@ final class ClusterForms {
     private static Form<Clone> copies() {
         return new Form<>(Clone.class, List.of(
                 section("General", NAME),
+                section("Replicas", Field.of("replicas", "", ListEditor.ofRecords("replica", replica(), _ -> Optional.of(Replica.on("")),
+                        replica -> !replica.node().isBlank())))
+                        .when(record -> record instanceof Clone clone && (clone.isPromotable() || !clone.replicas().isEmpty())),
                 sets("Clone meta attributes", "metaAttributes", KnownParameters.of("meta attribute",
                         (owner, catalogue) -> OptionCatalogue.CLONE_META.all(), SetForms.sets())).folded(),
                 section("Advanced",
@@ -184,6 +191,16 @@ final class ClusterForms {
                         Field.of("description", "Description", Editors.optionalText("none")).help(DESCRIPTION),
                         Field.of("instanceAttributes", "Clone parameters", SetForms.sets()).help("Parameters that the cloned resource inherits")).folded(),
                 RAW));
+    }
+
+    private static Form<Replica> replica() {
+        List<Optional<Replica.Mode>> modes = Stream.concat(Stream.of(Optional.<Replica.Mode>empty()), Stream.of(Replica.Mode.values()).map(Optional::of)).toList();
+        return Form.of(Replica.class,
+                Field.inRow("node", "Node", Editors.naming(Codec.required("A node"), "node", Suggestions::nodes)).help("Node that holds this replica"),
+                Field.of("primary", "Primary", Controls.flag("before any failure")).help("Predictions start with this replica promoted"),
+                Field.of("mode", "Mode", Controls.choice(modes, mode -> mode.map(each -> each.name().toLowerCase(Locale.ROOT)).orElse("not specified")))
+                        .help("Replication mode that is configured in the database. A witness holds no data."),
+                Field.of("site", "HANA site", Editors.optionalText("none")).help("List the master name server of a site before its workers"));
     }
 
     private static Form<FencingLevel> level() {
