@@ -177,7 +177,7 @@ final class Effective {
                 joined(primitive.utilization(), template.map(Template::utilization)),
                 Operations.of(Stream.concat(own.stream(), template.stream().flatMap(each -> operations(each.operationSet()).stream())
                         .filter(operation -> own.stream().noneMatch(each -> isSame(each, operation)))).toList()),
-                primitive.machine(), primitive.wiring(), primitive.foreign());
+                primitive.machine(), primitive.wiring(), primitive.foreign(), primitive.times());
     }
 
     private static boolean isSame(Operation one, Operation other) {

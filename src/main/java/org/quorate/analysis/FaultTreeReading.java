@@ -66,7 +66,7 @@ final class FaultTreeReading {
             case SharedStorage storage -> needs.put(whole, fed(thing.id(), storage.place(), storage.supplies()));
             case Host host -> addHost(host);
             case VirtualMachine vm -> {
-                all(whole, Stream.concat(vm.host().stream(), vm.storage().stream()));
+                all(whole, Stream.concat(vm.place().stream(), vm.storage().stream()));
                 addPorts(vm);
             }
         }

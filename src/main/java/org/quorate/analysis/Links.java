@@ -216,7 +216,7 @@ public final class Links {
             case Site site -> Optional.of(site.id());
             case Rack rack -> site(rack.site());
             case Host host -> site(host.place());
-            case VirtualMachine vm -> site(vm.host());
+            case VirtualMachine vm -> site(vm.place());
             default -> Optional.empty();
         });
     }

@@ -112,7 +112,7 @@ final class Closure {
             case Switch device -> device.place();
             case SharedStorage storage -> storage.place();
             case QuorumDevice device -> device.place();
-            case VirtualMachine vm -> vm.host();
+            case VirtualMachine vm -> vm.place();
             case ClusterNode node -> node.machine();
             case Primitive primitive -> primitive.machine();
             case RemoteNodeEntry entry -> facts.nodes().find(entry.name()).flatMap(Node::machine);

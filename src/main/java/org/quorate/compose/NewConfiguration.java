@@ -51,7 +51,7 @@ final class NewConfiguration {
         Template template = new Template(fresh.id(Template.class, name), name, primitive.agent(), Optional.empty(), primitive.instanceAttributes(), List.of(),
                 primitive.utilization(), primitive.operationSet(), Foreign.NONE);
         Primitive made = new Primitive(primitive.id(), primitive.name(), AgentName.OF_TEMPLATE, Optional.of(name), primitive.description(), List.of(),
-                primitive.metaAttributes(), List.of(), Operations.NONE, primitive.machine(), primitive.wiring(), primitive.foreign());
+                primitive.metaAttributes(), List.of(), Operations.NONE, primitive.machine(), primitive.wiring(), primitive.foreign(), primitive.times());
         return new Offer(primitive.name() + " uses the new template " + name, Edit.put("Create template " + name, List.of(template, made)), List.of(template.id()));
     }
 

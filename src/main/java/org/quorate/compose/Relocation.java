@@ -77,7 +77,7 @@ public final class Relocation {
             case Pdu pdu -> Optional.of(pdu.rack());
             case Equipment equipment -> Optional.of(equipment.place());
             case QuorumDevice device -> Optional.of(device.place());
-            case VirtualMachine vm when !draft.role(vm).isManaged() -> Optional.of(vm.host());
+            case VirtualMachine vm when !draft.role(vm).isManaged() -> Optional.of(vm.place());
             default -> Optional.empty();
         });
     }
@@ -118,9 +118,13 @@ public final class Relocation {
     }
 
     private Verdict ontoHost(VirtualMachine vm, Optional<Element> onto) {
+        if (onto.orElse(null) instanceof Site zone) {
+            return Verdict.of(Offer.changing("Move " + vm.name() + " to " + zone.name(), vm.name() + " runs in cloud zone " + zone.name(),
+                    vm.withHost(Optional.empty()).withZone(Optional.of(zone.id()))));
+        }
         return onto.filter(Host.class::isInstance).map(host -> Verdict.of(Offer.changing("Move " + vm.name() + " to " + host.name(),
-                        vm.name() + " runs on " + host.name(), vm.withHost(Optional.of(host.id())))))
-                .orElseGet(() -> Verdict.refused("A virtual machine must run on a host"));
+                        vm.name() + " runs on " + host.name(), vm.withHost(Optional.of(host.id())).withZone(Optional.empty()))))
+                .orElseGet(() -> Verdict.refused("A virtual machine must run on a host or in a site"));
     }
 
     private static Verdict placed(Element moved, Function<Optional<ElementId>, Element> into, Optional<Element> place) {

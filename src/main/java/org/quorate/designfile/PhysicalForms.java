@@ -94,6 +94,7 @@ final class PhysicalForms {
 
     static final RecordForm<VirtualMachine> VIRTUAL_MACHINE = RecordForm.element(VirtualMachine.class, "name", "A virtual machine.",
             Field.optional("host", Forms.reference(Host.class), "The host that runs the virtual machine. Omit for virtual machines that the cluster manages."),
+            Field.optional("zone", Forms.reference(Site.class), "The site that is the cloud zone of a virtual machine without a host.").since(3),
             Field.optional("cores", Forms.WHOLE_NUMBER, "The number of virtual processors."),
             Field.optional("memory", Forms.size("MiB"), "The memory, in MiB."),
             Field.list("storage", Forms.reference(SharedStorage.class), "The shared storage that holds the disks. Local or unknown if omitted."),

@@ -27,6 +27,7 @@ import org.quorate.model.Pdu;
 import org.quorate.model.Primitive;
 import org.quorate.model.Replica;
 import org.quorate.model.Template;
+import org.quorate.model.TypicalTimes;
 
 /// Resources.
 final class ResourceForms {
@@ -58,6 +59,11 @@ final class ResourceForms {
             Field.optional("power", PhysicalForms.POWER, "The PDU or power feed. Default: the power source of `unit`."),
             Field.optional("port", PhysicalForms.PORT, "The network connection. Default: the connection of `unit`."));
 
+    private static final RecordForm<TypicalTimes> TIMES = RecordForm.of(TypicalTimes.class, "times", "The typical durations of operations.",
+            Field.optional("start", Forms.WHOLE_NUMBER, "The typical start time, in seconds."),
+            Field.optional("stop", Forms.WHOLE_NUMBER, "The typical stop time, in seconds."),
+            Field.optional("promote", Forms.WHOLE_NUMBER, "The typical promote time, in seconds."));
+
     private static final RecordForm<Primitive> PRIMITIVE = RecordForm.element(Primitive.class, "primitive",
             "A single resource: a service, a virtual machine, a remote node's connection, a fence device.",
             Field.withDefault("agent", new AgentForm(), AgentName.OF_TEMPLATE,
@@ -68,6 +74,7 @@ final class ResourceForms {
             PARAMETERS, META,
             NvForms.field("utilization", "The capacity that the resource requires (utilization attributes)."),
             OPERATIONS,
+            Field.withDefault("times", TIMES, TypicalTimes.UNKNOWN, "The typical durations of operations, for predictions.").since(3),
             Field.optional("wiring", WIRING, "The power and network connections of a fence device."),
             new Remark(NodesByHost.AS_WRITTEN, "Whether an omitted `machine` means none. Otherwise, a remote or guest node uses the host or virtual machine "
                     + "of the same name (since format version 2)."),

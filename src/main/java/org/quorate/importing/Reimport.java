@@ -163,7 +163,7 @@ final class Reimport {
     private Primitive primitive(Primitive old, Primitive fresh) {
         Primitive named = (Primitive) SecretNames.kept(old, withId(fresh, old.id()));
         Optional<ElementId> machine = fresh.machine().isEmpty() ? Optional.empty() : old.machine().or(() -> machineFor(fresh));
-        return named.withMachine(machine).withWiring(old.wiring());
+        return named.withMachine(machine).withWiring(old.wiring()).withTimes(old.times());
     }
 
     private Element added(ClusterElement fresh) {

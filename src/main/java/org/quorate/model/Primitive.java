@@ -11,14 +11,23 @@ import java.util.Optional;
 /// @param machine the machine that this resource stands for: the [VirtualMachine] that it starts and stops, or the
 ///                [Machine] that an `ocf:pacemaker:remote` connects to; empty for everything else
 /// @param wiring  where a fence device draws its power and network from; empty for everything else, or not known
+/// @param times   how long its operations typically take
 public record Primitive(ElementId id, String name, AgentName agent, Optional<String> template, Optional<String> description,
                         List<NvSet> instanceAttributes, List<NvSet> metaAttributes, List<NvSet> utilization, Operations operationSet,
-                        Optional<ElementId> machine, Optional<Wiring> wiring, Foreign foreign) implements Resource {
+                        Optional<ElementId> machine, Optional<Wiring> wiring, Foreign foreign, TypicalTimes times) implements Resource {
 
     public Primitive {
         instanceAttributes = List.copyOf(instanceAttributes);
         metaAttributes = List.copyOf(metaAttributes);
         utilization = List.copyOf(utilization);
+    }
+
+    /// A primitive whose times are unknown. This constructor is part of the released rule API.
+    public Primitive(ElementId id, String name, AgentName agent, Optional<String> template, Optional<String> description,
+                     List<NvSet> instanceAttributes, List<NvSet> metaAttributes, List<NvSet> utilization, Operations operationSet,
+                     Optional<ElementId> machine, Optional<Wiring> wiring, Foreign foreign) {
+        this(id, name, agent, template, description, instanceAttributes, metaAttributes, utilization, operationSet, machine, wiring,
+                foreign, TypicalTimes.UNKNOWN);
     }
 
     /// A primitive that is made from no template.
@@ -76,39 +85,44 @@ public record Primitive(ElementId id, String name, AgentName agent, Optional<Str
 
     public Primitive withAgent(AgentName newAgent) {
         return new Primitive(id, name, newAgent, template, description, instanceAttributes, metaAttributes, utilization, operationSet,
-                machine, wiring, foreign);
+                machine, wiring, foreign, times);
     }
 
     public Primitive withTemplate(Optional<String> newTemplate) {
         return new Primitive(id, name, agent, newTemplate, description, instanceAttributes, metaAttributes, utilization, operationSet,
-                machine, wiring, foreign);
+                machine, wiring, foreign, times);
     }
 
     @Override
     public Primitive withInstanceAttributes(List<NvSet> newInstanceAttributes) {
         return new Primitive(id, name, agent, template, description, newInstanceAttributes, metaAttributes, utilization, operationSet,
-                machine, wiring, foreign);
+                machine, wiring, foreign, times);
     }
 
     @Override
     public Primitive withMetaAttributes(List<NvSet> newMetaAttributes) {
         return new Primitive(id, name, agent, template, description, instanceAttributes, newMetaAttributes, utilization, operationSet,
-                machine, wiring, foreign);
+                machine, wiring, foreign, times);
     }
 
     public Primitive withOperationSet(Operations newOperationSet) {
         return new Primitive(id, name, agent, template, description, instanceAttributes, metaAttributes, utilization, newOperationSet,
-                machine, wiring, foreign);
+                machine, wiring, foreign, times);
     }
 
     public Primitive withMachine(Optional<ElementId> newMachine) {
         return new Primitive(id, name, agent, template, description, instanceAttributes, metaAttributes, utilization, operationSet,
-                newMachine, wiring, foreign);
+                newMachine, wiring, foreign, times);
     }
 
     public Primitive withWiring(Optional<Wiring> newWiring) {
         return new Primitive(id, name, agent, template, description, instanceAttributes, metaAttributes, utilization, operationSet, machine,
-                newWiring, foreign);
+                newWiring, foreign, times);
+    }
+
+    public Primitive withTimes(TypicalTimes newTimes) {
+        return new Primitive(id, name, agent, template, description, instanceAttributes, metaAttributes, utilization, operationSet, machine,
+                wiring, foreign, newTimes);
     }
 
     /// Of the id alone: primitives are keys of maps, and hashing all their values is dear.

@@ -12,9 +12,10 @@ import java.util.Optional;
 /// @param drifting whether the hypervisor may migrate it on its own account (DRS and the like)
 /// @param reserved whether its processor and memory are reserved
 /// @param disks    the paths of its image files and block devices on the host; empty: none is known
+/// @param zone     the [Site] that is its cloud zone; it counts only without a host
 public record VirtualMachine(ElementId id, String name, Optional<ElementId> host, List<Port> ports, Optional<Integer> cores,
                              Optional<Integer> memory, List<ElementId> storage, boolean drifting,
-                             Optional<Boolean> reserved, List<String> disks) implements Machine {
+                             Optional<Boolean> reserved, List<String> disks, Optional<ElementId> zone) implements Machine {
 
     public VirtualMachine {
         ports = List.copyOf(ports);
@@ -25,7 +26,7 @@ public record VirtualMachine(ElementId id, String name, Optional<ElementId> host
     /// A virtual machine whose disks are not known. This constructor is part of the released rule API.
     public VirtualMachine(ElementId id, String name, Optional<ElementId> host, List<Port> ports, Optional<Integer> cores,
                           Optional<Integer> memory, List<ElementId> storage, boolean drifting, Optional<Boolean> reserved) {
-        this(id, name, host, ports, cores, memory, storage, drifting, reserved, List.of());
+        this(id, name, host, ports, cores, memory, storage, drifting, reserved, List.of(), Optional.empty());
     }
 
     /// A virtual machine of which nothing but the name is known.
@@ -35,27 +36,41 @@ public record VirtualMachine(ElementId id, String name, Optional<ElementId> host
     }
 
     public VirtualMachine withHost(Optional<ElementId> newHost) {
-        return new VirtualMachine(id, name, newHost, ports, cores, memory, storage, drifting, reserved, disks);
+        return new VirtualMachine(id, name, newHost, ports, cores, memory, storage, drifting, reserved, disks, zone);
     }
 
     @Override
     public VirtualMachine withPorts(List<Port> newPorts) {
-        return new VirtualMachine(id, name, host, newPorts, cores, memory, storage, drifting, reserved, disks);
+        return new VirtualMachine(id, name, host, newPorts, cores, memory, storage, drifting, reserved, disks, zone);
     }
 
     public VirtualMachine withStorage(List<ElementId> newStorage) {
-        return new VirtualMachine(id, name, host, ports, cores, memory, newStorage, drifting, reserved, disks);
+        return new VirtualMachine(id, name, host, ports, cores, memory, newStorage, drifting, reserved, disks, zone);
     }
 
     public VirtualMachine withDrifting(boolean newDrifting) {
-        return new VirtualMachine(id, name, host, ports, cores, memory, storage, newDrifting, reserved, disks);
+        return new VirtualMachine(id, name, host, ports, cores, memory, storage, newDrifting, reserved, disks, zone);
     }
 
     public VirtualMachine withReserved(Optional<Boolean> newReserved) {
-        return new VirtualMachine(id, name, host, ports, cores, memory, storage, drifting, newReserved, disks);
+        return new VirtualMachine(id, name, host, ports, cores, memory, storage, drifting, newReserved, disks, zone);
     }
 
     public VirtualMachine withDisks(List<String> newDisks) {
-        return new VirtualMachine(id, name, host, ports, cores, memory, storage, drifting, reserved, newDisks);
+        return new VirtualMachine(id, name, host, ports, cores, memory, storage, drifting, reserved, newDisks, zone);
+    }
+
+    public VirtualMachine withZone(Optional<ElementId> newZone) {
+        return new VirtualMachine(id, name, host, ports, cores, memory, storage, drifting, reserved, disks, newZone);
+    }
+
+    /// Returns its host, or else its zone.
+    public Optional<ElementId> place() {
+        return host.or(() -> zone);
+    }
+
+    /// Whether a cloud provides its host, power and network.
+    public boolean isInZone() {
+        return host.isEmpty() && zone.isPresent();
     }
 }

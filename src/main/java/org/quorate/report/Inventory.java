@@ -149,7 +149,7 @@ final class Inventory {
                         .or(() -> node.flatMap(each -> review.facts().fencing().askedController(each.name()))).orElse("");
             }
             case VirtualMachine vm -> {
-                place = vm.host();
+                place = vm.place();
                 cores = vm.cores();
                 memory = vm.memory();
             }

@@ -76,6 +76,7 @@ final class RandomDesign {
         map.put("Pdu.feed", List.of(PowerFeed.class));
         map.put("Port.through", List.of(Switch.class));
         map.put("VirtualMachine.host", List.of(Host.class));
+        map.put("VirtualMachine.zone", List.of(Site.class));
         map.put("VirtualMachine.storage", List.of(SharedStorage.class));
         map.put("QuorumDevice.place", List.of(Site.class, Rack.class, Machine.class));
         map.put("Wiring.unit", List.of(Pdu.class, Machine.class));
@@ -182,6 +183,8 @@ final class RandomDesign {
             return SECTIONS.get(random.nextInt(SECTIONS.size()));
         } else if (where.equals("Secret.name")) {
             return List.of("ipmi", "1", "no", "a.b-c_d").get(random.nextInt(4));
+        } else if (where.startsWith("TypicalTimes.")) {
+            return random.nextInt(4000);
         } else if (type == String.class) {
             return text();
         } else if (type == Integer.class || type == int.class) {

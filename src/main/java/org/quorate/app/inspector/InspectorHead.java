@@ -100,7 +100,7 @@ final class InspectorHead extends HBox {
             case Switch device -> device.place();
             case Host host -> host.place();
             case SharedStorage storage -> storage.place();
-            case VirtualMachine vm -> vm.host();
+            case VirtualMachine vm -> vm.place();
             case QuorumDevice device -> device.place();
             default -> Optional.empty();
         };

@@ -149,7 +149,7 @@ public final class Outline {
             case Switch device -> device.place();
             case Host host -> host.place();
             case SharedStorage storage -> storage.place();
-            case VirtualMachine vm -> vm.host();
+            case VirtualMachine vm -> vm.place();
             case Primitive primitive -> parentOf(primitive.name());
             case Group group -> parentOf(group.name());
             case Bundle bundle -> parentOf(bundle.name());

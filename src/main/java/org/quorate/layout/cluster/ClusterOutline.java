@@ -75,8 +75,9 @@ public record ClusterOutline(List<List<Column>> rows, List<NodeBox> notConnected
 
     private static Stream<Element> around(Facts facts, ElementId machine) {
         Topology topology = facts.topology();
-        ElementId host = topology.find(machine, VirtualMachine.class).flatMap(VirtualMachine::host).orElse(machine);
-        Optional<ElementId> place = topology.find(host, Host.class).flatMap(Host::place);
+        ElementId host = topology.find(machine, VirtualMachine.class).flatMap(VirtualMachine::place).orElse(machine);
+        Optional<ElementId> place = topology.find(host, Host.class).flatMap(Host::place)
+                .or(() -> topology.find(host, Site.class).map(Site::id));
         return Stream.of(place, topology.find(place, Rack.class).flatMap(Rack::site)).flatMap(id -> id.flatMap(topology::find).stream());
     }
 

@@ -161,7 +161,8 @@ final class References {
                     keptSupplies(device.supplies()));
             case Host host -> new Host(host.id(), host.name(), kept(host.place()), keptSupplies(host.supplies()), keptPorts(host.ports()),
                     host.controller().map(this::kept), host.watchdog(), host.cores(), host.memory(), host.hypervisor());
-            case VirtualMachine vm -> vm.withHost(kept(vm.host())).withPorts(keptPorts(vm.ports())).withStorage(kept(vm.storage()));
+            case VirtualMachine vm -> vm.withHost(kept(vm.host())).withZone(kept(vm.zone())).withPorts(keptPorts(vm.ports()))
+                    .withStorage(kept(vm.storage()));
             case SharedStorage storage -> new SharedStorage(storage.id(), storage.name(), kept(storage.place()), storage.protocol(),
                     storage.luns().stream().map(lun -> lun.withUsers(kept(lun.users()))).toList(),
                     keptSupplies(storage.supplies()), keptPorts(storage.ports()));

@@ -31,7 +31,7 @@ final class Happenings {
     /// A virtual machine or resource is started again; a node or host that crashes stays away until it returns.
     boolean isRecovered(Part part) {
         return facts.topology().find(part.element()).filter(element -> !(element instanceof ClusterNode) && !(element instanceof Host)
-                && !(element instanceof VirtualMachine vm && vm.host().isPresent())).isPresent();
+                && !(element instanceof VirtualMachine vm && vm.place().isPresent())).isPresent();
     }
 
     /// The cluster nodes that leave in order. One that fails at the same instant, or is lost already, can do so no more.

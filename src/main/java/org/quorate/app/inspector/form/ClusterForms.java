@@ -44,6 +44,7 @@ import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Replica;
 import org.quorate.model.Site;
 import org.quorate.model.Template;
+import org.quorate.model.TypicalTimes;
 import org.quorate.model.Unmodelled;
 import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
@@ -116,6 +117,7 @@ final class ClusterForms {
                         .counting(record -> ((Primitive) record).operations().size()).folded(),
                 sets("Meta attributes", "metaAttributes", KnownParameters.of("meta attribute", KnownOptions::meta, SetForms.sets(META))).folded(),
                 sets("Utilization", "utilization", SetForms.sets("cpu", "memory", "hv_memory")).when(record -> !isFenceDevice(record)).folded(),
+                section("Typical times", Field.of("times", "", RecordEditor.of(times()))).when(record -> !isFenceDevice(record)).folded(),
                 section("Advanced",
                         Field.of("template", "Resource template", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::templates))
                                 .help("The resource inherits the template's agent, and every setting that the resource does not override"),
@@ -124,6 +126,14 @@ final class ClusterForms {
                                 .help("The VM that this resource starts, or the host or VM that it connects to"),
                         Field.of("instanceAttributes", "Parameters as text", Controls.readOnly(ClusterForms::text)).help("Passwords are hidden")).folded(),
                 RAW));
+    }
+
+    private static Form<TypicalTimes> times() {
+        EditorType<Optional<Integer>> seconds = Editors.optional(Codec.number(0, 86_400, "s"), "not measured");
+        return new Form<>(TypicalTimes.class, List.of(section("",
+                Field.of("start", "Start time", seconds).help("Typical duration of a start, including recovery after a crash"),
+                Field.of("stop", "Stop time", seconds).help("Typical duration of a stop"),
+                Field.of("promote", "Promote time", seconds).help("Typical duration of a promotion during a failover"))));
     }
 
     /// A section for sets of name/value pairs. Its heading counts the pairs.

@@ -125,8 +125,10 @@ final class PhysicalForms {
     private static Form<VirtualMachine> virtualMachine() {
         return new Form<>(VirtualMachine.class, List.of(section("General", NAME),
                 section("Location",
-                        Field.of("host", "Host", Controls.reference("chosen by the cluster", Host.class))
+                        Field.of("host", "Host", Controls.reference("chosen by cluster or cloud", Host.class))
                                 .help("Host that runs this VM. Set it only if the cluster does not manage the VM."),
+                        Field.of("zone", "Cloud zone", Controls.reference("none", Site.class))
+                                .help("Site that is the availability zone of this VM. It applies only if no host is set."),
                         Field.of("drifting", "", Controls.flag("Hypervisor can migrate this VM"))),
                 section("Network", Field.of("ports", "", ports())),
                 section("Capacity",
