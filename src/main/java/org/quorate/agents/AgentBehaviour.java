@@ -115,7 +115,12 @@ public final class AgentBehaviour {
 
     /// The rest of the first statement that begins with a verb and a word: `150` of `score promoted 150`.
     public Optional<String> value(Verb verb, String word) {
-        return leading(about(verb, word)).flatMap(each -> rest(each).stream()).findFirst();
+        return values(verb, word).findFirst();
+    }
+
+    /// The same for all such statements.
+    public Stream<String> values(Verb verb, String word) {
+        return leading(about(verb, word)).flatMap(each -> rest(each).stream());
     }
 
     /// The words of all statements with a verb, as they are written.

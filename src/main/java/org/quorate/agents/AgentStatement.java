@@ -65,7 +65,13 @@ record AgentStatement(Verb verb, List<String> words, List<Condition> conditions)
         switch (verb) {
             case IS -> words.forEach(word -> require(word, verb.choices()));
             case CUTS, CLOUD -> require(String.join(" ", words), verb.choices());
-            case OWNS, PROVIDES, USES, SCORE -> require(words.getFirst(), verb.choices());
+            case OWNS, PROVIDES, USES, SCORE, RECORDS -> require(words.getFirst(), verb.choices());
+            case REPLICATION -> {
+                require(words.getFirst(), verb.choices());
+                if (words.getFirst().equals("mode")) {
+                    require(String.join(" ", words.subList(1, words.size())), List.of("synchronous", "asynchronous"));
+                }
+            }
             case PLUG -> AgentPattern.of(words.getFirst());
             default -> {
             }

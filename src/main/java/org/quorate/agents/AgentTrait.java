@@ -88,6 +88,10 @@ public enum AgentTrait {
     FOLLOWS_NOTIFY,
     /// promotes only with a majority of its replicas
     NEEDS_MAJORITY,
+    /// treats a replica that has stopped as stale, even if the primary stopped too
+    STALE_AFTER_STOP,
+    /// lets a cleanly demoted primary rejoin without the manual step
+    CLEAN_SWITCHOVER,
     /// does not start while fencing is disabled
     NEEDS_FENCING,
     /// fences by SCSI reservations, so the target must unfence itself

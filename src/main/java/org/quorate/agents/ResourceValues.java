@@ -1,6 +1,7 @@
 package org.quorate.agents;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -18,7 +19,7 @@ record ResourceValues(AgentName agent, String id, Function<String, Optional<Stri
     /// `{NAME=DEFAULT|FILTER}`
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([\\w-]+)(?:=([^|{}]*))?(?:\\|(\\w+))?}");
     private static final Pattern URL = Pattern.compile("(?:\\w+://([\\d.]+).*)|([\\d.]+)");
-    private static final List<String> FILTERS = List.of("count", "last", "stem", "host");
+    private static final List<String> FILTERS = List.of("count", "last", "stem", "host", "lower");
 
     /// @throws IllegalArgumentException if a placeholder is malformed
     static void validate(String word) {
@@ -74,6 +75,7 @@ record ResourceValues(AgentName agent, String id, Function<String, Optional<Stri
         return switch (filter) {
             case "count" -> Optional.of(Integer.toString(words.size()));
             case "last" -> words.reversed().stream().findFirst();
+            case "lower" -> Optional.of(value.toLowerCase(Locale.ROOT));
             case "stem" -> Optional.of(value.replaceFirst("_.*", ""));
             default -> Optional.of(URL.matcher(value)).filter(Matcher::matches).map(url -> url.group(url.group(1) == null ? 2 : 1));
         };

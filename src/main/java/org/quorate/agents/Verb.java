@@ -15,7 +15,11 @@ public enum Verb {
     /// a node attribute and its value while all is well
     SETS(2),
     /// a promotion score
-    SCORE(2, List.of("promoted", "replica", "failed")),
+    SCORE(2, List.of("promoted", "replica", "failed", "stale", "absent", "asynchronous", "worker", "step")),
+    /// a rule of the agent's replication
+    REPLICATION(2, List.of("mode", "lossless-from", "assumes", "worker-sets")),
+    /// the node attribute or cluster property in which the agent records a fact about a replica
+    RECORDS(2, List.of("site", "leader", "primary", "asynchronous", "stale")),
     /// the manual step before a former primary starts again
     REJOINS(1),
     /// the nodes that can be promoted

@@ -14,6 +14,7 @@ import org.quorate.model.ClusterPart;
 import org.quorate.model.Numbers;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
+import org.quorate.model.Replica;
 
 /// What agents ask of the cluster before they start anything.
 ///
@@ -51,13 +52,16 @@ public final class AgentNeeds {
                 && isUnnotified(facts, primitive, areDefaultsKnown(facts));
     }
 
-    /// The availability groups of SQL Server that have two instances: the agent promotes only with the word of most replicas.
+    /// The availability groups of SQL Server with two instances that count: the agent promotes only with the word of most replicas.
     ///
     /// Source: Microsoft, High availability and data protection for availability group configurations
     public static Stream<Primitive> withoutMajority(Facts facts) {
         return facts.primitives(AgentTrait.NEEDS_MAJORITY)
                 .filter(each -> facts.resources().cloneOf(each.name()).filter(clone -> Math.min(facts.locations().allowed(each).size(),
-                        clone.meta("clone-max").flatMap(Numbers::integer).orElse(Integer.MAX_VALUE)) == 2).isPresent());
+                        clone.meta("clone-max").flatMap(Numbers::integer).orElse(Integer.MAX_VALUE))
+                        - clone.replicas().stream().flatMap(replica -> replica.mode().stream()).filter(Replica.Mode.ASYNCHRONOUS::equals)
+                                .count()
+                        == 2).isPresent());
     }
 
     private static boolean isUnnotified(Facts facts, Primitive primitive, boolean whereUnsaid) {

@@ -59,6 +59,8 @@ final class FailureInjection {
             case Event.Join _ -> network.join(earlier);
             case Event.Return(Part part) when part.aspect() == Part.Aspect.LINK -> network.restoreLink(name(part), part.number());
             case Event.Return(Part part) -> restore(part, earlier);
+            case Event.Cut(String resource, String node, boolean on) -> List.of(Deed.byHand(
+                    "%s the replication port of %s in the firewall of %s.".formatted(on ? "Block" : "Unblock", resource, node)));
             case Event.StartFails _, Event.StopFails _ ->
                     List.of(Deed.byHand("Cause this failure manually: " + review.whatIf().words().phrase(event) + "."));
         };

@@ -127,12 +127,25 @@ final class Recoveries {
         if (slowest.downtime().isEmpty()) {
             details.addAll(lostRedundancy(group));
         }
+        details.addAll(replication(slowest, group));
         String unfenced = whoIsUnfenced(parts(group));
         if (!unfenced.isEmpty()) {
             details.add("Until the repair, %s cannot be fenced.".formatted(unfenced));
         }
         return new Recovery(what, (isUniform ? "" : "at worst (%s): ".formatted(words.name(slowest.part()))) + slowest.impact().result(),
                 details, !unfenced.isEmpty() || !group.stream().allMatch(SingleFailure::isAcceptable), slowest);
+    }
+
+    /// Returns one example of each risk to each replicated resource.
+    private List<String> replication(SingleFailure slowest, List<SingleFailure> group) {
+        Map<List<Object>, String> examples = new LinkedHashMap<>();
+        Stream.concat(Stream.of(slowest), group.stream()).forEach(failure -> failure.outcome().warnings().forEach(warning -> {
+            if (warning instanceof Warning.Replicas own) {
+                examples.putIfAbsent(List.of(own.risk(), own.resource()),
+                        (group.size() > 1 ? "After the failure of %s, ".formatted(words.name(failure.part())) : "") + own.text());
+            }
+        }));
+        return List.copyOf(examples.values());
     }
 
     private Optional<String> fencing(SingleFailure failure) {

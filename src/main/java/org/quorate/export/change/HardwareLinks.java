@@ -3,20 +3,23 @@ package org.quorate.export.change;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.export.change.ObjectChange.Part;
+import org.quorate.model.Clone;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.Replica;
 import org.quorate.model.Topology;
 
 /// Compares how cluster objects are linked to hardware: the machine of a node, the wiring of a fence device, the location of the quorum
-/// device and the network of a corosync link. Neither the CIB nor corosync.conf contains these links.
+/// device and the network of a corosync link. Neither the CIB nor corosync.conf contains these links, or a clone's replicas.
 public final class HardwareLinks {
 
     /// The title of a change to the networks of corosync's links.
@@ -34,6 +37,7 @@ public final class HardwareLinks {
         topology.all(ClusterNode.class)
                 .forEach(node -> object("hardware of node " + node.name(), Optional.of(node.id())).accept("machine", node.machine()));
         topology.all(Primitive.class).forEach(this::addPrimitive);
+        topology.all(Clone.class).forEach(this::addReplicas);
         topology.all(QuorumDevice.class)
                 .forEach(device -> object("hardware of the quorum device", Optional.of(device.id())).accept("place", device.place()));
         BiConsumer<String, Optional<ElementId>> links = object(NETWORKS, Optional.empty());
@@ -55,6 +59,18 @@ public final class HardwareLinks {
             }
         });
         return changes;
+    }
+
+    private void addReplicas(Clone clone) {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (Replica replica : clone.replicas()) {
+            if (replica.primary()) {
+                values.putIfAbsent("primary", replica.node());
+            }
+            replica.mode().ifPresent(mode -> values.put("mode of " + replica.node(), mode.name().toLowerCase(Locale.ROOT)));
+            replica.site().ifPresent(site -> values.merge("site " + site, replica.node(), (first, next) -> first + " " + next));
+        }
+        objects.putIfAbsent("replicas of " + clone.name(), new Linked(Optional.of(clone.id()), values, values));
     }
 
     private void addPrimitive(Primitive primitive) {

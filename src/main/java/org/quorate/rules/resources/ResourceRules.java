@@ -77,6 +77,7 @@ public final class ResourceRules {
                 new Res64SharedFollowsNoUser(),
                 new Res65DependentsCanFollow(),
                 new Res66StateStaysWithTheHost(),
-                new Res67StorageIsAccessible());
+                new Res67StorageIsAccessible(),
+                new Res68ReplicasAreConsistent());
     }
 }

@@ -1,15 +1,16 @@
 package org.quorate.simulate.schedule;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.AgentDemand;
 import org.quorate.analysis.AgentNeeds;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.ReplicaSet;
 import org.quorate.model.Clone;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -20,20 +21,29 @@ import org.quorate.model.Value;
 /// Writes into a configuration what its agents will not do, so that any scheduler plans without it.
 final class AgentLimits {
 
-    /// The meta attribute of a primitive whose agent promotes no instance that is alone.
-    static final String NOT_ALONE = "promoted-by-majority";
-
     private AgentLimits() {
     }
 
     static Topology in(Facts facts) {
-        Topology topology = facts.topology();
-        Set<Primitive> pairs = AgentNeeds.withoutMajority(facts).collect(Collectors.toSet());
+        Topology topology = withReplicas(facts);
         List<Resource> limited = topology.all(Primitive.class).flatMap(primitive -> refusal(facts, primitive)
                 .map(reason -> withMeta(withMeta(primitive, "target-role", "Stopped"), ResourceReading.REFUSAL, reason.name()))
-                .or(() -> pairs.contains(primitive) ? Optional.of(withMeta(primitive, NOT_ALONE, "true")) : fewerPromoted(facts, primitive))
+                .or(() -> fewerPromoted(facts, primitive))
                 .stream()).toList();
         return limited.isEmpty() ? topology : topology.withElements(topology.elements().with(limited));
+    }
+
+    private static Topology withReplicas(Facts facts) {
+        Topology topology = facts.topology();
+        List<Resource> replicated = new ArrayList<>();
+        for (ReplicaSet set : ReplicaSet.of(facts)) {
+            Resource resource = set.resource();
+            for (Map.Entry<String, String> meta : ReplicaMeta.of(set).entrySet()) {
+                resource = withMeta(resource, meta.getKey(), meta.getValue());
+            }
+            replicated.add(resource);
+        }
+        return replicated.isEmpty() ? topology : topology.withElements(topology.elements().with(replicated));
     }
 
     private static Optional<Resource> fewerPromoted(Facts facts, Primitive primitive) {

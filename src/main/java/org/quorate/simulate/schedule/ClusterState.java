@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.quorate.model.CibBoolean;
@@ -161,13 +162,36 @@ public final class ClusterState {
     /// Whether an instance is promoted on a node, and its agent has a replica take over when it fails.
     public boolean givesWay(String instance, String node) {
         return problem.item(instance).filter(item -> item.scores.failed().isPresent() && isPromoted(instance, node))
-                .filter(item -> problem.instances(item.base).stream().flatMap(other -> problem.item(other).stream()).map(this::activity)
-                        .anyMatch(other -> other.role() == Role.UNPROMOTED && other.nodes().stream().anyMatch(at -> nodes.get(at).online()))).isPresent();
+                .filter(item -> roles(item.base).entrySet().stream()
+                        .anyMatch(other -> other.getValue() == Role.UNPROMOTED && promotionScore(item.base, other.getKey()) >= 0)).isPresent();
+    }
+
+    /// Returns the role of a primitive on each online node where it runs.
+    public Map<String, Role> roles(String primitive) {
+        Map<String, Role> roles = new TreeMap<>();
+        problem.instances(primitive).stream().flatMap(instance -> problem.item(instance).stream()).map(this::activity).forEach(activity ->
+                activity.nodes().stream().filter(node -> node(node).online()).forEach(node -> roles.put(problem.nodes.get(node).name(), activity.role())));
+        return roles;
+    }
+
+    /// Returns the score that the agent has set on a node; 0 if there is none.
+    public int promotionScore(String primitive, String node) {
+        return Scores.of(node(node).attributes().getOrDefault("master-" + primitive, "0"));
+    }
+
+    /// Sets transient attributes of a node, and changes nothing else.
+    public ClusterState withAttributes(String node, Map<String, String> values) {
+        List<NodeState> changed = new ArrayList<>(nodes);
+        Map<String, String> attributes = new HashMap<>(node(node).attributes());
+        attributes.putAll(values);
+        problem.node(node).ifPresent(found -> changed.set(found.index(), node(node).with(attributes)));
+        return changed.equals(nodes) ? this
+                : new ClusterState(problem, quorum, changed, activities, granted, standbyTickets, hasRun, beyondFencing, false);
     }
 
     /// The agent of a resource refuses to start it on a node.
     public ClusterState refusing(String resource, String node) {
-        return with(Map.of(node, now -> now.with(with(now.attributes(), "fail-count-" + resource + "#start_0", "INFINITY"))));
+        return withAttributes(node, Map.of("fail-count-" + resource + "#start_0", "INFINITY"));
     }
 
     /// Resources whose parameters have changed: they are stopped and started with the new ones.

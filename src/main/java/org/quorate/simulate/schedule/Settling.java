@@ -21,11 +21,11 @@ final class Settling {
 
     Startup settled(ClusterState start) {
         ClusterState now = start;
-        Assignment plan = Scheduler.assign(problem, now);
+        Assignment plan = plan(start, now);
         Map<String, Placed> places = plan.places();
         for (int transition = 1; transition < MOST_TRANSITIONS; transition++) {
-            now = running(now, plan);
-            plan = Scheduler.assign(problem, now);
+            now = ReplicaMeta.keepingRefusals(start, running(now, plan));
+            plan = plan(start, now);
             Map<String, Placed> next = CloneNumbers.kept(plan.places(), nodes(places));
             boolean rests = isSame(places, next);
             places = next;
@@ -33,7 +33,11 @@ final class Settling {
                 break;
             }
         }
-        return new Startup(running(now, plan), new Assignment(plan.engine(), places, plan.fenced()));
+        return new Startup(ReplicaMeta.keepingRefusals(start, running(now, plan)), new Assignment(plan.engine(), places, plan.fenced()));
+    }
+
+    private Assignment plan(ClusterState start, ClusterState now) {
+        return Scheduler.assign(problem, start.hasRun() ? now : ReplicaMeta.preferringPrimaries(now));
     }
 
     private static Map<String, String> nodes(Map<String, Placed> places) {
@@ -64,10 +68,11 @@ final class Settling {
                 Activity was = before.activity(item);
                 boolean isBlocked = was.marks().contains(Activity.Mark.BLOCKED) && was.nodes().contains(node);
                 running[item.index] = isBlocked ? Activity.running(node, role).marked(Activity.Mark.BLOCKED) : Activity.running(node, role);
-                told.computeIfAbsent(node, _ -> new HashMap<>()).putAll(item.sets);
+                String name = problem.nodes.get(node).name();
+                told.computeIfAbsent(node, _ -> new HashMap<>()).putAll(ReplicaMeta.attributes(item, name));
                 if (item.top().promotable && !item.withoutRoles) {
                     told.computeIfAbsent(scored(item, node, assignment), _ -> new HashMap<>()).put("master-" + (item.unique ? item.id : item.base),
-                            role == Role.PROMOTED ? item.scores.promoted() : mayTakeOver(item, assignment) ? item.scores.replica() : "-INFINITY");
+                            role == Role.PROMOTED ? item.scores.promoted() : ReplicaMeta.score(item, name));
                 }
             }
         }
@@ -80,12 +85,6 @@ final class Settling {
             seen.add(state.with(attributes));
         }
         return before.consistent(seen, List.of(running));
-    }
-
-    /// Whether an instance that is not promoted could be: some agents need the word of a second one that is not.
-    private boolean mayTakeOver(Item item, Assignment assignment) {
-        return !item.meta.containsKey(AgentLimits.NOT_ALONE) || problem.instances(item.base).stream().map(assignment::place)
-                .filter(placed -> placed != null && placed.runsOn().isPresent() && placed.role() != Role.PROMOTED).count() > 1;
     }
 
     /// The node that has a promotion score: the host of the container, if a bundle says so.

@@ -25,9 +25,10 @@ import org.quorate.simulate.schedule.ClusterState;
 /// @param silent      what has died there without anybody noticing
 /// @param owed        nodes that live and could not be fenced for what has failed on them, with its resource
 /// @param former      where a database was the primary, and does not start by itself
+/// @param replication the state of the replicas
 public record ClusterCondition(Set<Part> failed, Set<String> down, Set<String> standby, Set<String> maintenance, Set<String> tickets,
                                List<Set<String>> split, Set<String> stuck, Set<String> up, VoteState votes, ClusterState running, Map<String, String> placement, Set<String> silent,
-                               Map<String, String> owed, Set<FormerPrimary> former) {
+                               Map<String, String> owed, Set<FormerPrimary> former, Replication replication) {
 
     public ClusterCondition {
         failed = ordered(failed);

@@ -3,7 +3,9 @@ package org.quorate.simulate.whatif;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.ReplicaSet;
 
 /// Something that happens to the cluster.
 public sealed interface Event {
@@ -48,6 +50,14 @@ public sealed interface Event {
 
     /// A resource cannot be stopped where it runs.
     record StopFails(String resource) implements Event {
+    }
+
+    /// The replication link of a resource on a node is cut or restored. Corosync is not affected.
+    record Cut(String resource, String node, boolean on) implements Event {
+
+        boolean affects(Facts facts, ReplicaSet set) {
+            return facts.resources().find(resource).stream().flatMap(facts.resources()::primitives).anyMatch(set.resource()::equals);
+        }
     }
 
     /// The cluster network parts: nodes of different groups no longer hear each other. Those in no group stand alone together.

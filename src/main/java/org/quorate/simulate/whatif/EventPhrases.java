@@ -33,6 +33,7 @@ final class EventPhrases {
             case Event.StopFails(String resource) -> resource + " cannot be stopped";
             case Event.Split(List<Set<String>> groups) -> "a network split separates " + groups.stream().map(group -> org.quorate.text.Names.listed(List.copyOf(group), Prose.MOST))
                     .collect(Collectors.joining(" from "));
+            case Event.Cut(String resource, String node, boolean on) -> "the replication of %s on %s is %s".formatted(resource, node, on ? "cut" : "restored");
             case Event.Join() -> "the network split ends";
         };
     }

@@ -9,20 +9,21 @@ import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.ReplicaSet;
+import org.quorate.finding.Similar;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.Machine;
 import org.quorate.model.Names;
 import org.quorate.model.Resource;
 import org.quorate.model.TicketConstraint;
-import org.quorate.finding.Similar;
 
 /// Events and parts in the words of the command and of scenarios: `fail:rack-a`, `host1/psu2`, `standby:node1`,
 /// `split:node1+node2/node3`. A name alone means that it fails.
 public final class EventWords {
 
     private static final List<String> VERBS = List.of("fail", "crash", "return", "standby", "unstandby", "maintenance", "unmaintenance", "shutdown",
-            "grant", "revoke", "start-fails", "stop-fails", "split", "join");
+            "grant", "revoke", "start-fails", "stop-fails", "cut", "uncut", "split", "join");
 
     private final Facts facts;
     private final PartWords parts;
@@ -77,6 +78,7 @@ public final class EventWords {
             case "grant", "revoke" -> new Event.Ticket(ticket(object), verb.equals("grant"));
             case "start-fails" -> starting(object);
             case "stop-fails" -> stopping(object);
+            case "cut", "uncut" -> cut(verb, object);
             case "split" -> new Event.Split(groups(object));
             default -> throw new UnclearEventException("The event join takes no target. Use join instead of " + words + ".");
         };
@@ -130,6 +132,20 @@ public final class EventWords {
             throw new UnclearEventException("start-fails needs a node. Use start-fails:%s@NODE.".formatted(text));
         }
         return new Event.StartFails(resource(text.substring(0, at)), node(text.substring(at + 1)));
+    }
+
+    private Event cut(String verb, String text) throws UnclearEventException {
+        int at = text.lastIndexOf('@');
+        if (at < 0) {
+            throw new UnclearEventException("%1$s needs a node. Use %1$s:%2$s@NODE.".formatted(verb, text));
+        }
+        Event.Cut cut = new Event.Cut(resource(text.substring(0, at)), node(text.substring(at + 1)), verb.equals("cut"));
+        ReplicaSet set = ReplicaSet.of(facts).stream().filter(each -> cut.affects(facts, each)).findFirst().orElseThrow(() ->
+                new UnclearEventException("%s has no replicas. Use %s only for a promotable clone.".formatted(cut.resource(), verb)));
+        if (!set.nodes().contains(cut.node())) {
+            throw new UnclearEventException("%s has no replica on %s. Use a node where the resource can run.".formatted(cut.resource(), cut.node()));
+        }
+        return cut;
     }
 
     private String resource(String name) throws UnclearEventException {
@@ -190,6 +206,7 @@ public final class EventWords {
             case Event.StartFails(String resource, String node) -> "start-fails:%s@%s".formatted(resource, node);
             case Event.StopFails(String resource) -> "stop-fails:" + resource;
             case Event.Split(List<Set<String>> groups) -> groups.stream().map(group -> String.join("+", group)).collect(Collectors.joining("/", "split:", ""));
+            case Event.Cut(String resource, String node, boolean on) -> "%s:%s@%s".formatted(on ? "cut" : "uncut", resource, node);
             case Event.Join() -> "join";
         };
     }

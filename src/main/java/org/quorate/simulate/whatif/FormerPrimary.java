@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.PromotionScores;
 import org.quorate.model.Primitive;
@@ -28,6 +29,12 @@ public record FormerPrimary(String resource, String node, String until) {
     }
 
     /// Those of which another instance has taken over.
+    static Stream<FormerPrimary> replaced(Facts facts, Stream<Replication.Takeover> takeovers) {
+        return takeovers.filter(each -> !each.isClean() || !each.before().set().agent().is(AgentTrait.CLEAN_SWITCHOVER))
+                .flatMap(each -> of(facts, each.before().resource(), each.from()).stream());
+    }
+
+    /// The same for resources whose replicas are not tracked.
     static Stream<FormerPrimary> replaced(Facts facts, List<Fate> fates) {
         return fates.stream().filter(fate -> fate.role().before() && !(fate.role().after() && fate.from().equals(fate.to())))
                 .filter(fate -> fates.stream()

@@ -62,6 +62,7 @@ final class Happenings {
         FormerPrimary.crashed(facts, before, crashed).forEach(former::add);
         FailedOperations operations = new FailedOperations(facts, before, failed, standby);
         operations.crash(crashed);
+        Replication replication = before.replication();
         for (Event event : events) {
             switch (event) {
                 case Event.Fail(Part part) -> failed.add(part);
@@ -95,13 +96,14 @@ final class Happenings {
                     split.clear();
                     split.addAll(groups);
                 }
+                case Event.Cut cut -> replication = replication.with(facts, cut);
                 case Event.Join _ -> split.clear();
                 case Event.StartFails start -> operations.start(start);
                 case Event.StopFails stop -> operations.stop(stop);
                 case Event.Shutdown _ -> { }
             }
         }
-        return new ClusterCondition(failed, down, standby, maintenance, tickets, split, stuck(before, down), before.up(), before.votes().without(before.down()), operations.running(), before.placement(), silent, owed, former);
+        return new ClusterCondition(failed, down, standby, maintenance, tickets, split, stuck(before, down), before.up(), before.votes().without(before.down()), operations.running(), before.placement(), silent, owed, former, replication);
     }
 
     /// The first node of a cluster that was down altogether knows nothing of the others, and takes those that stay away for lost.

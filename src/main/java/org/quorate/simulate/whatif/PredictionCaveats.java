@@ -31,7 +31,8 @@ final class PredictionCaveats {
 
     static Stream<Gap> in(Facts facts, Outcome outcome) {
         Stream<Gap> ofAgents = outcome.fates().stream().flatMap(fate -> facts.resources().find(fate.resource()).stream()
-                .flatMap(resource -> resource instanceof Primitive primitive ? ofAgent(primitive, fate).stream() : Stream.empty()));
+                .flatMap(
+                        resource -> resource instanceof Primitive primitive ? ofAgent(outcome, primitive, fate).stream() : Stream.empty()));
         Stream<Gap> ofClients = outcome.dead().stream().filter(death -> death.cause().isEmpty()).map(Outcome.Death::part)
                 .flatMap(part -> network(facts, part).stream()).filter(network -> network.purpose() == Network.Purpose.SERVICE)
                 .map(network -> new Gap("whether clients reach the services without " + network.name(),
@@ -44,7 +45,8 @@ final class PredictionCaveats {
                         "no; it stays stopped until " + each.until(),
                         "The former primary of %s on %s needs manual recovery: assuming that it stays stopped until %s"
                                 .formatted(each.resource(), each.node(), each.until())));
-        return Stream.of(ofAgents, ofOperators, ofClients, ofPower(facts.topology(), outcome).stream(), ofCycles(facts, outcome),
+        return Stream.of(ofAgents, ReplicaCaveats.gaps(facts, outcome), ofOperators, ofClients, ofPower(facts.topology(), outcome).stream(),
+                ofCycles(facts, outcome),
                 ofTargets(facts, outcome),
                 ofStorage(facts, outcome::isDown).stream())
                 .flatMap(gaps -> gaps);
@@ -107,8 +109,9 @@ final class PredictionCaveats {
                                 + "Many BMCs refuse this, which blocks recovery").formatted(device.name(), each.node()))));
     }
 
-    private static Optional<Gap> ofAgent(Primitive primitive, Fate fate) {
-        if (fate.turn() == Turn.RESTARTED && fate.role().before() && fate.role().after()) {
+    private static Optional<Gap> ofAgent(Outcome outcome, Primitive primitive, Fate fate) {
+        if (fate.turn() == Turn.RESTARTED && fate.role().before() && fate.role().after()
+                && outcome.after().replication().known(primitive.name()).isEmpty()) {
             return Optional.of(new Gap("which instance of %s its agent prefers after the failure".formatted(primitive.name()),
                     "the one that was promoted; many agents have another one take over",
                     "The agent of %s chooses the instance to promote: assuming the same instance as before. Many agents choose another one"

@@ -12,9 +12,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.ReplicaSet;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.BundleReplica;
+import org.quorate.simulate.schedule.Role;
 import org.quorate.simulate.whatif.Outcome.Fate;
 import org.quorate.simulate.whatif.Outcome.Turn;
 import org.quorate.text.Count;
@@ -124,8 +126,11 @@ public final class ServiceImpact {
 
     /// Returns the promotable resources that still run, but no longer have a promoted instance.
     public List<String> unpromoted() {
+        ClusterCondition start = whatIf.running();
+        Set<String> promotedAtStart = ReplicaSet.of(facts).stream().map(set -> set.resource().name())
+                .filter(name -> start.running().roles(name).containsValue(Role.PROMOTED)).collect(Collectors.toSet());
         return fates.entrySet().stream()
-                .filter(each -> each.getValue().stream().anyMatch(fate -> fate.role().before())
+                .filter(each -> (each.getValue().stream().anyMatch(fate -> fate.role().before()) || promotedAtStart.contains(each.getKey()))
                         && each.getValue().stream().noneMatch(fate -> fate.role().after())
                         && each.getValue().stream().anyMatch(fate -> fate.to().isPresent()))
                 .map(Map.Entry::getKey).toList();
@@ -149,7 +154,8 @@ public final class ServiceImpact {
 
     /// Whether a cluster that recovers still gives cause for concern: a missed goal, a warning, a node that is not fenced, or missing data.
     public boolean needsAttention() {
-        return missesGoal() || !outcome.warnings().isEmpty() || isUnknown() || outcome.fenced().stream().anyMatch(each -> !each.possible());
+        return missesGoal() || outcome.warnings().stream().anyMatch(each -> each.danger() != Warning.Danger.UNPROTECTED)
+                || isUnknown() || outcome.fenced().stream().anyMatch(each -> !each.possible());
     }
 
     private boolean isUnknown() {

@@ -76,6 +76,7 @@ final class Timeline {
             case Event.Maintenance(String node, boolean _) -> element(node);
             case Event.StartFails(String resource, String _) -> facts.resources().find(resource).map(Resource::id).stream();
             case Event.StopFails(String resource) -> facts.resources().find(resource).map(Resource::id).stream();
+            case Event.Cut cut -> facts.resources().find(cut.resource()).map(Resource::id).stream();
             case Event.Ticket _, Event.Split _, Event.Join _ -> Stream.empty();
         }).toList();
         String what = events.stream().map(words::phrase).collect(Collectors.joining(", "));

@@ -114,6 +114,14 @@ public sealed interface Warning {
         }
     }
 
+    /// A replicated resource loses data, its protection or its primary.
+    record Replicas(ReplicaRisk risk, String resource, List<String> nodes) implements Warning {
+
+        public Replicas {
+            nodes = List.copyOf(nodes);
+        }
+    }
+
     /// What a warning is of.
     enum Danger {
         /// the same resources may run twice, which destroys their data
@@ -122,6 +130,12 @@ public sealed interface Warning {
         CHANCE,
         /// several partitions go on, and the design says which one survives
         RACE,
+        /// commits are lost, or may be
+        DATA_LOSS,
+        /// a replicated resource runs, but with fewer usable replicas
+        UNPROTECTED,
+        /// an agent promotes none of its replicas
+        NO_PRIMARY,
         /// it does no harm this time
         LUCK,
         /// services do nothing, and count as running
@@ -130,6 +144,7 @@ public sealed interface Warning {
 
     default Danger danger() {
         return switch (this) {
+            case Replicas replicas -> replicas.risk().danger();
             case Pretended(List<String> _, boolean up) -> up ? Danger.TWICE : Danger.LUCK;
             case FencingDisabled _, NobodyCanFence _, NotReset _ -> Danger.TWICE;
             case StorageWaits _, StopBlocked _ -> Danger.HANG;
@@ -143,6 +158,7 @@ public sealed interface Warning {
     default String word() {
         return switch (this) {
             case UnstableMembership _ -> "unstable-membership";
+            case Replicas replicas -> replicas.risk().word();
             case Disagreement _ -> "members-disagree";
             case FencingDisabled _ -> "fencing-disabled";
             case NobodyCanFence _ -> "nobody-can-fence";
@@ -164,6 +180,7 @@ public sealed interface Warning {
             case UnstableMembership _ ->
                     "Some nodes can reach only some of the others, so the membership keeps changing. "
                             + "This prediction is one possible outcome.";
+            case Replicas(ReplicaRisk risk, String resource, List<String> nodes) -> risk.text(resource, nodes);
             case Disagreement(Reason reason) ->
                     "Nodes in one partition count different votes (%s). The outcome depends on which node is the DC."
                             .formatted(reason.text());

@@ -98,7 +98,7 @@ public final class WhatIf {
         up.removeAll(present.off());
         return new ClusterCondition(Set.of(), present.off(), present.standby(), present.maintenance(), present.granted(), List.of(), Set.of(), up,
                 VoteState.running(VoteRules.of(facts)).without(present.off()), present.start().state(), placement(present.start().assignment().places()),
-                Set.of(), Map.of(), Set.of());
+                Set.of(), Map.of(), Set.of(), Replication.at(facts, present.start().state()));
     }
 
     private ClusterCondition start(Startup startup) {
@@ -113,7 +113,7 @@ public final class WhatIf {
             }
         });
         return new ClusterCondition(Set.of(), Set.of(), standby, maintenance, Set.of(), List.of(), Set.of(), names(facts.nodes().clusterNodes()), VoteState.running(VoteRules.of(facts)),
-                startup.state(), placement(startup.assignment().places()), Set.of(), Map.of(), Set.of());
+                startup.state(), placement(startup.assignment().places()), Set.of(), Map.of(), Set.of(), Replication.at(facts, startup.state()));
     }
 
     private static Map<String, String> placement(Map<String, Placed> places) {
@@ -169,17 +169,17 @@ public final class WhatIf {
     }
 
     private Decision decide(ClusterCondition before, Situation situation) {
-        ClusterState state = FormerPrimary.refusing(before.former(), situation.in(before));
+        ClusterState state = before.replication().scored(FormerPrimary.refusing(before.former(), situation.in(before)));
         Assignment planned = engine.assign(state, situation);
         if (!situation.stuck().isEmpty()) {
             return new Decision(state, planned);
         }
         if (problem.lacksPromotion(planned)) {
-            ClusterState started = state.running(planned);
+            ClusterState started = before.replication().scored(state.running(planned).banning(situation.banned()));
             return new Decision(state, started, planned.promoting(engine.assign(started, situation)));
         }
         if (problem.isToldOtherwise(state, planned) || problem.misjudgesGuests(planned)) {
-            ClusterState next = state.running(planned).banning(situation.banned());
+            ClusterState next = before.replication().scored(state.running(planned).banning(situation.banned()));
             return new Decision(next, planned.followedBy(engine.assign(next, situation)));
         }
         return new Decision(state, planned);
@@ -221,7 +221,8 @@ public final class WhatIf {
     /// What follows when some events happen at one instant.
     public Outcome next(ClusterCondition before, List<Event> events) {
         Outcome planned = follow(before, events);
-        List<Event> failures = FailedOperations.foreseen(facts, before, planned).filter(failure -> !events.contains(failure)).toList();
+        List<Event> failures = Stream.concat(FailedOperations.foreseen(facts, before, planned), before.replication().siteFailures(planned))
+                .filter(failure -> !events.contains(failure)).toList();
         if (failures.isEmpty()) {
             return planned;
         }
@@ -277,8 +278,10 @@ public final class WhatIf {
         if (!blocked.isEmpty()) {
             warnings.add(new Warning.StopBlocked(blocked, facts.fencing().isEnabled()));
         }
+        ClusterCondition after = after(changed, judged, left, assignment, fates, unstoppable);
+        warnings.addAll(ReplicaCaveats.warnings(running, changed, judged.situation(), after));
         return new Outcome(events, dead(judged.outage()), partitions, fenced, fates, warnings, timeline.steps(), timeline.downtimes(), assignment.engine(),
-                assignment.loopsEstimated(), after(changed, judged, left, assignment, fates, unstoppable), decision);
+                assignment.loopsEstimated(), after, decision);
     }
 
     /// Marks the lost parts of each bundle replica whose container is lost.
@@ -307,10 +310,13 @@ public final class WhatIf {
         owed.keySet().removeAll(down);
         judged.duties().stream().filter(Judged.Duty::isPossible).forEach(duty -> owed.remove(duty.target().name()));
         Set<FormerPrimary> former = new LinkedHashSet<>(changed.former());
-        FormerPrimary.replaced(facts, fates).forEach(former::add);
+        ClusterState stable = settled.running(carriedOut(assignment, fates));
+        Replication replication = changed.replication().after(stable, judged.situation());
+        FormerPrimary.replaced(facts, changed.replication().takeovers(changed, judged.situation(), replication)).forEach(former::add);
+        FormerPrimary.replaced(facts, fates).filter(each -> replication.known(each.resource()).isEmpty()).forEach(former::add);
         // the votes still show the partitions as they were: nodes that were fenced are down for them, too, as soon as the next event comes
         return new ClusterCondition(changed.failed(), down, changed.standby(), changed.maintenance(), changed.tickets(), changed.split(),
-                judged.situation().stuck(), up, judged.state(), settled.running(carriedOut(assignment, fates)), placement, silent, owed, former);
+                judged.situation().stuck(), up, judged.state(), replication.scored(stable), placement, silent, owed, former, replication);
     }
 
     /// A plan without what does not come about, since it waits for a fencing that fails. The built-in engine does not plan it.

@@ -41,6 +41,9 @@ record Consequences(Snapshot snapshot, Optional<ImpactSummary> summary, Optional
     private static Verdict verdict(Warning warning) {
         return switch (warning.danger()) {
             case TWICE -> new Verdict(Sign.ERROR, "Risk of data corruption", List.of(warning.text()));
+            case DATA_LOSS -> new Verdict(Sign.WARNING, "Risk of data loss", List.of(warning.text()));
+            case UNPROTECTED -> new Verdict(Sign.WARNING, "Replication is degraded", List.of(warning.text()));
+            case NO_PRIMARY -> new Verdict(Sign.ERROR, "No replica can be promoted", List.of(warning.text()));
             case CHANCE -> new Verdict(Sign.WARNING, "The outcome is unpredictable", List.of(warning.text()));
             case HANG -> new Verdict(Sign.WARNING, "Services hang", List.of(warning.text()));
             case LUCK -> new Verdict(Sign.WARNING, "Recovery depends on favourable conditions", List.of(warning.text()));

@@ -20,6 +20,7 @@ import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.whatif.ClusterCondition;
 import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.EventWords;
+import org.quorate.simulate.whatif.FormerPrimary;
 
 /// The events that make sense at a moment: what administrators do on purpose, and what can happen to one element. What there is none
 /// of is left out.
@@ -46,6 +47,7 @@ final class PlannedEvents {
         nodes(all, "End maintenance", states::isInMaintenance, node -> new Event.Maintenance(node.name(), false));
         nodes(all, "Clean shutdown", node -> node.isClusterNode() && states.isUp(node), node -> new Event.Shutdown(Part.of(node.element())));
         several(all, "Restore", returning());
+        replication(all, _ -> true);
         several(all, "Ticket", tickets());
         if (condition.up().size() > 1) {
             all.add(new EventChoice.Split("Split the cluster network…"));
@@ -69,6 +71,17 @@ final class PlannedEvents {
         Set<Part> parts = new LinkedHashSet<>(condition.failed());
         facts.nodes().clusterNodes().stream().filter(states::canReturn).map(node -> Part.of(node.element())).forEach(parts::add);
         return parts.stream().map(part -> (EventChoice) new Play(words.of(part), new Event.Return(part))).toList();
+    }
+
+    private void replication(List<EventChoice> all, Predicate<String> resources) {
+        for (boolean isCut : List.of(false, true)) {
+            several(all, isCut ? "Restore replication" : "Cut replication", condition.replication().links().stream()
+                    .filter(link -> link.isCut() == isCut && resources.test(link.resource()))
+                    .<EventChoice>map(link -> new Play(link.resource() + " on " + link.node(), new Event.Cut(link.resource(), link.node(), !isCut))).toList());
+        }
+        several(all, "Recover former primary", condition.former().stream().map(FormerPrimary::resource).distinct().filter(resources)
+                .flatMap(name -> facts.resources().find(name).stream())
+                .<EventChoice>map(resource -> new Play(resource.name(), new Event.Return(Part.of(resource.id())))).toList());
     }
 
     private List<EventChoice> tickets() {
@@ -97,6 +110,8 @@ final class PlannedEvents {
         if (parts.contains(whole) && facts.topology().find(element).filter(PlannedEvents::canCrash).isPresent() && !states.hasFailed(whole)) {
             all.add(new Play("Crash", new Event.Crash(whole)));
         }
+        facts.topology().find(element, Resource.class).ifPresent(resource ->
+                replication(all, name -> facts.resources().primitives(resource).map(Resource::name).anyMatch(name::equals)));
         parts.stream().filter(states::hasFailed).forEach(part -> all.add(new Play(part.equals(whole) ? "Restore" : "Restore " + name(part), new Event.Return(part))));
         facts.nodes().all().stream().filter(node -> node.machine().orElse(node.element()).equals(element)).forEach(node -> node(all, node));
         return all;

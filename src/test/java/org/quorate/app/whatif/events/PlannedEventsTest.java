@@ -8,13 +8,16 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
+import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.whatif.ClusterCondition;
+import org.quorate.simulate.whatif.Play;
 import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.Workloads;
 import org.quorate.template.Templates;
 
 class PlannedEventsTest {
@@ -52,6 +55,17 @@ class PlannedEventsTest {
         assertThat(texts(after().all())).contains("Standby > node1", "Standby > guest1", "Maintenance > remote1", "Clean shutdown > node3", "Split the cluster network…")
                 .noneMatch(text -> text.startsWith("Unstandby") || text.startsWith("Restore") || text.startsWith("Join") || text.startsWith("End") || text.startsWith("Ticket"))
                 .doesNotContain("Clean shutdown > remote1");
+    }
+
+    @Test
+    void replicationIsCutAndRestored() {
+        Design design = Workloads.load("postgresql-paf");
+        Play play = Play.on(design);
+        play.then("cut:pgsqld@pg2");
+        PlannedEvents events = new PlannedEvents(Facts.of(design.topology()), Play.engine(design).words(), play.then("pg1").after());
+
+        assertThat(texts(events.all())).contains("Cut replication > pgsqld on pg3", "Restore replication > pgsqld on pg2", "Recover former primary > pgsqld")
+                .doesNotContain("Cut replication > pgsqld on pg2");
     }
 
     @Test

@@ -1,0 +1,101 @@
+package org.quorate.simulate.whatif;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
+import org.quorate.agents.Verb;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Gap;
+import org.quorate.analysis.ReplicaSet;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.schedule.ClusterState;
+import org.quorate.simulate.whatif.Outcome.Fate;
+import org.quorate.text.Names;
+
+/// Lists the warnings and assumptions of a prediction that concern replicated data.
+final class ReplicaCaveats {
+
+    private ReplicaCaveats() {
+    }
+
+    /// @param start the cluster before any event
+    static List<Warning> warnings(ClusterCondition start, ClusterCondition before, Situation situation, ClusterCondition after) {
+        return Stream.concat(
+                before.replication().takeovers(before, situation, after.replication()).flatMap(each -> dataLoss(each).stream()),
+                after.replication().known().flatMap(each -> endState(start, each, after.running()).stream())).toList();
+    }
+
+    private static Optional<Warning> dataLoss(Replication.Takeover takeover) {
+        ReplicaState before = takeover.before();
+        String to = takeover.to();
+        boolean hasCaughtUp = takeover.isClean() && takeover.wasServing() && before.areLinked(takeover.from(), to);
+        if (!before.current().contains(to) && !hasCaughtUp) {
+            return warning(ReplicaRisk.STALE_REPLICA_PROMOTED, before, List.of(to));
+        }
+        return warning(ReplicaRisk.COMMITS_MAY_BE_LOST, before, List.of(to))
+                .filter(_ -> !takeover.isClean() && before.set().mayLag(takeover.from(), to));
+    }
+
+    private static Optional<Warning> endState(ClusterCondition start, ReplicaState replicas, ClusterState state) {
+        ReplicaScores now = new ReplicaScores(replicas, state);
+        if (now.promoted().isEmpty()) {
+            return now.refusal().flatMap(risk -> warning(risk, replicas, List.copyOf(now.running())));
+        }
+        if (!now.canFailOver() && start.replication().known(replicas.resource())
+                .filter(first -> new ReplicaScores(first, start.running()).canFailOver()).isPresent()) {
+            return warning(ReplicaRisk.NO_FAILOVER, replicas, now.promoted().stream().toList());
+        }
+        return warning(ReplicaRisk.REPLICA_STALE, replicas,
+                now.running().stream().filter(node -> !replicas.current().contains(node)).toList());
+    }
+
+    private static Optional<Warning> warning(ReplicaRisk risk, ReplicaState replicas, List<String> nodes) {
+        return nodes.isEmpty() ? Optional.empty() : Optional.of(new Warning.Replicas(risk, replicas.resource(), nodes));
+    }
+
+    /// Covers only the resources whose roles or replication the outcome affects.
+    static Stream<Gap> gaps(Facts facts, Outcome outcome) {
+        Replication replication = outcome.after().replication();
+        return Stream.of(outcome.fates().stream().filter(Fate::isPromotedAnew).map(Fate::resource),
+                replication.links().stream().filter(Replication.Link::isCut).map(Replication.Link::resource),
+                outcome.warnings().stream()
+                        .flatMap(each -> each instanceof Warning.Replicas own ? Stream.of(own.resource()) : Stream.empty()))
+                .flatMap(names -> names).distinct()
+                .flatMap(name -> replication.known(name).map(each -> assumptions(each.set())).orElseGet(() -> unknownRules(facts, name)));
+    }
+
+    private static Stream<Gap> unknownRules(Facts facts, String name) {
+        boolean hasData = facts.resources().find(name).orElse(null) instanceof Primitive primitive
+                && !facts.agent(primitive).is(AgentTrait.SELF_CONTAINED);
+        return Stream.of(new Gap("the promotion rules of " + name, "any running replica can be promoted",
+                "The promotion rules of %s are unknown: assuming that any running replica can be promoted. Data loss is not predicted"
+                        .formatted(name))).filter(_ -> hasData);
+    }
+
+    private static Stream<Gap> assumptions(ReplicaSet set) {
+        String name = set.resource().name();
+        List<Gap> gaps = new ArrayList<>();
+        List<String> open = set.nodes().stream()
+                .filter(node -> set.specifiedMode(node).isEmpty() && !set.isWorker(node) && !set.primary().equals(Optional.of(node)))
+                .toList();
+        if (!open.isEmpty()) {
+            String mode = set.mode(open.getFirst()).name().toLowerCase(Locale.ROOT);
+            gaps.add(new Gap("the replication mode of " + name, mode,
+                    "The replication mode of %s on %s is not specified: assuming %s".formatted(name, Names.listed(open, Prose.MOST),
+                            mode)));
+        }
+        set.agent().value(Verb.REPLICATION, "assumes").ifPresent(text -> gaps.add(new Gap("the replication setup of " + name, text,
+                "The replication setup of %s is unknown: assuming that %s".formatted(name, text))));
+        if (set.nodes().stream().anyMatch(set::isWorker)) {
+            gaps.add(new Gap("the standby hosts of " + name, "none",
+                    "The standby hosts of %s are unknown: assuming that a site needs all of its nodes".formatted(name)));
+        } else if (set.score("worker").isPresent() && set.count(_ -> true) > 2) {
+            gaps.add(new Gap("the sites of " + name, "one for each node",
+                    "No nodes of %s are known to share a site: assuming that each node holds a whole replica".formatted(name)));
+        }
+        return gaps.stream();
+    }
+}
