@@ -29,6 +29,9 @@ final class FencingCell {
             return Cell.readOnly("Unknown", State.UNKNOWN);
         } else if (!fencing.isEnabled()) {
             return Cell.readOnly("Disabled", State.ERROR);
+        } else if (node.isClusterNode() && facts.nodes().clusterNodes().size() == 1
+                && !FencingMatrix.rowOf(node, fencing, facts.fencePaths()).verdict().isPossible()) {
+            return Cell.readOnly("Only member", State.INACTIVE);
         } else if (!fencing.isCovered(node)) {
             return Cell.readOnly("Not fenced", State.ERROR);
         } else if (row.bmcDevice().flatMap(device -> fencing.device(device.name())).filter(device -> sharesBmc

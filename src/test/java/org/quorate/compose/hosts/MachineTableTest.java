@@ -91,6 +91,15 @@ class MachineTableTest {
     }
 
     @Test
+    void onlyMemberNeedsNoFencing() {
+        table = hosts(Design.EMPTY);
+        paste(0, "name", "a\tCluster node\nb\tRemote node\n");
+
+        assertThat(table.cell(at(0, "fencing")).state()).isEqualTo(Table.State.INACTIVE);
+        assertThat(table.cell(at(1, "fencing")).state()).isEqualTo(Table.State.ERROR);
+    }
+
+    @Test
     void showsHardwareNodeAndFenceDeviceInOneRow() {
         assertThat(IntStream.range(0, table.columns().size()).filter(column -> !table.columns().get(column).optional())
                 .mapToObj(column -> table.cell(new Position(3, column)).text())).containsExactly("remote1", "Remote node", "rack-a", "16",
