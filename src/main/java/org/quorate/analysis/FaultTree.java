@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.quorate.model.ElementId;
 
 /// What needs what in order to work, by number, so that thousands of failures can be tried.
 ///
@@ -19,6 +20,7 @@ public final class FaultTree {
 
     private final List<Part> parts;
     private final Map<Part, Integer> index;
+    private final Map<ElementId, Integer> wholeElements = new HashMap<>();
     private final int[][] all;
     private final int[][][] any;
     private final int[][] users;
@@ -29,6 +31,8 @@ public final class FaultTree {
         parts = List.copyOf(needs.keySet());
         index = new HashMap<>();
         parts.forEach(part -> index.put(part, index.size()));
+        parts.stream().filter(part -> part.aspect() == Part.Aspect.WHOLE)
+                .forEach(part -> wholeElements.put(part.element(), index.get(part)));
         all = new int[parts.size()][];
         any = new int[parts.size()][][];
         users = new int[parts.size()][0];
@@ -90,6 +94,12 @@ public final class FaultTree {
     public OptionalInt number(Part part) {
         Integer number = index.get(part);
         return number == null ? OptionalInt.empty() : OptionalInt.of(number);
+    }
+
+    /// Returns whether a set of part numbers includes a whole element. Rules ask this for every node in every failure domain.
+    boolean includes(BitSet numbers, ElementId element) {
+        Integer number = wholeElements.get(element);
+        return number != null && numbers.get(number);
     }
 
     /// What no longer works when these parts fail, by number, themselves among it.

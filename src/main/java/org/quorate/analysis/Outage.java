@@ -31,7 +31,7 @@ public final class Outage {
 
     /// Whether an element still works; one that the design does not have does.
     public boolean works(ElementId id) {
-        return works(Part.of(id));
+        return !tree.includes(dead, id);
     }
 
     public boolean works(Part part) {
@@ -40,7 +40,7 @@ public final class Outage {
     }
 
     private boolean works(Optional<ElementId> id) {
-        return id.map(this::works).orElse(true);
+        return id.isEmpty() || works(id.get());
     }
 
     /// Every element that does not work, that which failed first.

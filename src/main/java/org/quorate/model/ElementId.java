@@ -1,6 +1,7 @@
 package org.quorate.model;
 
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// The permanent identity of an element within its design: never shown where a name would do, never changed by a rename.
 ///
@@ -22,6 +23,17 @@ public record ElementId(String value) implements Comparable<ElementId> {
 
     public static boolean isValid(String value) {
         return FORM.matcher(value).matches();
+    }
+
+    /// Ids key most maps, and the quick compiler does not inline a record's generated `equals` and `hashCode`.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ElementId id && value.equals(id.value);
+    }
+
+    @Override
+    public int hashCode() {
+        return value.hashCode();
     }
 
     @Override
