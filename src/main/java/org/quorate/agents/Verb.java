@@ -28,6 +28,8 @@ public enum Verb {
     PEERS(1),
     /// the milliseconds that each stop waits
     WAITS(1),
+    /// the seconds for which clients may still wait after a failover
+    GRACE(1),
     /// the program or image that a generic agent starts
     RUNS(1),
     /// search words

@@ -81,7 +81,7 @@ public final class Facts {
         fenceTimeouts = new Lazy<>(() -> new FenceTimeouts(topology, sbd()));
         fencingMatrix = new Lazy<>(() -> FencingMatrix.of(fencing(), fencePaths(), nodes(), resources(), locations()));
         links = new Lazy<>(() -> Links.of(topology, nodes()));
-        faultTree = new Lazy<>(() -> FaultTreeReading.of(topology, links()));
+        faultTree = new Lazy<>(() -> FaultTreeReading.of(topology, links(), agents));
         failureDomains = new Lazy<>(() -> FailureDomains.of(topology, faultTree()));
         totem = new Lazy<>(() -> Totem.of(topology));
         capacity = new Lazy<>(() -> Capacity.of(topology, nodes(), resources(), locations()));

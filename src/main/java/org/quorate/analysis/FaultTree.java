@@ -90,6 +90,11 @@ public final class FaultTree {
         return parts;
     }
 
+    /// Returns the cloud APIs that fence devices use.
+    public List<Part> cloudApis() {
+        return parts.stream().filter(part -> part.aspect() == Part.Aspect.API).toList();
+    }
+
     /// The number of a part; empty when the design does not have it.
     public OptionalInt number(Part part) {
         Integer number = index.get(part);

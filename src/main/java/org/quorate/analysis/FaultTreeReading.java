@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentDescriptions;
 import org.quorate.analysis.FaultTree.Needs;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
@@ -44,12 +45,14 @@ final class FaultTreeReading {
         this.links = links;
     }
 
-    static FaultTree of(Topology topology, Links links) {
+    static FaultTree of(Topology topology, Links links, AgentDescriptions agents) {
         FaultTreeReading reading = new FaultTreeReading(topology, links);
         topology.all(PhysicalElement.class).forEach(reading::add);
         topology.all(ClusterNode.class).forEach(reading::addNode);
         topology.all(QuorumDevice.class).forEach(device -> reading.all(Part.of(device.id()), device.place().stream()));
         topology.all(Resource.class).forEach(resource -> reading.needs.put(Part.of(resource.id()), Needs.NOTHING));
+        topology.fenceDevices().flatMap(device -> Platform.of(agents.of(device)).stream())
+                .forEach(cloud -> reading.needs.put(cloud.api(), Needs.NOTHING));
         return new FaultTree(reading.needs);
     }
 

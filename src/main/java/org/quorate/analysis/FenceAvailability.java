@@ -243,6 +243,10 @@ public final class FenceAvailability {
         port.ifPresent(connection -> needs.add(new Need(outage -> outage.isConnected(connection),
                 FenceFailure.of(Kind.DEVICE_CUT_OFF, device.name(), connection.through().map(this::name)
                         .or(() -> topology.find(connection.network(), Network.class).map(Network::name)).orElse("its network")))));
+        Platform.of(device.behaviour()).ifPresent(cloud -> {
+            Part api = cloud.api();
+            needs.add(new Need(outage -> outage.works(api), FenceFailure.of(Kind.CLOUD_API_DOWN, device.name(), cloud.title())));
+        });
         unit(device, target).ifPresent(needs::add);
         return List.copyOf(needs);
     }

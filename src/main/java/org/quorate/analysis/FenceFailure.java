@@ -37,7 +37,8 @@ public sealed interface FenceFailure {
         HYPERVISOR_DEAD("hypervisor %s is down"),
         DISKS_LOST("most SBD disks are unreachable"),
         NO_CRASH("%s works only while %s writes a kernel crash dump"),
-        SYSTEM_DEAD("the operating system of %s does not respond");
+        SYSTEM_DEAD("the operating system of %s does not respond"),
+        CLOUD_API_DOWN("%s cannot reach the %s API");
 
         private final String text;
 

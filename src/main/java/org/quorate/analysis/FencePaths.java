@@ -205,6 +205,11 @@ public final class FencePaths {
             return Verdict.of(Cause.WRONG_MACHINE,
                     node.name() + " is a virtual machine on the platform that " + device.name() + " controls");
         }
+        Optional<Platform> cloud = Platform.of(device.behaviour());
+        if (cloud.isPresent() && vm.filter(VirtualMachine::isInZone).isPresent()) {
+            return Verdict.all(Stream.of(Verdict.of(Cause.NEEDS_CLOUD_API, "the %s API responds".formatted(cloud.get().title())),
+                    wiring.port(device, node).isPresent() ? network(device, node) : Verdict.WORKS));
+        }
         if (!device.behaviour().is(AgentTrait.ONE_HYPERVISOR)) {
             return network(device, node);
         }

@@ -15,6 +15,9 @@ public record Gap(String option, String taken, String text) {
     /// The option for unknown fence devices. JSON output has this value.
     public static final String FENCE_DEVICES = "what fences the nodes";
 
+    /// The option for a database without typical times. JSON output has this value.
+    public static final String DATABASE_RECOVERY = "the recovery time of the database";
+
     /// With a text such as `token is unknown: assuming 3000 ms`.
     public Gap(String option, String taken) {
         this(option, taken, "%s is unknown: assuming %s".formatted(option, taken));

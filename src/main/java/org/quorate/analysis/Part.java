@@ -22,7 +22,9 @@ public record Part(ElementId element, Aspect aspect, int number) {
         /// whether a host has power and a place to stand: nothing that fails by itself
         POWER("power"),
         /// whether a network has a switch left: nothing that fails by itself
-        SWITCHES("switches");
+        SWITCHES("switches"),
+        /// the API of a cloud, which is not an element of the design: see [Platform#api]
+        API("api");
 
         private final String word;
 
@@ -72,7 +74,7 @@ public record Part(ElementId element, Aspect aspect, int number) {
     /// What stands behind the element's name: empty, `/bmc`, `/psu2`.
     public String suffix() {
         return switch (aspect) {
-            case WHOLE -> "";
+            case WHOLE, API -> "";
             case CONTROLLER, POWER, SWITCHES -> "/" + aspect.word();
             case SUPPLY, PORT, LINK -> "/" + aspect.word() + number;
         };

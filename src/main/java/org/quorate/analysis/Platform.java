@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.Verb;
+import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 
@@ -51,6 +52,11 @@ public enum Platform {
 
     static Optional<Platform> of(Topology topology, AgentDescriptions agents) {
         return topology.all(Primitive.class).flatMap(primitive -> of(agents.of(primitive)).stream()).findFirst();
+    }
+
+    /// Returns the API that all fence devices of this cloud depend on. Events name it by its id, such as `azure-api`.
+    public Part api() {
+        return new Part(ElementId.of(name().toLowerCase(Locale.ROOT).replace('_', '-') + "-api"), Part.Aspect.API, 0);
     }
 
     /// Its name for people.

@@ -141,7 +141,10 @@ public record Verdict(List<Reason> reasons) {
         TARGETS_UNKNOWN(Kind.UNKNOWN),
         POWER_UNKNOWN(Kind.UNKNOWN),
         NETWORK_UNKNOWN(Kind.UNKNOWN),
-        WATCHDOG_UNKNOWN(Kind.UNKNOWN);
+        WATCHDOG_UNKNOWN(Kind.UNKNOWN),
+
+        /// only the cloud that runs the target can confirm
+        NEEDS_CLOUD_API(Kind.CONDITIONAL);
 
         private final Kind kind;
 

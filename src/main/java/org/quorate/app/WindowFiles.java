@@ -1,7 +1,9 @@
 package org.quorate.app;
 
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import javafx.stage.Stage;
@@ -14,9 +16,12 @@ import org.quorate.app.recovery.Autosave;
 import org.quorate.app.recovery.RecoveryOffer;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.model.Design;
+import org.quorate.model.edit.Edit;
 
 /// Manages the files of a window: opening, saving, autosave, recovery, changes on disk, and the start page that lists recent files.
 final class WindowFiles implements FileCommands.Watcher {
+
+    private static final String TIMES_OFFER = "recorded-times";
 
     private final Stage stage;
     private final Program program;
@@ -105,6 +110,7 @@ final class WindowFiles implements FileCommands.Watcher {
     /// Shows another design whole, with nothing selected.
     void designSwitched() {
         work.selection().clear();
+        parts.notices().close(TIMES_OFFER);
         parts.area().showNewDesign();
     }
 
@@ -176,5 +182,13 @@ final class WindowFiles implements FileCommands.Watcher {
     @Override
     public void imported(String name, Design merged, List<String> remarks, Runnable taken) {
         modes.compare().offer(name, merged, remarks, taken);
+    }
+
+    @Override
+    public void offerTimes(String text, Edit edit) {
+        Map<String, Runnable> answers = new LinkedHashMap<>();
+        answers.put("Use as typical times", () -> work.session().commit(edit));
+        answers.put("Ignore", () -> {});
+        parts.notices().offer(TIMES_OFFER, text, answers);
     }
 }

@@ -26,6 +26,7 @@ import org.quorate.importing.Imported;
 import org.quorate.importing.Importer;
 import org.quorate.importing.Merged;
 import org.quorate.importing.NamedText;
+import org.quorate.importing.RecordedTimes;
 import org.quorate.importing.Survey;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
@@ -65,6 +66,9 @@ final class ImportCommand implements Callable<Integer> {
     @Option(names = "--ask", description = "Confirm each change to an existing design.")
     private boolean asks;
 
+    @Option(names = "--times", description = "Use the times in the CIB's status as typical times, where the design has none.")
+    private boolean usesTimes;
+
     ImportCommand(Streams streams, DesignFiles files) {
         this.streams = streams;
         this.files = files;
@@ -86,7 +90,7 @@ final class ImportCommand implements Callable<Integer> {
         Design design;
         try {
             if (output.equals(DesignFiles.STANDARD) || !Files.exists(Path.of(output))) {
-                design = imported(texts).design();
+                design = timed(imported(texts).design(), texts);
                 files.write(output, DesignFiles.Named.fresh(output, design));
                 say(ImportSummary.created(design, output.equals(DesignFiles.STANDARD) ? "standard output" : output));
             } else {
@@ -95,8 +99,26 @@ final class ImportCommand implements Callable<Integer> {
         } finally {
             log.printMessages();
         }
+        if (!usesTimes) {
+            recorded(texts).offer(design).ifPresent(offer -> say(offer + " To use them in predictions, import again with --times."));
+        }
         ImportSummary.missingData(design).forEach(this::say);
         return ExitCode.FINE;
+    }
+
+    private static RecordedTimes recorded(List<NamedText> texts) throws UnusableFileException {
+        return new RecordedTimes(Importer.status(texts));
+    }
+
+    private Design timed(Design design, List<NamedText> texts) throws UnusableFileException {
+        if (!usesTimes) {
+            return design;
+        }
+        RecordedTimes times = recorded(texts);
+        int count = times.completed(design).size();
+        say(count == 0 ? "No typical times were added: the input has no cluster status with times that the design lacks."
+                : "Added the typical times of %s.".formatted(Count.of(count, "resource")));
+        return count == 0 ? design : times.edit().apply(design);
     }
 
     private int importSheet(Sheet sheet) throws Refusal, IOException, UnusableFileException {
@@ -154,11 +176,16 @@ final class ImportCommand implements Callable<Integer> {
     private Design update(DesignFiles.Named existing, List<NamedText> texts) throws Refusal, IOException, UnusableFileException {
         Merged merged = merged(existing.design(), texts);
         if (merged.changes().isEmpty()) {
-            say("Nothing changed: %s already matches the input.".formatted(output));
-            return existing.design();
+            Design design = timed(existing.design(), texts);
+            if (design.equals(existing.design())) {
+                say("Nothing changed: %s already matches the input.".formatted(output));
+            } else {
+                files.write(output, existing.with(design));
+            }
+            return design;
         }
         List<ObjectChange> changes = Differences.between(existing.design(), merged.design());
-        Design design = asks && !changes.isEmpty() ? chosen(existing.design(), merged.design(), changes) : merged.design();
+        Design design = timed(asks && !changes.isEmpty() ? chosen(existing.design(), merged.design(), changes) : merged.design(), texts);
         files.write(output, existing.with(design));
         if (changes.isEmpty()) {
             say("Updated %s.".formatted(output));

@@ -1,11 +1,15 @@
 package org.quorate.compose;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.quorate.agents.AgentCatalogue;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Platform;
 import org.quorate.model.Element;
+import org.quorate.model.ElementId;
 import org.quorate.model.FenceDevices;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
@@ -41,6 +45,7 @@ final class NewFenceDevice {
         return switch (machine) {
             case VirtualMachine _ when node.kind() == Node.Kind.GUEST ->
                     Verdict.refused("A guest node needs no fence device: Pacemaker fences it by recovering its VM");
+            case VirtualMachine vm when vm.isInZone() -> cloud(vm, node);
             case VirtualMachine vm -> Verdict.of(hypervisor(vm, node));
             case Host host -> Verdict.of(controller(host, node));
         };
@@ -55,6 +60,20 @@ final class NewFenceDevice {
         String name = fresh.wanted("fence-" + node.name());
         return adding(FenceDevices.byController(fresh.id(Primitive.class, name), name, node.name(), address, credentials),
                 name + " fences " + node.name() + " through its BMC");
+    }
+
+    /// Offers the fence agent of each cloud, first that of the cloud which the design already uses.
+    private Verdict cloud(VirtualMachine vm, Node node) {
+        String name = fresh.wanted("fence-" + node.name());
+        ElementId id = fresh.id(Primitive.class, name);
+        List<Nv> parameters = List.of(Nv.of("pcmk_host_map", node.name() + ":" + vm.name()));
+        return new Verdict.Offers(AgentCatalogue.bundled().entries().stream().map(AgentCatalogue.Entry::name)
+                .filter(agent -> agent.standard().equals("stonith"))
+                .map(agent -> FenceDevices.of(id, name, agent.type(), parameters, Optional.empty()))
+                .filter(device -> Platform.of(device).isPresent())
+                .sorted(Comparator.comparing((Primitive device) -> !Platform.of(device).equals(draft.facts().platform()))
+                        .thenComparing(device -> Platform.of(device).orElseThrow()))
+                .map(device -> adding(device, name + " fences " + node.name() + " with " + device.agent().type())).toList());
     }
 
     private Offer hypervisor(VirtualMachine vm, Node node) {

@@ -16,6 +16,7 @@ import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
+import org.quorate.model.Site;
 import org.quorate.model.VirtualMachine;
 
 /// A virtual machine from the palette. On a cluster node it is a guest node first of all; a menu offers what else it may be.
@@ -30,6 +31,9 @@ final class NewVirtualMachine {
     Verdict on(Optional<Element> onto) {
         if (onto.isEmpty()) {
             return Verdict.of(guest(Optional.empty()), opaque(Optional.empty()));
+        }
+        if (onto.get() instanceof Site zone) {
+            return Verdict.of(member(zone), remote(zone), unmanaged(zone));
         }
         if (!(onto.get() instanceof Host host)) {
             return Verdict.refused("A virtual machine must run on a host, not in " + Words.a(draft, onto.get()));
@@ -68,28 +72,29 @@ final class NewVirtualMachine {
         return Offer.adding("Add virtual machine " + vm.name(), vm.name() + " becomes a " + what + where, made);
     }
 
-    private Offer member(Host host) {
+    private Offer member(Element place) {
         NewMachine machines = new NewMachine(draft);
-        VirtualMachine vm = standing(host, MachineRole.MEMBER, "vnode1");
-        return Offer.adding("Add virtual cluster node " + vm.name(), vm.name() + " becomes a cluster node with 1 vote, and depends on " + host.name(),
+        VirtualMachine vm = standing(place, MachineRole.MEMBER, "vnode1");
+        return Offer.adding("Add virtual cluster node " + vm.name(), vm.name() + " becomes a cluster node with 1 vote, and depends on " + place.name(),
                 List.of(vm, machines.node(vm.name(), vm.id(), machines.addresses())));
     }
 
-    private Offer remote(Host host) {
-        VirtualMachine vm = standing(host, MachineRole.REMOTE, "vremote1");
-        return Offer.adding("Add virtual remote node " + vm.name(), vm.name() + " becomes a remote node on " + host.name() + ": the cluster does not start it",
+    private Offer remote(Element place) {
+        VirtualMachine vm = standing(place, MachineRole.REMOTE, "vremote1");
+        return Offer.adding("Add virtual remote node " + vm.name(), vm.name() + " becomes a remote node on " + place.name() + ": the cluster does not start it",
                 List.of(vm, new NewMachine(draft).connection(vm.name(), vm.id())));
     }
 
-    private Offer unmanaged(Host host) {
-        VirtualMachine vm = standing(host, MachineRole.OUTSIDE, "vm1");
-        return Offer.adding("Add virtual machine " + vm.name(), vm.name() + " runs on " + host.name() + "; the cluster does not manage it", List.of(vm));
+    private Offer unmanaged(Element place) {
+        VirtualMachine vm = standing(place, MachineRole.OUTSIDE, "vm1");
+        return Offer.adding("Add virtual machine " + vm.name(), vm.name() + " runs on " + place.name() + "; the cluster does not manage it", List.of(vm));
     }
 
-    private VirtualMachine standing(Host host, MachineRole role, String first) {
+    private VirtualMachine standing(Element place, MachineRole role, String first) {
         Fresh fresh = draft.fresh();
         String name = fresh.next(machines(role), first);
-        return VirtualMachine.named(fresh.id(VirtualMachine.class, name), name).withHost(Optional.of(host.id()));
+        VirtualMachine vm = VirtualMachine.named(fresh.id(VirtualMachine.class, name), name);
+        return place instanceof Site ? vm.withZone(Optional.of(place.id())) : vm.withHost(Optional.of(place.id()));
     }
 
     private Stream<String> machines(MachineRole role) {

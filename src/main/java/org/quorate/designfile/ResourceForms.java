@@ -21,6 +21,7 @@ import org.quorate.model.Clone;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.Group;
 import org.quorate.model.Machine;
+import org.quorate.model.Numbers;
 import org.quorate.model.Operation;
 import org.quorate.model.Operations;
 import org.quorate.model.Pdu;
@@ -59,10 +60,13 @@ final class ResourceForms {
             Field.optional("power", PhysicalForms.POWER, "The PDU or power feed. Default: the power source of `unit`."),
             Field.optional("port", PhysicalForms.PORT, "The network connection. Default: the connection of `unit`."));
 
+    private static final Form<Integer> SECONDS = Forms.scalar("a whole number of seconds, 0 or more",
+            text -> Numbers.integer(text).filter(seconds -> seconds >= 0), Scalar::bare, Schema.type("integer").with("minimum", 0));
+
     private static final RecordForm<TypicalTimes> TIMES = RecordForm.of(TypicalTimes.class, "times", "The typical durations of operations.",
-            Field.optional("start", Forms.WHOLE_NUMBER, "The typical start time, in seconds."),
-            Field.optional("stop", Forms.WHOLE_NUMBER, "The typical stop time, in seconds."),
-            Field.optional("promote", Forms.WHOLE_NUMBER, "The typical promote time, in seconds."));
+            Field.optional("start", SECONDS, "The typical start time, in seconds."),
+            Field.optional("stop", SECONDS, "The typical stop time, in seconds."),
+            Field.optional("promote", SECONDS, "The typical promote time, in seconds."));
 
     private static final RecordForm<Primitive> PRIMITIVE = RecordForm.element(Primitive.class, "primitive",
             "A single resource: a service, a virtual machine, a remote node's connection, a fence device.",

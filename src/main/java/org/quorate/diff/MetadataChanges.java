@@ -16,14 +16,18 @@ import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Note;
+import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
 import org.quorate.model.Settings;
+import org.quorate.model.TypicalTimes;
+import org.quorate.model.edit.Edit;
 
 /// Differences between two designs outside the cluster and its hardware. No script applies them.
 public final class MetadataChanges {
 
     public static final String DESCRIPTION = "description";
     private static final String INTENTIONS = "intentions";
+    private static final String TIMES = "typical times";
     private static final String SETTINGS = "settings of the check";
 
     private MetadataChanges() {
@@ -57,10 +61,18 @@ public final class MetadataChanges {
         entries.put(INTENTIONS, new Entry(Optional.empty(), ElementEntries.of(design.topology().intentions())));
         titled(design.topology().all(Note.class).toList(), note -> "note " + note.name())
                 .forEach((title, note) -> entries.put(title, new Entry(Optional.of(note.id()), Map.of("text", note.text()))));
+        entries.put(TIMES, new Entry(Optional.empty(), times(design)));
         entries.put(SETTINGS, new Entry(Optional.empty(), ElementEntries.of(with(design.settings(), List.of()))));
         waivers(design).forEach((title, waiver) -> entries.put(title, new Entry(Optional.empty(), ElementEntries.of(waiver))));
         scenarios(design).forEach((title, scenario) -> entries.put(title, new Entry(Optional.empty(), ElementEntries.of(scenario))));
         return entries;
+    }
+
+    private static Map<String, String> times(Design design) {
+        Map<String, String> times = new LinkedHashMap<>();
+        design.topology().all(Primitive.class).forEach(resource -> TypicalTimes.OPERATIONS.forEach(operation -> resource.times()
+                .of(operation).ifPresent(seconds -> times.put(operation + " of " + resource.name(), seconds + " s"))));
+        return times;
     }
 
     private static Map<String, Settings.Waiver> waivers(Design design) {
@@ -94,6 +106,9 @@ public final class MetadataChanges {
         return switch (title) {
             case DESCRIPTION -> after.withInfo(before.info());
             case INTENTIONS -> after.withTopology(Components.with(after.topology(), "intentions", before.topology().intentions()));
+            case TIMES -> Edit.put("", after.topology().all(Primitive.class).map(each -> each.withTimes(
+                    before.topology().named(Primitive.class, each.name()).map(Primitive::times).orElse(TypicalTimes.UNKNOWN))).toList())
+                    .apply(after);
             case SETTINGS -> after.withSettings(with(before.settings(), after.settings().waivers()));
             default -> after.withScenarios(restored(title, scenarios(before), scenarios(after)))
                     .withSettings(with(after.settings(), restored(title, waivers(before), waivers(after))));

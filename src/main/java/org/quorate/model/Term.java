@@ -16,6 +16,7 @@ public enum Term {
     HOST("host"),
     HYPERVISOR("hypervisor"),
     CONTROLLER("BMC"),
+    CLOUD_API("cloud API"),
     VIRTUAL_MACHINE("virtual machine"),
     /// short, for drawings
     VM("VM"),

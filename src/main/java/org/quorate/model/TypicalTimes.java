@@ -1,11 +1,13 @@
 package org.quorate.model;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The typical durations of a resource's operations, in seconds. An empty value is unknown.
 public record TypicalTimes(Optional<Integer> start, Optional<Integer> stop, Optional<Integer> promote) {
 
+    public static final List<String> OPERATIONS = List.of("start", "stop", "promote");
     public static final TypicalTimes UNKNOWN = new TypicalTimes(Optional.empty(), Optional.empty(), Optional.empty());
 
     /// @throws IllegalArgumentException if a time is negative

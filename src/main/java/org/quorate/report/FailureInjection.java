@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.analysis.CloudZones;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.Element;
@@ -70,7 +71,8 @@ final class FailureInjection {
         if (element(part).orElse(null) instanceof QuorumDevice device) {
             return List.of(Deed.command(device.host().orElse(device.name()), "systemctl start corosync-qnetd"));
         }
-        if (!isNode(part) && element(part).filter(Host.class::isInstance).isEmpty()) {
+        if (!isNode(part)
+                && element(part).filter(each -> each instanceof Host || (each instanceof VirtualMachine vm && vm.isInZone())).isEmpty()) {
             return List.of(Deed.byHand("Return %s to service.".formatted(name(part))));
         }
         String node = review.facts().nodes().on(part.element()).map(Node::name).orElse(name(part));
@@ -127,10 +129,15 @@ final class FailureInjection {
         String name = name(part);
         return switch (part.aspect()) {
             case CONTROLLER -> Deed.byHand("Unplug the BMC of %s.".formatted(name));
+            case API -> Deed.byHand("Block access to the cloud API on all cluster nodes.");
             case SUPPLY -> Deed.byHand("Unplug power cord %d of %s.".formatted(part.number(), name));
             case PORT -> Deed.byHand("Unplug port %d of %s.".formatted(part.number(), name));
             case WHOLE, LINK, POWER, SWITCHES -> switch (element(part).orElse(null)) {
                 case Host host -> Deed.command(review.facts().nodes().on(host.id()).map(Node::name).orElse(host.name()), CRASH);
+                case VirtualMachine vm when vm.isInZone() ->
+                        Deed.command(review.facts().nodes().on(vm.id()).map(Node::name).orElse(vm.name()), CRASH);
+                case Site zone when CloudZones.isZone(review.facts(), zone.id()) ->
+                        Deed.byHand("Power off all VMs in %s at the same time, without a shutdown.".formatted(name));
                 case VirtualMachine vm -> Deed.command(vm.host().flatMap(review.design().topology()::find).map(Element::name)
                         .or(() -> host(vm)).orElse("its host"), "virsh destroy " + word(vm.name()));
                 case Primitive device when device.isFenceDevice() ->

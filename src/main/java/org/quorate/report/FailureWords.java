@@ -20,6 +20,7 @@ record FailureWords(Review review) {
 
     Term kind(Part part) {
         return part.aspect() == Part.Aspect.CONTROLLER ? Term.CONTROLLER
+                : part.aspect() == Part.Aspect.API ? Term.CLOUD_API
                 : review.design().topology().find(part.element()).map(Term::of).orElse(Term.RESOURCE);
     }
 

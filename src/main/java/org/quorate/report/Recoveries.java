@@ -121,7 +121,7 @@ final class Recoveries {
     }
 
     private Recovery recovery(String what, List<SingleFailure> group) {
-        SingleFailure slowest = group.stream().max(SingleFailure.BY_DOWNTIME).orElseThrow();
+        SingleFailure slowest = SingleFailure.slowest(group).orElseThrow();
         boolean isUniform = group.stream().map(each -> each.impact().result()).distinct().count() == 1;
         List<String> details = new ArrayList<>(fencing(slowest).stream().toList());
         if (slowest.downtime().isEmpty()) {

@@ -17,8 +17,8 @@ record ServiceSummary(Review review, Recoveries recoveries) {
 
     /// Describes the slowest automatic recovery; empty if no tolerated failure interrupts a service.
     String failover() {
-        return recoveries.all().stream().filter(each -> each.impact().isRecovered() && each.downtime().isPresent())
-                .max(SingleFailure.BY_DOWNTIME)
+        return SingleFailure
+                .slowest(recoveries.all().stream().filter(each -> each.impact().isRecovered() && each.downtime().isPresent()).toList())
                 .map(slowest -> ("Slowest automatic failover: " + verdict(slowest) + " " + slowest.goals()).strip()).orElse("");
     }
 

@@ -21,8 +21,10 @@ import org.quorate.finding.FileProblem;
 import org.quorate.importing.Imported;
 import org.quorate.importing.Importer;
 import org.quorate.importing.Merged;
+import org.quorate.importing.RecordedTimes;
 import org.quorate.importing.source.RunningCluster;
 import org.quorate.model.Design;
+import org.quorate.model.edit.Edit;
 
 /// New, open, import, save: what the file menu does.
 public final class FileCommands {
@@ -62,6 +64,9 @@ public final class FileCommands {
 
         /// A design file was opened.
         void opened();
+
+        /// An imported cluster status has times that the design lacks.
+        void offerTimes(String text, Edit edit);
 
         /// The user wants to see what differs between the design and its file.
         void compare();
@@ -222,6 +227,7 @@ public final class FileCommands {
         store.open(read);
         read.path().ifPresent(watcher::used);
         read.path().ifPresent(_ -> watcher.opened());
+        read.found().ifPresent(found -> offerTimes(found, read.design()));
         if (!read.remarks().isEmpty()) {
             dialogs.tell((read.found().filter(found -> found.names().size() > 1).isPresent() ? "The cluster" : name) + " was opened with warnings.", FileProblems.list(read.remarks()));
         }
@@ -277,10 +283,19 @@ public final class FileCommands {
         imported.problems().forEach(problem -> lines.add(problem.toString()));
         if (merged.changes().isEmpty()) {
             store.find(found);
+            offerTimes(found, merged.design());
             dialogs.tell(name + " contains no changes for this design.", String.join("\n", lines));
             return;
         }
-        watcher.imported(name, merged.design(), imported.problems().stream().map(FileProblem::toString).toList(), () -> store.find(found));
+        watcher.imported(name, merged.design(), imported.problems().stream().map(FileProblem::toString).toList(), () -> {
+            store.find(found);
+            offerTimes(found, merged.design());
+        });
+    }
+
+    private void offerTimes(Found found, Design design) {
+        RecordedTimes times = new RecordedTimes(found.status());
+        times.offer(design).ifPresent(text -> watcher.offerTimes(text, times.edit()));
     }
 
     private void refused(String name, Exception failure) {

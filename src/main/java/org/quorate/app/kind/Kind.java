@@ -29,6 +29,7 @@ public enum Kind {
     SERVICE(Term.SERVICE, "mdi2c-cog-outline", "svc"),
     VM_RESOURCE(Term.VM_RESOURCE, "mdi2m-monitor", "guest"),
     CONNECTION(Term.CONNECTION, "mdi2s-server-network", "remote"),
+    CLOUD_API(Term.CLOUD_API, "mdi2c-cloud-outline", "fence"),
     FENCE_DEVICE(Term.FENCE_DEVICE, "mdi2s-shield-outline", "fence"),
     GROUP(Term.GROUP, "mdi2f-format-list-numbered", "svc"),
     CLONE(Term.CLONE, "mdi2l-layers-triple-outline", "svc"),

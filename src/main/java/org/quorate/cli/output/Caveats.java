@@ -76,7 +76,7 @@ public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> 
 
     /// The order of fencing is a distribution's default, not missing input.
     private static boolean isRoutine(Gap gap) {
-        return gap.option().equals("concurrent-fencing");
+        return gap.option().equals("concurrent-fencing") || gap.option().equals(Gap.DATABASE_RECOVERY);
     }
 
     static void warn(TextOutput out, String sentences) {

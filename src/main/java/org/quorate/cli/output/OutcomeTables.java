@@ -36,7 +36,9 @@ record OutcomeTables(Outcome outcome, ServiceImpact impact, TextOutput out) {
     private void resources() {
         TextTable table = new TextTable("RESOURCE", "BEFORE", "AFTER", "DOWNTIME", "WORST CASE", "REASON");
         for (Entry entry : impact.changes()) {
-            row(table, entry.fate(), entry.isStopped() ? "indefinite" : entry.downtime().map(time -> time.seconds() + " s").orElse("none"),
+            row(table, entry.fate(),
+                    entry.isStopped() ? "indefinite"
+                            : entry.downtime().map(time -> (time.isPartial() ? "> " : "") + time.seconds() + " s").orElse("none"),
                     entry.downtime().map(time -> time.worstSeconds() + " s").orElse(NONE));
         }
         if (out.isVerbose()) {
@@ -98,6 +100,7 @@ record OutcomeTables(Outcome outcome, ServiceImpact impact, TextOutput out) {
     private static String brief(FenceFailure failure) {
         if (failure instanceof FenceFailure.Now(FenceFailure.Kind kind, List<String> names)) {
             return switch (kind) {
+                case CLOUD_API_DOWN -> names.getLast() + " API down";
                 case CONTROLLER_DEAD -> "BMC down";
                 case UNIT_DEAD, PDU_DEAD, HYPERVISOR_DEAD -> names.getFirst() + " down";
                 case DEVICE_POWER, DEVICE_CUT_OFF -> names.getLast() + " down";

@@ -114,6 +114,9 @@ public final class OutcomeText {
         }
         quorum(outcome, hadQuorum ? "kept by " : "regained by ");
         down(outcome);
+        if (!impact.hanging().isEmpty()) {
+            out.field("Hangs:  ", Names.first(impact.hanging(), out.isVerbose() ? impact.hanging().size() : 2 * NAMED));
+        }
         new OutcomeTables(outcome, impact, out).print();
     }
 

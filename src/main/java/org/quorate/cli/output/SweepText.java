@@ -1,6 +1,7 @@
 package org.quorate.cli.output;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.quorate.simulate.sweep.SingleFailure;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.sweep.SweepResult.Failure;
+import org.quorate.simulate.whatif.Downtime;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -46,7 +48,7 @@ final class SweepText {
         FencingReport fencing = new FencingReport(facts.fencingMatrix());
         QuorumReport quorum = new QuorumReport(facts);
         List<NodeReturn> interrupting = returns.stream().filter(each -> !each.interrupted().isEmpty()).toList();
-        Map<String, Long> downtimes = downtimes();
+        Map<String, Downtime> downtimes = downtimes();
         List<String> warnings = warnings(fencing, downtimes);
         List<String> assumptions = assumptions();
         boolean isCertain = warnings.isEmpty() && assumptions.isEmpty() && caveats.isEmpty();
@@ -54,10 +56,11 @@ final class SweepText {
         if (result.tried() > singles.size()) {
             out.line(Style.BOLD, cuts.verdict());
         }
-        downtimes.entrySet().stream().max(Map.Entry.comparingByValue())
-                .ifPresent(longest -> out.line("%s services during failover, for up to about %d s (%s)."
-                        .formatted(Count.of(downtimes.size(), "single failure interrupts", "single failures interrupt"), longest.getValue(),
-                                longest.getKey())));
+        downtimes.entrySet().stream().max(Map.Entry.comparingByValue(Comparator.comparingLong(Downtime::seconds)))
+                .ifPresent(longest -> out.line("%s services during failover, for up to about %d s (%s)%s."
+                        .formatted(Count.of(downtimes.size(), "single failure interrupts", "single failures interrupt"),
+                                longest.getValue().seconds(), longest.getKey(),
+                                downtimes.values().stream().filter(Downtime::isPartial).findFirst().map(Downtime::addition).orElse(""))));
         if (!returns.isEmpty()) {
             out.line(Style.BOLD, "%d of %s resources.".formatted(interrupting.size(),
                     Count.of(returns.size(), "node return") + Count.form(interrupting.size(), " interrupts", " interrupt")));
@@ -118,15 +121,15 @@ final class SweepText {
         return count == 0 ? "" : " %s %s.".formatted(Count.of(count, singular, plural), object);
     }
 
-    /// Returns the longest downtime in seconds after each failure from which all services recover, by the name of the failed component.
-    private Map<String, Long> downtimes() {
-        Map<String, Long> downtimes = new LinkedHashMap<>();
+    /// Returns the longest downtime after each failure from which all services recover, by the name of the failed component.
+    private Map<String, Downtime> downtimes() {
+        Map<String, Downtime> downtimes = new LinkedHashMap<>();
         singles.stream().filter(Failure::isHarmless).forEach(failure -> SingleFailure.of(whatIf, failure.failed().getFirst()).downtime()
-                .ifPresent(time -> downtimes.put(name(failure), time.seconds())));
+                .ifPresent(time -> downtimes.put(name(failure), time)));
         return downtimes;
     }
 
-    private List<String> warnings(FencingReport fencing, Map<String, Long> downtimes) {
+    private List<String> warnings(FencingReport fencing, Map<String, Downtime> downtimes) {
         List<String> warnings = new ArrayList<>();
         if (facts.fencing().isEnabled()) {
             fencing.unfenceable().ifPresent(warnings::add);
@@ -135,7 +138,8 @@ final class SweepText {
                     + "These results do not count that risk.");
         }
         facts.topology().intentions().failOver().ifPresent(goal -> {
-            List<String> slow = downtimes.entrySet().stream().filter(each -> each.getValue() > goal).map(Map.Entry::getKey).toList();
+            List<String> slow =
+                    downtimes.entrySet().stream().filter(each -> each.getValue().seconds() > goal).map(Map.Entry::getKey).toList();
             if (!slow.isEmpty()) {
                 warnings.add("Failover misses the goal of %d s after the failure of: %s.".formatted(goal, some(slow)));
             }

@@ -5,6 +5,7 @@ public enum MachineField {
     NAME("name", "Name", 128, "Name"),
     ROLE("role", "Role", 120, "Role"),
     RUNS_ON("runs-on", "Fixed host", 120, "Host"),
+    ZONE("cloud-zone", "Cloud zone", 100, "Name"),
     RACK("rack", "Rack", 84, "Name"),
     SITE("site", "Site", 84, "Name"),
     CPUS("cpus", "CPUs", 60, "Number"),
@@ -63,6 +64,6 @@ public enum MachineField {
 
     /// Whether the Table view hides it until the user chooses it.
     boolean isOptional() {
-        return this == SITE || this == SWITCH || this == BMC_SWITCH || this == FEED || this == PDU_ADDRESS;
+        return this == SITE || this == ZONE || this == SWITCH || this == BMC_SWITCH || this == FEED || this == PDU_ADDRESS;
     }
 }

@@ -19,9 +19,10 @@ public enum MachineKind {
 
     /// The fields in the order of the columns.
     public List<MachineField> fields() {
-        return this == HOST ? Stream.of(MachineField.values()).filter(field -> field != MachineField.RUNS_ON).toList()
-                : List.of(MachineField.NAME, MachineField.ROLE, MachineField.RUNS_ON, MachineField.CPUS, MachineField.MEMORY,
-                        MachineField.ADDRESS, MachineField.SWITCH, MachineField.FENCING);
+        return this == HOST
+                ? Stream.of(MachineField.values()).filter(field -> field != MachineField.RUNS_ON && field != MachineField.ZONE).toList()
+                : List.of(MachineField.NAME, MachineField.ROLE, MachineField.RUNS_ON, MachineField.CPUS,
+                        MachineField.MEMORY, MachineField.ADDRESS, MachineField.SWITCH, MachineField.ZONE, MachineField.FENCING);
     }
 
     List<Role> roles() {

@@ -118,6 +118,7 @@ record MachineRow(Inventory inventory, MachineKind kind, ElementId id) {
             case NAME -> Optional.of(name());
             case ROLE -> Optional.of(role().title());
             case RUNS_ON -> subject() instanceof VirtualMachine vm && !role().isManaged() ? nameOf(vm.host()) : Optional.<String>empty();
+            case ZONE -> subject() instanceof VirtualMachine vm ? nameOf(vm.zone()) : Optional.<String>empty();
             case RACK -> rack().map(Rack::name);
             case SITE -> site().map(Site::name);
             case CPUS -> machine().flatMap(Machine::cores).map(String::valueOf);
@@ -139,7 +140,7 @@ record MachineRow(Inventory inventory, MachineKind kind, ElementId id) {
     /// Why a cell takes no value; empty if it is editable.
     Optional<String> lock(MachineColumn column) {
         return switch (column.field()) {
-            case RUNS_ON -> unless(!role().isManaged(), "The cluster chooses the host of this VM.");
+            case RUNS_ON, ZONE -> unless(!role().isManaged(), "The cluster chooses the host of this VM.");
             case ADDRESS, SWITCH -> unless(!role().hasAddress(0) || role().hasAddress(column.index()) || port(column.index()).isPresent(),
                     "Only cluster nodes use more than one link.");
             case BMC_USER -> unless(role().isFenced(), "Only cluster nodes and remote nodes have a fence device that stores the user.")

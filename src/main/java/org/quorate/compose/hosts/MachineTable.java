@@ -23,6 +23,7 @@ import org.quorate.model.Rack;
 import org.quorate.model.Site;
 import org.quorate.model.Switch;
 import org.quorate.model.Value;
+import org.quorate.model.VirtualMachine;
 
 /// The hosts or the VMs of a design, one per row. Nodes and quorum devices without a machine are listed too.
 public final class MachineTable implements DesignTable {
@@ -79,9 +80,10 @@ public final class MachineTable implements DesignTable {
     private Column heading(MachineColumn column) {
         MachineField field = column.field();
         boolean severalSites = field == MachineField.SITE && design.topology().all(Site.class).count() > 1;
+        boolean hasZones = field == MachineField.ZONE && design.topology().all(VirtualMachine.class).anyMatch(VirtualMachine::isInZone);
         return new Column(column.id(), field == MachineField.OUTLET ? "Outlet" : column.title(), field.width(),
                 field == MachineField.FENCING ? Content.RESULT : field.isNumber() ? Content.NUMBER : Content.TEXT,
-                field.isOptional() && !severalSites);
+                field.isOptional() && !severalSites && !hasZones);
     }
 
     @Override
@@ -129,7 +131,7 @@ public final class MachineTable implements DesignTable {
             case ROLE -> kind.roles().stream().map(Role::title).toList();
             case RUNS_ON -> names(Host.class);
             case RACK -> names(Rack.class);
-            case SITE -> names(Site.class);
+            case SITE, ZONE -> names(Site.class);
             case SWITCH, BMC_SWITCH -> names(Switch.class);
             case PDU -> names(Pdu.class);
             case FEED -> names(PowerFeed.class);

@@ -20,6 +20,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.Site;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Changes;
 
@@ -137,6 +138,8 @@ final class MachineWriter {
             case RUNS_ON -> setComponent(row, "host", CellValues.text(text).map(name -> inventory.named(Host.class, name)
                     .orElseThrow(() -> new IllegalArgumentException("The host " + name + " does not exist. Add it under Hosts.")).id()));
             case RACK -> places.rack(row, CellValues.text(text));
+            case ZONE -> setComponent(row, "zone",
+                    CellValues.text(text).map(name -> inventory.provide(Site.class, name, id -> new Site(id, name)).id()));
             case SITE -> places.site(row, CellValues.text(text));
             case CPUS -> setComponent(row, "cores", CellValues.cpus(text));
             case MEMORY -> setComponent(row, "memory", CellValues.memory(text));

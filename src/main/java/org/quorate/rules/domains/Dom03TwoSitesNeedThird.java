@@ -1,6 +1,7 @@
 package org.quorate.rules.domains;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -8,12 +9,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
 import org.quorate.finding.Severity;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.quorum.QuorumOutlook;
 
 final class Dom03TwoSitesNeedThird implements Rule {
 
@@ -51,7 +55,7 @@ final class Dom03TwoSitesNeedThird implements Rule {
         boolean even = votes.size() == 2 && Set.copyOf(votes.values()).size() == 1;
         boolean arbiter = facts.topology().quorumDevice().filter(device -> votes.keySet().stream()
                 .allMatch(site -> facts.failureDomains().outage(site).works(device.id()))).isPresent();
-        if (!even || arbiter) {
+        if (!even || arbiter || votes.keySet().stream().allMatch(site -> survives(facts, site))) {
             return Stream.empty();
         }
         Problem problem = Problem.of("Sites %s have equal votes and no quorum device at a third site."
@@ -59,5 +63,13 @@ final class Dom03TwoSitesNeedThird implements Rule {
                 votes.keySet().stream().map(FailureDomain::element).toList())
                 .because("Neither site has a majority, so the loss of one site can stop the whole cluster.");
         return Stream.of(facts.topology().intentions().siteFailOver() ? problem : problem.as(Severity.WARNING));
+    }
+
+    /// With `two_node`, either node keeps quorum. That helps only if it can fence the other site, as through a cloud's API.
+    private static boolean survives(Facts facts, FailureDomain site) {
+        Outage outage = facts.failureDomains().outage(site);
+        List<Node> left = facts.nodes().clusterNodes().stream().filter(outage::works).toList();
+        return QuorumOutlook.of(facts).after(outage).isQuorate() && facts.nodes().clusterNodes().stream()
+                .allMatch(node -> outage.works(node) || facts.fenceAvailability().outlook(node, left, outage).possible());
     }
 }

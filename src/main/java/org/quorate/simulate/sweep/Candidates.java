@@ -25,7 +25,7 @@ import org.quorate.model.Switch;
 import org.quorate.model.VirtualMachine;
 
 /// The parts that a sweep fails: sites, racks, feeds, PDUs, switches, storage, hosts, virtual machines, management controllers, fence
-/// devices, the quorum device, and cluster nodes whose machine is not known; on request power supplies and links as well.
+/// devices, cloud APIs, the quorum device, and cluster nodes whose machine is not known; on request power supplies and links as well.
 final class Candidates {
 
     private Candidates() {
@@ -44,6 +44,7 @@ final class Candidates {
         facts.topology().all(Host.class).filter(host -> host.controller().isPresent()).map(host -> Part.controller(host.id())).forEach(parts::add);
         facts.topology().all(ClusterNode.class).filter(node -> node.machine().isEmpty()).map(node -> Part.of(node.id())).forEach(parts::add);
         facts.topology().fenceDevices().map(Primitive::id).map(Part::of).forEach(parts::add);
+        parts.addAll(facts.faultTree().cloudApis());
         facts.topology().all(QuorumDevice.class).map(device -> Part.of(device.id())).forEach(parts::add);
         if (all) {
             facts.topology().all(PhysicalElement.class).flatMap(Candidates::supplies).forEach(parts::add);

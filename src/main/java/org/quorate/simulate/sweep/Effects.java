@@ -81,7 +81,7 @@ final class Effects {
     private boolean decides(Part part) {
         return switch (part.aspect()) {
             case SUPPLY, POWER -> false;
-            case CONTROLLER, PORT, LINK, SWITCHES -> true;
+            case CONTROLLER, PORT, LINK, SWITCHES, API -> true;
             case WHOLE -> facts.topology().find(part.element()).filter(element -> element instanceof Site || element instanceof Rack
                     || element instanceof Network).isEmpty();
         };

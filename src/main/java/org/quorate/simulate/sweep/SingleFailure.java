@@ -19,6 +19,13 @@ public record SingleFailure(Part part, Outcome outcome, ServiceImpact impact) {
             Comparator.comparingLong((SingleFailure each) -> each.downtime().map(Downtime::typical).orElse(-1L))
                     .thenComparing(each -> !each.outcome().fenced().isEmpty()).thenComparingLong(each -> each.outcome().settled());
 
+    /// Returns the failure with the longest downtime. Unless that one misses a goal, a partly unknown downtime counts as longer.
+    public static Optional<SingleFailure> slowest(List<SingleFailure> failures) {
+        return failures.stream().max(BY_DOWNTIME).map(longest -> longest.impact().missesGoal() ? longest
+                : failures.stream().filter(each -> each.downtime().filter(Downtime::isPartial).isPresent()).max(BY_DOWNTIME)
+                        .orElse(longest));
+    }
+
     public static SingleFailure of(WhatIf whatIf, Part part) {
         Outcome outcome = whatIf.next(whatIf.running(), List.of(new Event.Fail(part)));
         return new SingleFailure(part, outcome, ServiceImpact.of(whatIf, outcome));

@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
+import org.quorate.analysis.CloudZones;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Node;
@@ -40,7 +41,8 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
 
     public static SweepAssumptions of(Facts facts) {
         return new SweepAssumptions(ofQuorum(facts).stream().toList(),
-                Stream.concat(ofFencing(facts), facts.fencingMatrix().unconfirmed(_ -> true).stream()).toList(),
+                Stream.of(ofFencing(facts), ofZones(facts), facts.fencingMatrix().unconfirmed(_ -> true).stream())
+                        .flatMap(each -> each).toList(),
                 ofStorage(facts).stream().toList(), ofHosts(facts).stream().toList());
     }
 
@@ -102,5 +104,12 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
                         .map(targets -> ("%s does not power off a node. Its fencing level continues only if its ping of %s succeeds. "
                                 + "The predictions assume that the ping succeeds.").formatted(device.name(),
                                         Names.listed(List.of(targets.strip().split("\\s*,\\s*"))))));
+    }
+
+    private static Stream<String> ofZones(Facts facts) {
+        return facts.platform().isEmpty() ? Stream.empty()
+                : facts.nodes().all().stream().flatMap(node -> facts.fencing().covering(node.name())
+                        .flatMap(device -> CloudZones.assumption(facts, device, node, _ -> true).stream()))
+                        .map(gap -> gap.text() + ".").distinct();
     }
 }

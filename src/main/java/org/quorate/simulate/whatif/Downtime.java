@@ -4,7 +4,17 @@ package org.quorate.simulate.whatif;
 ///
 /// @param typical in ms, with typical durations for all steps
 /// @param worst   in ms, if every step takes as long as its timeout allows
-public record Downtime(long typical, long worst) {
+/// @param isPartial whether the typical time lacks the recovery of a database whose start or promote time is unknown
+public record Downtime(long typical, long worst, boolean isPartial) {
+
+    public Downtime(long typical, long worst) {
+        this(typical, worst, false);
+    }
+
+    /// Returns the words that follow the typical time in a sentence; empty if the time is complete.
+    public String addition() {
+        return isPartial ? " plus the database's own recovery" : "";
+    }
 
     /// Rounds a time in ms to the nearest second, so that all output shows the same figure.
     public static long toSeconds(long millis) {
@@ -20,6 +30,6 @@ public record Downtime(long typical, long worst) {
     }
 
     Downtime max(Downtime other) {
-        return new Downtime(Math.max(typical, other.typical), Math.max(worst, other.worst));
+        return new Downtime(Math.max(typical, other.typical), Math.max(worst, other.worst), isPartial || other.isPartial);
     }
 }

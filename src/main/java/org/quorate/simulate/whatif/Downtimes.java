@@ -52,6 +52,6 @@ final class Downtimes {
 
     private Downtime between(long since, RecoveryAction end) {
         When running = order.end(end);
-        return new Downtime(running.typical() - since, running.bound() - since);
+        return new Downtime(running.typical() - since, running.bound() - since, order.awaitsUnmeasuredDatabase(end));
     }
 }

@@ -41,7 +41,7 @@ final class EventPhrases {
     private String part(Part part) {
         String name = name(part.element());
         return switch (part.aspect()) {
-            case WHOLE -> name;
+            case WHOLE, API -> name;
             case CONTROLLER -> "the BMC of " + name;
             case SUPPLY -> "power supply %d of %s".formatted(part.number(), name);
             case PORT -> "network port %d of %s".formatted(part.number(), name);

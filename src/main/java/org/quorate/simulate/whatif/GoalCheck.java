@@ -25,13 +25,24 @@ record GoalCheck(Facts facts, Outcome outcome, ServiceImpact impact) {
 
     private Optional<Goal> failover(int seconds) {
         String goal = "Failover within %d s".formatted(seconds);
-        if (!impact.stopped().isEmpty() || !impact.unpromoted().isEmpty()) {
+        if (!impact.stopped().isEmpty() || !impact.unpromoted().isEmpty() || !impact.hanging().isEmpty()) {
             return Optional.of(missed(goal, impact.endState()));
         }
-        return impact.longest()
-                .map(time -> time.seconds() > seconds ? missed(goal, "failover takes about %d s".formatted(time.seconds()))
-                        : new Goal(true, "%s is met (about %d s)%s.".formatted(goal, time.seconds(),
-                                time.worstSeconds() > seconds ? ", but not in the worst case (%d s)".formatted(time.worstSeconds()) : "")));
+        return impact.longest().map(time -> compared(goal, seconds, time));
+    }
+
+    /// A partial time is a lower bound: it can miss the goal, but cannot meet it.
+    private Goal compared(String goal, int seconds, Downtime time) {
+        if (time.seconds() > seconds) {
+            return missed(goal, "failover takes about %d s%s".formatted(time.seconds(), time.addition()));
+        }
+        if (time.isPartial()) {
+            return new Goal(Goal.Result.UNKNOWN, goal + " cannot be checked. Specify the database's typical start and promote times.");
+        }
+        int grace = RecoveryCaveats.longestGrace(facts, outcome);
+        return new Goal(Goal.Result.MET, "%s is met (about %d s)%s.%s".formatted(goal, time.seconds(),
+                time.worstSeconds() > seconds ? ", but not in the worst case (%d s)".formatted(time.worstSeconds()) : "",
+                grace > 0 ? " Clients may wait up to %d s longer.".formatted(grace) : ""));
     }
 
     /// A split, or the loss of more nodes than the design must tolerate, is outside this goal.
@@ -60,6 +71,6 @@ record GoalCheck(Facts facts, Outcome outcome, ServiceImpact impact) {
     }
 
     private static Goal missed(String goal, String actual) {
-        return new Goal(false, "%s is not met: %s.".formatted(goal, actual));
+        return new Goal(Goal.Result.MISSED, "%s is not met: %s.".formatted(goal, actual));
     }
 }

@@ -133,6 +133,7 @@ public final class Judge {
         if (!waiting.isEmpty()) {
             warnings.add(new Warning.StorageWaits(waiting));
         }
+        locks.awaitingFencing(before, partitions, duties).ifPresent(warnings::add);
     }
 
     private void pretended(List<Duty> duties, List<Warning> warnings) {

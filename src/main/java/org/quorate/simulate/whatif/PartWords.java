@@ -33,7 +33,7 @@ final class PartWords {
 
     /// @throws UnclearEventException if nothing that can fail, or more than one thing, is called that
     Part part(String name) throws UnclearEventException {
-        Optional<Part> whole = whole(name);
+        Optional<Part> whole = whole(name).or(() -> facts.faultTree().cloudApis().stream().filter(api -> of(api).equals(name)).findFirst());
         if (whole.isPresent()) {
             return whole.get();
         }

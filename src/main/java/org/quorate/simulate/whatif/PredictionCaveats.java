@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.analysis.CloudZones;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Gap;
@@ -46,8 +47,7 @@ final class PredictionCaveats {
                         "The former primary of %s on %s needs manual recovery: assuming that it stays stopped until %s"
                                 .formatted(each.resource(), each.node(), each.until())));
         return Stream.of(ofAgents, ReplicaCaveats.gaps(facts, outcome), ofOperators, ofClients, ofPower(facts.topology(), outcome).stream(),
-                ofCycles(facts, outcome),
-                ofTargets(facts, outcome),
+                ofCycles(facts, outcome), ofTargets(facts, outcome), ofZones(facts, outcome), RecoveryCaveats.in(facts, outcome),
                 ofStorage(facts, outcome::isDown).stream())
                 .flatMap(gaps -> gaps);
     }
@@ -96,6 +96,13 @@ final class PredictionCaveats {
                         "no; no volume is linked to " + Count.form(unlinked.size(), "this resource", "these resources"),
                         "No volume is linked to %s: assuming that the data is not on %s".formatted(Names.listed(unlinked, 4),
                                 Names.listed(down, 4))));
+    }
+
+    private static Stream<Gap> ofZones(Facts facts, Outcome outcome) {
+        return outcome.fenced().stream().filter(Outcome.Fencing::possible)
+                .flatMap(each -> each.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
+                        .flatMap(device -> facts.nodes().find(each.node())
+                                .flatMap(node -> CloudZones.assumption(facts, device, node, outcome::isDown)).stream()));
     }
 
     /// Many controllers refuse to cycle a machine that is off.

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;
@@ -25,6 +26,7 @@ final class RecoveryOrder {
     private final Map<String, List<RecoveryAction>> byResource;
     private final IdentityHashMap<RecoveryAction, List<RecoveryAction>> before = new IdentityHashMap<>();
     private final IdentityHashMap<RecoveryAction, When> begins = new IdentityHashMap<>();
+    private final IdentityHashMap<RecoveryAction, Boolean> unmeasured = new IdentityHashMap<>();
 
     RecoveryOrder(Facts facts, List<RecoveryAction> actions) {
         this.facts = facts;
@@ -51,6 +53,23 @@ final class RecoveryOrder {
 
     When end(RecoveryAction action) {
         return begin(action).plus(action.typical(), action.limit());
+    }
+
+    /// Whether an action, or one that it waits for, starts or promotes a database without a typical time for that operation.
+    boolean awaitsUnmeasuredDatabase(RecoveryAction action) {
+        Boolean known = unmeasured.putIfAbsent(action, false);
+        if (known != null) {
+            return known;
+        }
+        boolean lacksTime = switch (action.deed()) {
+            case START -> action.primitive().times().start().isEmpty();
+            case PROMOTE -> action.primitive().times().promote().isEmpty();
+            case DEMOTE, STOP, MIGRATE, BOOT -> false;
+        };
+        boolean awaits = (lacksTime && facts.agent(action.primitive()).is(AgentTrait.DATABASE))
+                || before.getOrDefault(action, List.of()).stream().anyMatch(this::awaitsUnmeasuredDatabase);
+        unmeasured.put(action, awaits);
+        return awaits;
     }
 
     private void link(List<RecoveryAction> firsts, List<RecoveryAction> thens, BiPredicate<RecoveryAction, RecoveryAction> which) {

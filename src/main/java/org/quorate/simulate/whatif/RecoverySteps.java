@@ -88,7 +88,7 @@ final class RecoverySteps {
             return Stream.of(new RecoveryAction(Deed.BOOT, primitive, fate, fenced, BOOT, 60 * SECOND));
         }
         if (primitive.isRemoteConnection()) {
-            return starts || fate.turn() == Turn.MIGRATED ? Stream.of(new RecoveryAction(Deed.START, primitive, fate, planned, START, 60 * SECOND)) : Stream.empty();
+            return starts || fate.turn() == Turn.MIGRATED ? Stream.of(new RecoveryAction(Deed.START, primitive, fate, planned, typical(primitive, "start", START), 60 * SECOND)) : Stream.empty();
         }
         List<RecoveryAction> actions = new ArrayList<>();
         if (fate.role().before() && (!fate.role().after() || fate.turn() != Turn.KEPT) && fate.from().isPresent()) {
@@ -105,13 +105,14 @@ final class RecoverySteps {
             if (fate.turn() != Turn.STARTED && fate.from().isPresent()) {
                 actions.add(stop(primitive, fate, planned, fenced, course));
             }
-            actions.add(new RecoveryAction(Deed.START, primitive, fate, fenced, machine ? MACHINE_START : START, limit(primitive, "start")));
+            actions.add(new RecoveryAction(Deed.START, primitive, fate, fenced, typical(primitive, "start", machine ? MACHINE_START : START),
+                    limit(primitive, "start")));
             if (RecoveryAction.isGuest(primitive)) {
                 actions.add(new RecoveryAction(Deed.BOOT, primitive, fate, fenced, BOOT, primitive.meta("remote-connect-timeout").flatMap(Durations::millis).orElse(60 * SECOND)));
             }
         }
         if (fate.isPromotedAnew()) {
-            actions.add(new RecoveryAction(Deed.PROMOTE, primitive, fate, fenced, START, limit(primitive, "promote")));
+            actions.add(new RecoveryAction(Deed.PROMOTE, primitive, fate, fenced, typical(primitive, "promote", START), limit(primitive, "promote")));
         }
         return actions.stream();
     }
@@ -156,8 +157,14 @@ final class RecoverySteps {
     private RecoveryAction stop(Primitive primitive, Fate fate, When planned, When fenced, Course course) {
         boolean machine = primitive.machine().isPresent();
         boolean runs = !(machine && isFailed(fate.instance(), course)) && course.isAlive(fate.from().orElseThrow());
-        return runs ? new RecoveryAction(Deed.STOP, primitive, fate, planned, (machine ? MACHINE_STOP : STOP) + Actions.waitAtStop(primitive), limit(primitive, "stop"))
+        return runs ? new RecoveryAction(Deed.STOP, primitive, fate, planned,
+                typical(primitive, "stop", (machine ? MACHINE_STOP : STOP) + Actions.waitAtStop(primitive)), limit(primitive, "stop"))
                 : new RecoveryAction(Deed.STOP, primitive, fate, fenced, 0, 0);
+    }
+
+    /// Returns the time that the design specifies, or else the estimate. The result is never 0, which marks an implied action.
+    private static long typical(Primitive primitive, String action, long estimate) {
+        return primitive.times().of(action).map(seconds -> Math.max(1, seconds * SECOND)).orElse(estimate);
     }
 
     /// As the operation or the operation defaults say; Pacemaker's own 20 s where that hangs on a date.

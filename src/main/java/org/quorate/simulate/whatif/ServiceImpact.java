@@ -44,7 +44,16 @@ public final class ServiceImpact {
     /// One of the design's availability goals, compared with the outcome.
     ///
     /// @param text a sentence with the actual and the expected value
-    public record Goal(boolean isMet, String text) {}
+    public record Goal(Result result, String text) {
+
+        public enum Result {
+            MET, MISSED, UNKNOWN
+        }
+
+        public boolean isMet() {
+            return result == Result.MET;
+        }
+    }
 
     private final WhatIf whatIf;
     private final Facts facts;
@@ -52,11 +61,13 @@ public final class ServiceImpact {
     /// The fates of services and guest VMs, by resource.
     private final Map<String, List<Fate>> fates;
     private final List<Entry> changes;
+    private final List<String> hanging;
 
     private ServiceImpact(WhatIf whatIf, Outcome outcome) {
         this.whatIf = whatIf;
         this.outcome = outcome;
         facts = whatIf.facts();
+        hanging = SharedLocks.hanging(facts, outcome);
         fates = outcome.fates().stream().filter(fate -> fate.isListed() && whatIf.isService(fate))
                 .collect(Collectors.groupingBy(Fate::resource, LinkedHashMap::new, Collectors.toList()));
         changes = fates.values().stream().flatMap(this::entries)
@@ -121,6 +132,7 @@ public final class ServiceImpact {
                 .map(fate -> fate.replica().flatMap(BundleReplica::service).map(Assignment::resource).orElseGet(fate::resource))
                 .collect(Collectors.toSet());
         return fates.entrySet().stream().filter(each -> !changed.contains(each.getKey()) && !isGuestVm(each.getKey()))
+                .filter(each -> !hanging.contains(each.getKey()))
                 .filter(each -> each.getValue().stream().anyMatch(fate -> fate.turn() == Turn.KEPT)).map(Map.Entry::getKey).toList();
     }
 
@@ -136,10 +148,9 @@ public final class ServiceImpact {
                 .map(Map.Entry::getKey).toList();
     }
 
-    private List<String> hanging() {
-        return outcome.warnings().stream()
-                .flatMap(warning -> warning instanceof Warning.StorageWaits(List<String> resources) ? resources.stream() : Stream.empty())
-                .toList();
+    /// Returns the resources that count as running, but wait for cluster storage.
+    public List<String> hanging() {
+        return hanging;
     }
 
     /// Whether the cluster has quorum in the end, and every service that ran is available again.
@@ -154,7 +165,8 @@ public final class ServiceImpact {
 
     /// Whether a cluster that recovers still gives cause for concern: a missed goal, a warning, a node that is not fenced, or missing data.
     public boolean needsAttention() {
-        return missesGoal() || outcome.warnings().stream().anyMatch(each -> each.danger() != Warning.Danger.UNPROTECTED)
+        return !goals().stream().allMatch(Goal::isMet)
+                || outcome.warnings().stream().anyMatch(each -> each.danger() != Warning.Danger.UNPROTECTED)
                 || isUnknown() || outcome.fenced().stream().anyMatch(each -> !each.possible());
     }
 
@@ -168,7 +180,7 @@ public final class ServiceImpact {
     }
 
     public boolean missesGoal() {
-        return goals().stream().anyMatch(goal -> !goal.isMet());
+        return goals().stream().anyMatch(goal -> goal.result() == Goal.Result.MISSED);
     }
 
     /// Returns a sentence for each kind of redundancy that the cluster had before any event, and no longer has.
@@ -217,7 +229,8 @@ public final class ServiceImpact {
         LongSummaryStatistics seconds =
                 interrupted().stream().flatMap(entry -> entry.downtime().stream()).mapToLong(Downtime::seconds).summaryStatistics();
         String time = seconds.getMin() == seconds.getMax() ? "" + seconds.getMax() : seconds.getMin() + " to " + seconds.getMax();
-        return clause(interrupted(), "is down for about " + time + " s", "are down for about " + time + " s");
+        String down = "down for about " + time + " s" + longest().map(Downtime::addition).orElse("");
+        return clause(interrupted(), "is " + down, "are " + down);
     }
 
     /// Names a clone once if all of its instances are meant.

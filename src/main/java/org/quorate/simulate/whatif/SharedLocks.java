@@ -2,11 +2,15 @@ package org.quorate.simulate.whatif;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.FailureResponse;
 
@@ -37,6 +41,42 @@ final class SharedLocks {
     /// The resources that wait on a node, by name.
     Stream<String> on(ClusterCondition before, String node) {
         return instances(before, node).map(Assignment::resource);
+    }
+
+    /// Returns the storage that hangs on nodes with quorum, because a lost node that used it cannot be fenced. A node that an earlier
+    /// event left unfenced is no longer in the placement.
+    Optional<Warning> awaitingFencing(ClusterCondition before, List<PartitionVotes> partitions, List<Judged.Duty> duties) {
+        if (storage.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> unfenced = duties.stream().filter(duty -> duty.isLost() && !duty.isPossible()).map(Judged.Duty::target)
+                .filter(node -> on(before, node.name()).findAny().isPresent() || (before.stuck().contains(node.name())
+                        && storage.stream().anyMatch(each -> facts.locations().allowedClusterNodes(each).contains(node))))
+                .map(Node::name).toList();
+        List<String> waiting = partitions.stream().flatMap(partition -> partition.members().stream())
+                .filter(member -> !unfenced.isEmpty() && member.quorate()).flatMap(member -> on(before, member.node())).distinct().toList();
+        return waiting.isEmpty() ? Optional.empty() : Optional.of(new Warning.LocksAwaitFencing(waiting, unfenced));
+    }
+
+    /// Returns the storage that hangs, the running resources that are ordered after it, and the services in guest nodes among those.
+    static List<String> hanging(Facts facts, Outcome outcome) {
+        List<String> waiting = outcome.warnings().stream().flatMap(warning -> switch (warning) {
+            case Warning.StorageWaits each -> each.resources().stream();
+            case Warning.LocksAwaitFencing each -> each.resources().stream();
+            default -> Stream.<String>empty();
+        }).toList();
+        if (waiting.isEmpty()) {
+            return waiting;
+        }
+        List<Resource> storage = waiting.stream().flatMap(name -> facts.resources().find(name).stream()).toList();
+        List<Outcome.Fate> kept = outcome.fates().stream().filter(fate -> fate.turn() == Outcome.Turn.KEPT).toList();
+        List<Primitive> users = kept.stream().flatMap(fate -> facts.resources().find(fate.resource()).stream()).distinct()
+                .filter(user -> storage.stream().anyMatch(each -> facts.startOrder().isBefore(each, user)))
+                .flatMap(facts.resources()::primitives).toList();
+        Set<String> guests = users.stream().flatMap(user -> user.guestNode().stream()).collect(Collectors.toSet());
+        return Stream.of(waiting.stream(), users.stream().map(Primitive::name),
+                kept.stream().filter(fate -> fate.to().filter(guests::contains).isPresent()).map(Outcome.Fate::resource))
+                .flatMap(each -> each).distinct().toList();
     }
 
     boolean has(String instance) {

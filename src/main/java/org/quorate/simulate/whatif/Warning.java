@@ -98,6 +98,15 @@ public sealed interface Warning {
         }
     }
 
+    /// Access to this storage waits, because DLM recovers the locks of lost nodes only after their fencing.
+    record LocksAwaitFencing(List<String> resources, List<String> nodes) implements Warning {
+
+        public LocksAwaitFencing {
+            resources = List.copyOf(resources);
+            nodes = List.copyOf(nodes);
+        }
+    }
+
     /// Resources fail again, and their earlier failures are taken to have expired.
     record FailuresExpired(List<String> resources) implements Warning {
 
@@ -147,7 +156,7 @@ public sealed interface Warning {
             case Replicas replicas -> replicas.risk().danger();
             case Pretended(List<String> _, boolean up) -> up ? Danger.TWICE : Danger.LUCK;
             case FencingDisabled _, NobodyCanFence _, NotReset _ -> Danger.TWICE;
-            case StorageWaits _, StopBlocked _ -> Danger.HANG;
+            case StorageWaits _, LocksAwaitFencing _, StopBlocked _ -> Danger.HANG;
             case FailuresExpired _ -> Danger.LUCK;
             case UnstableMembership _, Disagreement _, FencingRace _ -> Danger.CHANCE;
             case OnlyOneCanFence _, OneFencesFirst _, RandomRace _ -> Danger.RACE;
@@ -168,6 +177,7 @@ public sealed interface Warning {
             case RandomRace _ -> "random-race";
             case NotReset _ -> "not-reset";
             case StorageWaits _ -> "storage-waits";
+            case LocksAwaitFencing _ -> "locks-await-fencing";
             case StopBlocked _ -> "stop-blocked";
             case Pretended _ -> "pretended";
             case FailuresExpired _ -> "failures-expired";
@@ -219,6 +229,9 @@ public sealed interface Warning {
             case StopBlocked(List<String> instances, boolean isFencingEnabled) ->
                     "%s, so the failed stop does not cause fencing. Pacemaker does not recover %s until a cleanup."
                             .formatted(isFencingEnabled ? "on-fail is block" : "Fencing is disabled", Names.listed(instances, Prose.MOST));
+            case LocksAwaitFencing(List<String> resources, List<String> nodes) ->
+                    "DLM grants no locks until the fencing of %s succeeds. Access to %s hangs on the remaining nodes."
+                            .formatted(Names.listed(nodes, Prose.MOST), Names.listed(resources, Prose.MOST));
             case StorageWaits(List<String> resources) ->
                     "DLM grants no locks without quorum. Access to %s hangs until quorum returns."
                             .formatted(Names.listed(resources, Prose.MOST));

@@ -3,6 +3,7 @@ package org.quorate.app.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
+import java.nio.file.Path;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
@@ -100,5 +101,19 @@ class ImportIntoTest {
     private static void compared(TestWindow window) throws Exception {
         Frames.until(() -> window.lookup("#compare-import").tryQuery().isPresent());
         window.settle();
+    }
+
+    @Test
+    void recordedTimesAreOffered(TestWindow window) throws Exception {
+        window.open(Designs.cluster().nodes(2).design());
+        window.dialogs().willChoose(Path.of("src/test/resources/workloads/recorded-times.xml"));
+        window.run(Command.IMPORT_INTO);
+        compared(window);
+        window.fire("#compare-import");
+        Frames.until(() -> window.design().topology().named(Primitive.class, "db").isPresent());
+        window.fire("#recorded-times .button");
+        assertThat(window.design().topology().named(Primitive.class, "db").orElseThrow().times().start()).contains(13);
+        window.run(Command.UNDO);
+        assertThat(window.design().topology().named(Primitive.class, "db").orElseThrow().times().start()).isEmpty();
     }
 }

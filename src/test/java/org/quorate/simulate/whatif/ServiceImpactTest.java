@@ -59,7 +59,7 @@ class ServiceImpactTest {
     @Test
     void theFailoverGoalIsComparedWithTheDowntime() {
         assertThat(after(web().failOver(20), "host1").goals())
-                .containsExactly(new Goal(false, "Failover within 20 s is not met: failover takes about 23 s."));
+                .containsExactly(new Goal(Goal.Result.MISSED, "Failover within 20 s is not met: failover takes about 23 s."));
         assertThat(after(web().failOver(30), "host1").goals()).singleElement().matches(Goal::isMet).extracting(Goal::text).asString()
                 .contains("not in the worst case");
         assertThat(after(web().confine("web", "node1").failOver(600), "host1").missesGoal()).isTrue();

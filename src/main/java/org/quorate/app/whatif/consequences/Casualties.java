@@ -101,6 +101,7 @@ final class Casualties {
             case SUPPLY -> new Word("power supply", "power supplies");
             case PORT -> new Word("network port");
             case LINK -> new Word("Corosync link");
+            case API -> Word.of(Term.CLOUD_API);
             case POWER -> new Word("host power input");
             case SWITCHES -> Word.of(Term.SWITCH);
         };

@@ -46,6 +46,8 @@ final class PlannedEvents {
         nodes(all, "Maintenance", node -> states.isUp(node) && !states.isInMaintenance(node), node -> new Event.Maintenance(node.name(), true));
         nodes(all, "End maintenance", states::isInMaintenance, node -> new Event.Maintenance(node.name(), false));
         nodes(all, "Clean shutdown", node -> node.isClusterNode() && states.isUp(node), node -> new Event.Shutdown(Part.of(node.element())));
+        several(all, "Fail cloud API", facts.faultTree().cloudApis().stream().filter(api -> !states.hasFailed(api))
+                .map(api -> (EventChoice) new Play(words.of(api), new Event.Fail(api))).toList());
         several(all, "Restore", returning());
         replication(all, _ -> true);
         several(all, "Ticket", tickets());
@@ -123,7 +125,7 @@ final class PlannedEvents {
 
     private static String name(Part part) {
         return switch (part.aspect()) {
-            case WHOLE, POWER, SWITCHES -> part.aspect().word();
+            case WHOLE, POWER, SWITCHES, API -> part.aspect().word();
             case CONTROLLER -> "BMC";
             case SUPPLY -> "power supply " + part.number();
             case PORT -> "network port " + part.number();

@@ -9,6 +9,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
+import org.quorate.app.kind.Kind;
 import org.quorate.app.kind.Kinds;
 import org.quorate.app.task.RunningTask;
 import org.quorate.app.task.Tasks;
@@ -114,7 +115,8 @@ public final class SweepTask {
     }
 
     private static WeakPoint.Culprit culprit(Part part, Facts facts, EventWords words) {
-        return new WeakPoint.Culprit(part, words.of(part), Kinds.of(facts.topology().find(part.element()).orElseThrow(), facts));
+        return new WeakPoint.Culprit(part, words.of(part),
+                part.aspect() == Part.Aspect.API ? Kind.CLOUD_API : Kinds.of(facts.topology().find(part.element()).orElseThrow(), facts));
     }
 
     private static String task(int size) {

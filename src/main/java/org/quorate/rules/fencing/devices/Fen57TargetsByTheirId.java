@@ -38,10 +38,14 @@ final class Fen57TargetsByTheirId implements Rule {
     public Optional<String> missing(Facts facts) {
         return facts.fencing().devices().stream().filter(device -> (Platform.of(device.behaviour()).isPresent()
                 || facts.topology().all(VirtualMachine.class).findAny().isEmpty())
-                && targets(facts, device).anyMatch(device::asksForNameOf))
+                && targets(facts, device).anyMatch(node -> device.asksForNameOf(node) && !isNamedCloudVm(facts, node)))
                 .findFirst().filter(_ -> check(facts).findAny().isEmpty())
                 .map(device -> "It is unknown whether the virtual machines have the names of their nodes. If not, %s needs pcmk_host_map."
                         .formatted(device.name()));
+    }
+
+    private static boolean isNamedCloudVm(Facts facts, String node) {
+        return facts.topology().named(VirtualMachine.class, node).filter(VirtualMachine::isInZone).isPresent();
     }
 
     private static Stream<String> targets(Facts facts, FenceDevice device) {

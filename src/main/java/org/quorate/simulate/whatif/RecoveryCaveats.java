@@ -1,0 +1,75 @@
+package org.quorate.simulate.whatif;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentTrait;
+import org.quorate.agents.Verb;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Gap;
+import org.quorate.analysis.Platform;
+import org.quorate.model.Numbers;
+import org.quorate.model.Primitive;
+import org.quorate.model.TypicalTimes;
+
+/// Lists what can make the recovery of a resource take longer than its predicted downtime.
+final class RecoveryCaveats {
+
+    private RecoveryCaveats() {
+    }
+
+    static Stream<Gap> in(Facts facts, Outcome outcome) {
+        List<Primitive> recovered = recovered(facts, outcome);
+        return Stream.of(ofDatabases(outcome), ofGrace(facts, recovered),
+                recovered.stream().flatMap(each -> ofTimeouts(facts, each)),
+                recovered.stream().flatMap(each -> ofCloud(facts, outcome, each).stream())).flatMap(gaps -> gaps);
+    }
+
+    /// Returns the longest time, in seconds, for which clients still wait after a recovered service has started.
+    static int longestGrace(Facts facts, Outcome outcome) {
+        return recovered(facts, outcome).stream().mapToInt(each -> grace(facts, each)).max().orElse(0);
+    }
+
+    private static List<Primitive> recovered(Facts facts, Outcome outcome) {
+        return outcome.fates().stream().filter(fate -> outcome.downtimes().containsKey(fate.instance())).map(Outcome.Fate::resource)
+                .distinct().flatMap(name -> facts.resources().find(name).stream()).flatMap(facts.resources()::primitives).toList();
+    }
+
+    private static Stream<Gap> ofDatabases(Outcome outcome) {
+        return outcome.downtimes().values().stream().filter(Downtime::isPartial).limit(1)
+                .map(_ -> new Gap(Gap.DATABASE_RECOVERY, "not included",
+                        "To include the database's own recovery, specify the typical times of its resource"));
+    }
+
+    private static int grace(Facts facts, Primitive service) {
+        return facts.agent(service).value(Verb.GRACE).flatMap(Numbers::integer).orElse(0);
+    }
+
+    /// The text names the agent, so that a report on many similar resources has the caveat once.
+    private static Stream<Gap> ofGrace(Facts facts, List<Primitive> recovered) {
+        return recovered.stream().filter(each -> grace(facts, each) > 0)
+                .map(each -> new Gap("the grace period of " + each.agent().type(), grace(facts, each) + " s",
+                        "After %s starts, its clients wait for a grace period: assuming up to %d s, in addition to the downtime"
+                                .formatted(each.agent().type(), grace(facts, each))));
+    }
+
+    private static Stream<Gap> ofTimeouts(Facts facts, Primitive service) {
+        return TypicalTimes.OPERATIONS.stream().flatMap(operation -> service.times().of(operation)
+                .flatMap(seconds -> facts.actions().timeout(service, operation).filter(limit -> limit < seconds * Timeline.SECOND)
+                        .map(limit -> new Gap("whether the %s of %s times out".formatted(operation, service.name()), "no",
+                                "The typical %s time of %s (%d s) exceeds its timeout (%d s): assuming success anyway. Raise the timeout"
+                                        .formatted(operation, service.name(), seconds, Downtime.toSeconds(limit)))))
+                .stream());
+    }
+
+    /// An agent that moves an address or a disk calls the same API as the fence devices.
+    private static Optional<Gap> ofCloud(Facts facts, Outcome outcome, Primitive service) {
+        AgentBehaviour agent = facts.agent(service);
+        return Platform.of(agent)
+                .filter(cloud -> outcome.isDown(cloud.api()) && !agent.is(AgentTrait.HEALTH_PROBE) && !agent.is(AgentTrait.WATCHER))
+                .map(cloud -> new Gap("whether %s starts without the cloud API".formatted(service.name()), "yes",
+                        "%s also uses the %s API: assuming that only fencing is affected. Otherwise, its start fails"
+                                .formatted(service.name(), cloud.title())));
+    }
+}

@@ -1,0 +1,92 @@
+package org.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.designfile.DesignText;
+import org.quorate.diff.MetadataChanges;
+import org.quorate.diff.Restoration;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Design;
+import org.quorate.model.Primitive;
+import org.quorate.model.TypicalTimes;
+import org.quorate.simulate.whatif.Play;
+import org.quorate.simulate.whatif.ServiceImpact;
+import org.quorate.simulate.whatif.ServiceImpact.Goal;
+
+class TypicalTimesTest {
+
+    private static final String CIB = "src/test/resources/workloads/recorded-times.xml";
+
+    private static String hana(String times) throws IOException {
+        return CloudZonesTest.inZones().replace("- primitive: hana\n", "- primitive: hana\n      times: {" + times + "}\n");
+    }
+
+    private static ServiceImpact failover(String text) throws UnusableFileException {
+        Design design = DesignText.parse("design", text).design();
+        return ServiceImpact.of(Play.engine(design), Play.on(design).then("zone1"));
+    }
+
+    private static TypicalTimes times(Path file) throws IOException, UnusableFileException {
+        return DesignText.parse("design", Files.readString(file)).design().topology().named(Primitive.class, "db").orElseThrow().times();
+    }
+
+    @Test
+    void theGoalNeedsTheTimeOfTheOperationThatRuns() throws Exception {
+        assertThat(failover(hana("start: 60")).goals()).map(Goal::result).containsExactly(Goal.Result.UNKNOWN);
+        assertThat(failover(hana("promote: 60")).goals()).map(Goal::result).containsExactly(Goal.Result.MET);
+        assertThat(failover(hana("promote: 600")).goals()).map(Goal::result).containsExactly(Goal.Result.MISSED);
+    }
+
+    @Test
+    void aLowerBoundCanMissTheGoal() throws Exception {
+        assertThat(failover(hana("").replace("failOver: 300", "failOver: 30")).missesGoal()).isTrue();
+    }
+
+    @Test
+    void theTimelineUsesEachTime() throws IOException {
+        SimulateAnswer answer = SimulateAnswer.typing(hana("start: 311, stop: 47, promote: 83"), "--do", "crash:hana@hana1");
+        assertThat(answer.json().get("timeline")).map(step -> step.get("typical").asInt() - step.get("begin").asInt())
+                .contains(311, 47, 83);
+    }
+
+    @Test
+    @Tag("wording")
+    void theReportGivesNoVerdictWithoutATime() throws IOException {
+        assertThat(Answer.typing(hana(""), "export", "-", "--format", "report").out()).contains("s own recovery", "cannot be checked")
+                .doesNotContain("is met", "is not met");
+    }
+
+    @Test
+    void impossibleTimesAreReported() throws IOException {
+        assertThat(Answer.typing(hana("start: -1"), "check", "-").code()).isEqualTo(2);
+        assertThat(SimulateAnswer.typing(hana("promote: 4000"), "--fail", "zone1").assumed())
+                .containsKey("whether the promote of hana times out");
+    }
+
+    @Test
+    void aComparisonListsAndRevertsTimes() throws Exception {
+        Design before = DesignText.parse("design", hana("")).design();
+        Design after = DesignText.parse("design", hana("start: 5")).design();
+        assertThat(Restoration.of(MetadataChanges.between(before, after), before).apply(after)).isEqualTo(before);
+    }
+
+    @Test
+    void anImportOffersSuccessfulOperationsAndKeepsSpecifiedTimes(@TempDir Path folder) throws Exception {
+        Path file = folder.resolve("design.yaml");
+        Answer offered = Answer.to("import", CIB, "-o", file.toString());
+        assertThat(offered.out() + offered.err()).contains("--times");
+        assertThat(times(file)).isEqualTo(TypicalTimes.UNKNOWN);
+        Answer.to("import", CIB, "-o", file.toString(), "--times");
+        assertThat(times(file)).isEqualTo(new TypicalTimes(Optional.of(13), Optional.of(4), Optional.empty()));
+        Files.writeString(file, Files.readString(file).replace("start: 13", "start: 15"));
+        Answer.to("import", CIB, "-o", file.toString(), "--times");
+        assertThat(times(file).start()).contains(15);
+    }
+}
