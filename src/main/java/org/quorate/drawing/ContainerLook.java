@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.analysis.CloudZones;
 import org.quorate.analysis.Node;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box;
@@ -53,7 +54,7 @@ final class ContainerLook implements Look {
         }
         double x = names.write(placed, 46, 18.5, Font.text(12.5, Weight.SEMI_BOLD), right, pen);
         if (!folded) {
-            List<String> parts = new ArrayList<>(placed.kind() == Kind.SITE ? List.of(Term.SITE.one()) : List.of());
+            List<String> parts = new ArrayList<>(placed.kind() == Kind.SITE ? List.of(siteTerm(placed)) : List.of());
             parts.addAll(places(placed.box()));
             pen.parts(x + 8, 18.2, parts, Font.text(11, Weight.REGULAR), Token.MUTED, right);
         }
@@ -138,5 +139,9 @@ final class ContainerLook implements Look {
         if (count > 0) {
             parts.add(what.counted(count));
         }
+    }
+
+    private String siteTerm(Placed site) {
+        return site.id().element().filter(id -> CloudZones.isZone(scene.facts(), id)).isPresent() ? "cloud zone" : Term.SITE.one();
     }
 }

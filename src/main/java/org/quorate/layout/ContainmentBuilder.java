@@ -103,7 +103,7 @@ final class ContainmentBuilder {
     /// Virtual machines that the cluster does not move, and the nodes on machines.
     private void addFixedMachines() {
         topology.all(VirtualMachine.class).filter(vm -> !facts.nodes().role(vm.id()).isManaged()).forEach(vm ->
-                add(vm.id(), Kind.VM, vm.place().map(BoxId::of).filter(family::contains).orElse(BoxId.ROOT), 0));
+                add(vm.id(), Kind.VM, vm.place().map(BoxId::of).filter(family::contains).orElse(BoxId.ROOT), vm.isInZone() ? 1 : 0));
         for (Node node : facts.nodes().all()) {
             node.machine().filter(this::isMachine).ifPresent(machine -> {
                 nodeBoxes.putIfAbsent(node.name(), BoxId.of(machine));

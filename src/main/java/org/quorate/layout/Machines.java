@@ -67,7 +67,7 @@ record Machines(Pins pins) {
         List<Laid> inside = vm.children().stream().map(child -> inMachine(child, width - 16, true)).toList();
         List<Child> children = new Columns(1, 0, Sizes.SERVICE_GAP).place(inside, 8, Sizes.VM_HEADER, List.of());
         double bottom = children.stream().mapToDouble(Child::bottom).max().orElse(Sizes.VM_HEADER - 4);
-        return new Laid(vm, width, bottom + 10, children, false);
+        return new Laid(vm, width, bottom + 10 + vm.rows() * Sizes.PORT_ROW, children, false);
     }
 
     private static Laid group(Box group, double width) {

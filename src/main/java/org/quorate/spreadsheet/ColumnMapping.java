@@ -73,9 +73,9 @@ public record ColumnMapping(Sheet sheet, List<Optional<MachineColumn>> targets) 
                 .filter(title -> !title.isEmpty()).toList();
     }
 
-    /// Only the table of VMs has the column Fixed host.
+    /// Only the table of VMs has the columns Fixed host and Cloud zone.
     public MachineKind kind() {
-        return position(MachineField.RUNS_ON) < 0 ? MachineKind.HOST : MachineKind.VM;
+        return position(MachineField.RUNS_ON) < 0 && position(MachineField.ZONE) < 0 ? MachineKind.HOST : MachineKind.VM;
     }
 
     /// -1 if no header is assigned to the field.

@@ -61,13 +61,14 @@ public record ClusterOutline(List<List<Column>> rows, List<NodeBox> notConnected
         return nodes.stream().filter(each -> each.node().kind() == kind).toList();
     }
 
-    /// Returns the rack or site of each member's machine.
+    /// Returns the rack or site of each member's machine. The zone of a cloud VM counts as both.
     private static Map<ElementId, Place> places(Facts facts, ClusterChoices.GroupBy groupBy) {
         Map<ElementId, Place> places = new HashMap<>();
         facts.nodes().clusterNodes().stream().flatMap(node -> node.machine().stream()).forEach(machine -> around(facts, machine)
                 .filter(element -> switch (groupBy) {
                     case NONE -> false;
-                    case RACK -> element instanceof Rack;
+                    case RACK -> element instanceof Rack
+                            || facts.topology().find(machine, VirtualMachine.class).filter(VirtualMachine::isInZone).isPresent();
                     case SITE -> element instanceof Site;
                 }).forEach(element -> places.put(machine, new Place(element.name(), Optional.of(element.id())))));
         return places;

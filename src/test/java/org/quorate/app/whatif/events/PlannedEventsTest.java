@@ -106,4 +106,11 @@ class PlannedEventsTest {
         groups.nodes().forEach(node -> groups.put(node, 1));
         assertThat(groups.isSplit()).isFalse();
     }
+
+    @Test
+    void theApiOfACloudCanFail() {
+        Facts azure = Facts.of(Workloads.load("hana-scale-up").topology());
+        WhatIf engine = WhatIf.of(azure);
+        assertThat(texts(new PlannedEvents(azure, engine.words(), engine.running()).all())).contains("Fail cloud API > azure-api");
+    }
 }
