@@ -296,8 +296,7 @@ final class FrontPage {
         recoveries.forEach(recovery -> table.row(
                 List.of((recovery.needsAttention() ? Sign.ONLY : Sign.OK).html(), Html.of("span", recovery.what())),
                 List.of(recovery.result(), recovery.details().stream().map(detail -> Html.of("small", detail)).toList()),
-                (recovery.slowest().downtime().filter(Downtime::isPartial).isPresent() ? ">\u00a0" : "")
-                        + time(recovery.slowest().downtime().map(Downtime::seconds)),
+                Table.number(recovery.slowest().downtime().map(Downtime::brief).orElse("–")),
                 time(recovery.slowest().downtime().map(Downtime::worstSeconds))));
         List<Html> section = new ArrayList<>(List.of(Html.of("h2", "Tolerated failures")));
         if (Risks.isPowerUnknown(review)) {

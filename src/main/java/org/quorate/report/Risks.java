@@ -138,9 +138,10 @@ final class Risks {
                 NvSet.with(topology.cluster().properties(), "concurrent-fencing", Optional.of(Value.of("true"))))),
                 review.facts().observed()),
                 review.design().info(), Engine.BUILT_IN);
-        return SingleFailure.of(concurrent, failure.part()).downtime().map(Downtime::seconds)
-                .filter(seconds -> seconds < failure.downtime().map(Downtime::seconds).orElse(0L))
-                .map("Pacemaker fences the nodes one at a time. With concurrent-fencing=true, failover takes about %d s."::formatted);
+        return SingleFailure.of(concurrent, failure.part()).downtime()
+                .filter(time -> time.seconds() < failure.downtime().map(Downtime::seconds).orElse(0L))
+                .map(time -> "Pacemaker fences the nodes one at a time. With concurrent-fencing=true, failover takes about %d s%s."
+                        .formatted(time.seconds(), time.addition()));
     }
 
     /// How many single failures were tried, and of what.

@@ -48,7 +48,8 @@ class PredictionLayoutTest {
     void sweepStartsWithTheNumberOfHarmfulFailures() {
         assertThat(printed("sweep", SAMPLE)).isEqualTo("""
                 11 of 43 single failures leave services stopped. 1 also causes loss of quorum.
-                4 single failures interrupt services during failover, for up to about 101 s (rack-c).
+                4 single failures interrupt services during failover, for up to about 101 s (rack-c) plus the
+                database's own recovery.
 
                 FAILURE                 QUORUM  STOPPED RESOURCES
                 hall-1                  LOST    all 4 VMs, all 6 services

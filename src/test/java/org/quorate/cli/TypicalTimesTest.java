@@ -60,7 +60,7 @@ class TypicalTimesTest {
     @Tag("wording")
     void theReportGivesNoVerdictWithoutATime() throws IOException {
         assertThat(Answer.typing(hana(""), "export", "-", "--format", "report").out()).contains("s own recovery", "cannot be checked")
-                .doesNotContain("is met", "is not met");
+                .containsPattern("class=\"n\">&gt;.\\d+.s<").doesNotContain("is met", "is not met");
     }
 
     @Test

@@ -38,7 +38,7 @@ record OutcomeTables(Outcome outcome, ServiceImpact impact, TextOutput out) {
         for (Entry entry : impact.changes()) {
             row(table, entry.fate(),
                     entry.isStopped() ? "indefinite"
-                            : entry.downtime().map(time -> (time.isPartial() ? "> " : "") + time.seconds() + " s").orElse("none"),
+                            : entry.downtime().map(Downtime::brief).orElse("none"),
                     entry.downtime().map(time -> time.worstSeconds() + " s").orElse(NONE));
         }
         if (out.isVerbose()) {

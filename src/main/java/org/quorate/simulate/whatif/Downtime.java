@@ -11,6 +11,11 @@ public record Downtime(long typical, long worst, boolean isPartial) {
         this(typical, worst, false);
     }
 
+    /// Returns the typical time for a table: `87 s`, or `> 87 s` if it is partial.
+    public String brief() {
+        return (isPartial ? "> " : "") + seconds() + " s";
+    }
+
     /// Returns the words that follow the typical time in a sentence; empty if the time is complete.
     public String addition() {
         return isPartial ? " plus the database's own recovery" : "";

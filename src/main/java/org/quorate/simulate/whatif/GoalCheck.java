@@ -34,7 +34,7 @@ record GoalCheck(Facts facts, Outcome outcome, ServiceImpact impact) {
     /// A partial time is a lower bound: it can miss the goal, but cannot meet it.
     private Goal compared(String goal, int seconds, Downtime time) {
         if (time.seconds() > seconds) {
-            return missed(goal, "failover takes about %d s%s".formatted(time.seconds(), time.addition()));
+            return missed(goal, "failover takes about %d s".formatted(time.seconds()));
         }
         if (time.isPartial()) {
             return new Goal(Goal.Result.UNKNOWN, goal + " cannot be checked. Specify the database's typical start and promote times.");
