@@ -86,8 +86,15 @@ public final class ServiceImpact {
         return instances.stream()
                 .filter(fate -> fate.turn() == Turn.IDLE ? isIdle && whatIf.running().placement().containsKey(fate.instance())
                         : fate.turn() != Turn.KEPT)
-                .map(fate -> new Entry(fate, isGuestVm(fate.resource()), fate.to().isEmpty() && fate.turn() != Turn.ENDED,
+                .map(fate -> new Entry(fate, isGuestVm(fate.resource()),
+                        fate.to().isEmpty() && fate.turn() != Turn.ENDED && !isReplaced(fate, instances),
                         downtime(fate)));
+    }
+
+    /// A former primary that waits for manual recovery is no outage while another instance is promoted.
+    private static boolean isReplaced(Fate fate, List<Fate> instances) {
+        return fate.reason().filter(FateReason.NotRejoined.class::isInstance).isPresent()
+                && instances.stream().anyMatch(other -> other.role().after());
     }
 
     /// The timeline has no step for a container that Pacemaker creates, so its downtime lasts until the cluster is stable.

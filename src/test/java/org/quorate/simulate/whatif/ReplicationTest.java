@@ -116,6 +116,12 @@ class ReplicationTest {
     }
 
     @Test
+    void aReplacedPrimaryIsNoOutage() {
+        Design design = Workloads.load("hana-scale-out");
+        assertThat(ServiceImpact.of(Play.engine(design), play(design, "east2")).isRecovered()).isTrue();
+    }
+
+    @Test
     void aRunningAddressDoesNotHideAMissingPrimary() {
         Design design = Workloads.load("hana-scale-up");
         assertThat(ServiceImpact.of(Play.engine(design), play(design, "standby:hana2 hana1 unstandby:hana2")).unpromoted())
