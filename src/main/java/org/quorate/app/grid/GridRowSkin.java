@@ -20,7 +20,7 @@ final class GridRowSkin extends SkinBase<TableRow<Integer>> {
         this.grid = grid;
         this.view = view;
         registerChangeListener(row.indexProperty(), _ -> paint());
-        registerInvalidationListener(view.getColumns(), _ -> {
+        registerListChangeListener(view.getColumns(), _ -> {
             cells = List.of();
             getChildren().clear();
             paint();

@@ -46,6 +46,7 @@ class FencingDialogTest {
         window.tap(KeyCode.F2);
         user.enter("7").awaitForecast();
         assertThat(window.lookup("#fencing-missing-values").tryQuery()).isEmpty();
+        assertThat(window.labels(".value > .grid-value")).as("the columns of the added level").contains("10.0.9.101", "10.0.9.104");
         assertThat(window.design()).isSameAs(before);
         user.apply();
 
