@@ -76,8 +76,8 @@ final class CoveragePane {
         if (unfenced > 0) {
             long cases = Stream.of(Failure.values())
                     .filter(failure -> coverage.column(failure).anyMatch(cell -> cell.status() == Status.NOT_FENCED)).count();
-            showVerdict("error", "mdi2s-shield-alert", unfenced + " of " + Count.of(nodes, "node") + " cannot be fenced",
-                    "in " + cases + " of the " + Failure.values().length + " cases below");
+            showVerdict("error", "mdi2s-shield-alert", "Fencing fails in " + cases + " of " + Failure.values().length + " cases",
+                    "for " + unfenced + " of " + Count.of(nodes, "node"));
         } else if (unknown > 0) {
             showVerdict("unknown", "mdi2h-help-circle-outline", "Coverage of " + Count.of(unknown, "node") + " is not fully known",
                     "Click a grey cell to see what is missing.");

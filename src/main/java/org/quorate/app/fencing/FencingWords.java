@@ -36,6 +36,9 @@ public final class FencingWords {
             long unable = verdicts.size() - able - unknown;
             return counted(able + unknown) + Count.form(able + unknown, " has", " have") + " a fence device" + (unable > 0 ? ", " + unable + " cannot be fenced" : "");
         }
+        if (unknown == verdicts.size()) {
+            return "Fencing of " + Count.of(unknown, "node") + " is unknown";
+        }
         long conditional = verdicts.stream().filter(verdict -> verdict.kind() == Kind.CONDITIONAL).count();
         return counted(able) + " can be fenced" + (conditional > 0 ? ", " + conditional + " conditionally" : "") + (unknown > 0 ? ", " + unknown + " unknown" : "");
     }

@@ -51,7 +51,7 @@ class FencingWordsTest {
 
     @Test
     void aDeviceThatMayBeForOtherNodesIsNotPromised() {
-        assertThat(words(Verdict.of(Cause.TARGETS_UNKNOWN, "its targets")).line()).isEqualTo("0 of 1 node can be fenced, 1 unknown");
+        assertThat(words(Verdict.of(Cause.TARGETS_UNKNOWN, "its targets")).line()).isEqualTo("Fencing of 1 node is unknown");
     }
 
     @Test

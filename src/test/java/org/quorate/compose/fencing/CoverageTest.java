@@ -46,6 +46,11 @@ class CoverageTest {
     }
 
     @Test
+    void aRemoteNodeWithoutDevicesIsNotFenced() {
+        assertThat(row(Setups.of(Designs.cluster().nodes(3).remote("r1").design()), 3)).containsOnly("NOT_FENCED");
+    }
+
+    @Test
     void missingHardwareIsUnknown() {
         assertThat(row(Setups.of(Designs.cluster().nodes(3).fenceEach().design()), 0)).containsExactly("FENCED 1", "NOT_FENCED", "UNKNOWN",
                 "UNKNOWN");
