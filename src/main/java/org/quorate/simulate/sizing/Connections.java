@@ -42,17 +42,17 @@ public final class Connections {
         byNode.values().forEach(connection -> connection.holder().map(byMember::get).ifPresent(held -> held.add(connection)));
     }
 
-    /// Returns the connections of the imported status, after its pending actions, or else those of a fresh start.
+    /// Returns the connections that the imported status records, or else those of a fresh start. One without a history is predicted.
     /// A design without fence devices is placed as if it had them. Runs the scheduler on the first call.
     public static Connections of(Facts facts, Info info) {
         return facts.keep(Connections.class, info.pacemaker(),
-                () -> Status.present(facts, info).map(live -> of(facts, live.start(), Source.IMPORTED))
-                        .orElseGet(() -> of(facts, FreshStart.of(startable(facts, info), info).startup(), Source.PREDICTED)));
+                () -> Status.present(facts, info).map(live -> of(facts, live.start(), live.recorded(), Source.IMPORTED))
+                        .orElseGet(() -> of(facts, FreshStart.of(startable(facts, info), info).startup(), Map.of(), Source.PREDICTED)));
     }
 
-    private static Connections of(Facts facts, Startup start, Source source) {
+    private static Connections of(Facts facts, Startup start, Map<String, Optional<String>> recorded, Source source) {
         return new Connections(facts, start.state().problem(), source,
-                instance -> Optional.ofNullable(start.assignment().place(instance)).flatMap(Placed::runsOn));
+                instance -> recorded.getOrDefault(instance, Optional.ofNullable(start.assignment().place(instance)).flatMap(Placed::runsOn)));
     }
 
     /// Returns the connections at a what-if step. A connection that is starting belongs to its new holder.

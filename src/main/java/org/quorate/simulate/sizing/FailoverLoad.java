@@ -31,7 +31,7 @@ public record FailoverLoad(List<Failure> failures) {
         }
     }
 
-    /// Returns the simulation that begins with the placement of [Connections#of].
+    /// Returns the simulation that begins with the imported status after its pending actions, or else with a fresh start.
     public static WhatIf simulation(Facts facts, Info info) {
         return Status.present(facts, info).map(live -> WhatIf.now(facts, info, Engine.BUILT_IN, live))
                 .orElseGet(() -> WhatIf.of(facts, info, Engine.BUILT_IN));

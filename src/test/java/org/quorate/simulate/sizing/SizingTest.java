@@ -13,6 +13,7 @@ import org.quorate.analysis.Part;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Info;
+import org.quorate.simulate.Status;
 import org.quorate.simulate.sweep.SingleFailure;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Snapshot;
@@ -32,6 +33,29 @@ class SizingTest {
         assertThat(connections.heldBy("node1")).extracting(Connection::node).containsExactly("r1");
         assertThat(connections.heldBy("node2")).extracting(Connection::node).containsExactly("g1");
         assertThat(connections.notConnected()).extracting(Connection::node).containsExactly("off");
+    }
+
+    @Test
+    void importedConnectionsIgnorePendingActions() throws Exception {
+        String history = """
+                <lrm_resource id="%1$s" class="ocf" provider="pacemaker" type="remote">
+                  <lrm_rsc_op id="%1$s_last_0" operation_key="%1$s_%2$s_0" operation="%2$s" call-id="1" rc-code="0" op-status="0"
+                      interval="0" transition-key="1:1:0:x"/></lrm_resource>""";
+        String cib = """
+                <cib have-quorum="1"><configuration/><status>
+                  <node_state id="1" uname="node1" in_ccm="true" crmd="online" join="member" expected="member"/>
+                  <node_state id="2" uname="node2" in_ccm="true" crmd="online" join="member" expected="member">
+                    <lrm id="2"><lrm_resources>%s</lrm_resources></lrm></node_state></status></cib>"""
+                .formatted(history.formatted("moving", "start") + history.formatted("stopped", "stop"));
+        Designs designs = Designs.cluster().nodes(2).fenceEach().remote("moving").confine("moving", "node1").remote("stopped")
+                .remote("added").confine("added", "node1");
+
+        Connections connections = Connections.of(
+                Facts.of(designs.design().topology(), Status.of(Importer.status(List.of(new NamedText("cib.xml", cib))))), Info.EMPTY);
+
+        assertThat(connections.heldBy("node2")).extracting(Connection::node).containsExactly("moving");
+        assertThat(connections.heldBy("node1")).extracting(Connection::node).containsExactly("added");
+        assertThat(connections.notConnected()).extracting(Connection::node).containsExactly("stopped");
     }
 
     @Test
