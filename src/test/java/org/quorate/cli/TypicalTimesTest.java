@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,8 +17,10 @@ import org.quorate.diff.Restoration;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
+import org.quorate.model.Scenario;
 import org.quorate.model.TypicalTimes;
 import org.quorate.simulate.whatif.Play;
+import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.ServiceImpact;
 import org.quorate.simulate.whatif.ServiceImpact.Goal;
 
@@ -61,6 +65,16 @@ class TypicalTimesTest {
     void theReportGivesNoVerdictWithoutATime() throws IOException {
         assertThat(Answer.typing(hana(""), "export", "-", "--format", "report").out()).contains("s own recovery", "cannot be checked")
                 .containsPattern("class=\"n\">&gt;.\\d+.s<").doesNotContain("is met", "is not met");
+    }
+
+    @Test
+    @Tag("wording")
+    void aScenarioSaysThatItsTimeLimitExcludesTheDatabase() throws Exception {
+        Scenario scenario = new Scenario("zone", "", List.of(List.of("zone1")),
+                new Scenario.Expectation(Optional.empty(), Map.of(), List.of(), List.of(), List.of(), false, Optional.of(600)));
+
+        assertThat(ScenarioRun.of(Play.engine(DesignText.parse("design", hana("")).design()), scenario).checks().getFirst().expected())
+                .endsWith("600 s plus the database's own recovery");
     }
 
     @Test

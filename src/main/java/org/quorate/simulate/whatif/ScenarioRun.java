@@ -64,7 +64,8 @@ public record ScenarioRun(Scenario scenario, List<Outcome> outcomes, List<Check>
             checks.add(new Check("no node is fenced", nodes.isEmpty() ? Optional.empty()
                     : Optional.of(Names.listed(nodes, Prose.MOST) + " must be fenced")));
         }
-        expected.within().ifPresent(seconds -> checks.add(new Check("the cluster is stable within %d s".formatted(seconds),
+        String excluded = outcome.downtimes().values().stream().filter(Downtime::isPartial).findAny().map(Downtime::addition).orElse("");
+        expected.within().ifPresent(seconds -> checks.add(new Check("the cluster is stable within %d s%s".formatted(seconds, excluded),
                 outcome.settled() <= seconds * 1000L ? Optional.empty() : Optional.of("it takes %d s".formatted(Math.ceilDiv(outcome.settled(), 1000L))))));
         return checks;
     }
