@@ -45,6 +45,7 @@ class ArchitectureTest {
             .layer("diff").definedBy("org.quorate.diff..")
             .layer("report").definedBy("org.quorate.report..")
             .layer("lesson").definedBy("org.quorate.lesson..")
+            .layer("lab").definedBy("org.quorate.lab..")
             .layer("cli").definedBy("org.quorate.cli..")
             .layer("app").definedBy("org.quorate.app..")
             .layer("start").definedBy("org.quorate")
@@ -66,8 +67,13 @@ class ArchitectureTest {
             .whereLayer("diff").mayOnlyAccessLayers("text", "model", "finding", "formats", "analysis", "simulate", "rules", "export")
             .whereLayer("report").mayOnlyAccessLayers("text", "model", "finding", "agents", "analysis", "simulate", "rules", "export", "diff")
             .whereLayer("lesson").mayOnlyAccessLayers("text", "model", "finding", "agents", "formats", "analysis", "simulate", "template", "rules")
+            .whereLayer("lab").mayOnlyAccessLayers("text", "model", "finding", "agents", "formats", "analysis", "simulate", "export")
             .whereLayer("app").mayNotBeAccessedByAnyLayer()
             .whereLayer("cli").mayOnlyBeAccessedByLayers("start");
+
+    @ArchTest
+    static final ArchRule THE_LAB_READS_NO_PREDICTION = noClasses().that().resideInAPackage("org.quorate.lab")
+            .should().dependOnClassesThat().haveNameMatching("org\\.quorate\\.(lab\\.compare|simulate(?!\\.whatif\\.Event\\b)).*");
 
     @ArchTest
     static final ArchRule NO_CYCLES = slices().matching("org.quorate.(*)..").should().beFreeOfCycles();

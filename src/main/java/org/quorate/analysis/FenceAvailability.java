@@ -113,6 +113,14 @@ public final class FenceAvailability {
                         .allMatch(use -> use.needs().stream().allMatch(need -> need.holds().test(outage))));
     }
 
+    /// Whether a device has an address, and its hardware for a target responds to a cluster node during an outage.
+    public boolean responds(FenceDevice device, Node target, Node caller, Outage outage) {
+        Optional<Port> port = paths.wiring().port(device, target);
+        List<Part> own = ports(caller, port);
+        return !FenceLogin.lacking(device).contains(FenceLogin.ADDRESS) && (own.isEmpty() || own.stream().anyMatch(outage::works))
+                && needs(device, target, port).stream().allMatch(need -> need.holds().test(outage));
+    }
+
     /// The devices that an outage has left of no use for any of their targets.
     public List<FenceDevice> broken(Outage outage) {
         Map<String, Boolean> broken = new java.util.HashMap<>();

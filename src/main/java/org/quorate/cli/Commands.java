@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
 /// All subcommands behind one name, with one way to end.
 public final class Commands {
 
-    private static final Set<String> WITH_DETAILS = Set.of("check", "simulate", "sweep", "diff", "import");
+    private static final Set<String> WITH_DETAILS = Set.of("check", "simulate", "sweep", "diff", "import", "test");
 
     private final Streams streams;
     private final Progress progress;
@@ -119,6 +119,7 @@ public final class Commands {
         all.put("export", () -> new ExportCommand(streams, files));
         all.put("simulate", () -> new SimulateCommand(streams, files));
         all.put("sweep", () -> new SweepCommand(streams, files));
+        all.put("lab", () -> LabCommand.of(streams, files));
         all.put("diff", () -> new DiffCommand(streams, files));
         all.put("layout", () -> new LayoutCommand(files));
         all.put("format", () -> new FormatCommand(streams, files));
@@ -156,13 +157,14 @@ public final class Commands {
 
     /// With what all subcommands have.
     private static CommandLine described(Object subcommand) {
-        CommandLine line = new CommandLine(subcommand);
+        CommandLine line = subcommand instanceof CommandLine group ? group : new CommandLine(subcommand);
+        line.getSubcommands().values().forEach(Commands::described);
         CommandSpec spec = line.getCommandSpec();
         spec.addOption(OptionSpec.builder("-q", "--quiet").description("Print only the result and errors.").build());
         if (WITH_DETAILS.contains(spec.name())) {
             spec.addOption(OptionSpec.builder("-v", "--verbose").description("Print all details.").build());
         }
-        spec.usageMessage().footerHeading("%nExamples:%n").footer(Examples.of(spec.name()));
+        spec.usageMessage().footerHeading("%nExamples:%n").footer(Examples.of(spec.qualifiedName()));
         return line;
     }
 

@@ -66,6 +66,8 @@ final class CompletionCommand implements Callable<Integer> {
     public Integer call() {
         CommandLine all = program.get();
         all.getSubcommands().values().forEach(command -> describeValues(command.getCommandSpec()));
+        all.getSubcommands().values().stream().flatMap(command -> command.getSubcommands().values().stream())
+                .forEach(nested -> describeValues(nested.getCommandSpec()));
         streams.out().print(switch (shell) {
             case bash -> AutoComplete.bash("quorate", all) + BASH;
             case zsh -> ZshCompletion.of(all);
@@ -114,6 +116,12 @@ final class CompletionCommand implements Callable<Integer> {
             lines.add("complete -c quorate -n __fish_use_subcommand -a " + name + " -d " + quoted(spec.usageMessage().description()));
             spec.options()
                     .forEach(option -> lines.add("complete -c quorate -n '__fish_seen_subcommand_from " + name + "'" + option(option)));
+            command.getSubcommands().forEach((word, nested) -> {
+                String start = "complete -c quorate -n '__fish_seen_subcommand_from " + name;
+                lines.add(start + "' -a " + word + " -d " + quoted(nested.getCommandSpec().usageMessage().description()));
+                nested.getCommandSpec().options()
+                        .forEach(option -> lines.add(start + "; and __fish_seen_subcommand_from " + word + "'" + option(option)));
+            });
         });
         return String.join("\n", lines) + "\n";
     }

@@ -41,6 +41,12 @@ final class ZshCompletion {
     }
 
     private static String arguments(CommandSpec command) {
+        if (!command.subcommands().isEmpty()) {
+            return ("        %s) (( CURRENT > 2 )) || { compadd %s; return; }; shift words; (( CURRENT-- )); "
+                    + "case $words[1] in\n%s\n        esac ;;")
+                    .formatted(command.name(), String.join(" ", command.subcommands().keySet()),
+                            subcommands(command.commandLine()).map(ZshCompletion::arguments).collect(Collectors.joining("\n")));
+        }
         return Stream.concat(command.options().stream().flatMap(ZshCompletion::option),
                 command.positionalParameters().stream().map(each -> (each.index().max() > each.index().min() ? "*" : "") + value(each)))
                 .map(ZshCompletion::quoted).collect(Collectors.joining(" ", "        " + command.name() + ") _arguments : ", " ;;"));

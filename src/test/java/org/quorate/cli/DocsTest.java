@@ -50,7 +50,9 @@ class DocsTest {
         Map<String, CommandLine> known = Commands.onStandardStreams().commandLine(Commands.names()).getSubcommands();
         assertThat(found(COMMAND, page)).allSatisfy(command -> {
             assertThat(known).containsKey(command.group(1));
-            assertThat(known.get(command.group(1)).getCommandSpec().optionsMap().keySet())
+            CommandLine line = known.get(command.group(1));
+            assertThat(
+                    line.getSubcommands().getOrDefault(command.group(2).strip().split(" ")[0], line).getCommandSpec().optionsMap().keySet())
                     .containsAll(OPTION.matcher(command.group(2)).results().map(MatchResult::group).toList());
         });
     }

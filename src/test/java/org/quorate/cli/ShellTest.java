@@ -23,7 +23,8 @@ class ShellTest {
     private Path folder;
 
     static List<String> examples() {
-        return Examples.ALL;
+        // Those of the lab would start a cluster; LabTest runs these subcommands.
+        return Examples.ALL.stream().filter(example -> !example.startsWith("lab ")).toList();
     }
 
     @ParameterizedTest

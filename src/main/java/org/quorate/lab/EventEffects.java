@@ -1,0 +1,118 @@
+package org.quorate.lab;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
+import org.quorate.model.Bundle;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+import org.quorate.simulate.whatif.Event;
+
+/// Applies events to the hardware and the stand-ins, and translates the administrator's events into commands.
+record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) {
+
+    /// @param node empty: any cluster node
+    record NodeCommand(Optional<String> node, List<String> words) {}
+
+    List<NodeCommand> apply(Event event) {
+        List<NodeCommand> commands = new ArrayList<>();
+        switch (event) {
+            case Event.Fail(Part part) -> hardware.fail(part);
+            case Event.Crash(Part part, Optional<String> node) -> crash(part, node, commands);
+            case Event.Return(Part part) -> restore(part, commands);
+            case Event.Split(List<Set<String>> groups) -> hardware.split(groups);
+            case Event.Join _ -> hardware.split(List.of());
+            case Event.Standby(String node, boolean on) -> commands.add(attribute(node, "standby", on));
+            case Event.Maintenance(String node, boolean on) -> commands.add(attribute(node, "maintenance", on));
+            case Event.Ticket(String name, boolean granted) ->
+                    commands.add(anywhere("crm_ticket", "--ticket=" + name, granted ? "--grant" : "--revoke", "--force"));
+            case Event.Shutdown(Part part) ->
+                    hardware.machines().stream().filter(each -> each.is(part)).forEach(each -> commands.add(signal(each.name(), "TERM")));
+            case Event.Cut(String resource, String node, boolean on) ->
+                    primitives(resource).flatMap(each -> resources.replica(each.name()).stream()).forEach(each -> each.setLink(node, on));
+            case Event.StartFails(String resource, String node) ->
+                    primitives(resource).limit(1).forEach(each -> makeFail("start", each.name(), node, commands));
+            case Event.StopFails(String resource) -> primitives(resource).limit(1).forEach(
+                    each -> resources.nodes(each.name()).stream().sorted().limit(1)
+                            .forEach(node -> makeFail("stop", each.name(), node, commands)));
+        }
+        return commands;
+    }
+
+    /// Returns the reason why the lab cannot apply an event.
+    static Optional<String> unsupported(Facts facts, Event event) {
+        Optional<Resource> subject = switch (event) {
+            case Event.StartFails start -> facts.resources().find(start.resource());
+            case Event.StopFails stop -> facts.resources().find(stop.resource());
+            case Event.Crash crash -> facts.topology().find(crash.part().element(), Resource.class)
+                    .filter(each -> !(each instanceof Primitive primitive && primitive.isRemoteConnection()));
+            default -> Optional.empty();
+        };
+        return subject.filter(each -> facts.resources().outermost(each) instanceof Bundle
+                || facts.resources().primitives(each).anyMatch(primitive -> primitive.isFenceDevice() || primitive.isRemoteConnection()))
+                .map(each -> "The lab cannot make single operations of %s fail. Fail its hardware instead.".formatted(each.name()));
+    }
+
+    /// A running resource is reported as failed, so that Pacemaker attempts the operation.
+    private void makeFail(String action, String resource, String node, List<NodeCommand> commands) {
+        resources.makeFail(action, resource, node);
+        if (resources.nodes(resource).contains(node)) {
+            commands.add(anywhere("crm_resource", "--fail", "--resource=" + resource, "--node=" + node));
+        }
+    }
+
+    private void crash(Part part, Optional<String> node, List<NodeCommand> commands) {
+        List<Primitive> affected = Stream.concat(primitives(part), facts.topology().all(Primitive.class)
+                .filter(each -> !each.isRemoteConnection() && each.machine().map(Part::of).equals(Optional.of(part)))).toList();
+        if (affected.isEmpty()) {
+            hardware.fail(part);
+        }
+        for (Primitive primitive : affected) {
+            if (primitive.isRemoteConnection()) {
+                commands.add(signal(primitive.name(), "KILL"));
+            } else {
+                resources.crash(primitive.name(), node);
+            }
+        }
+    }
+
+    /// Also clears the failures of the resources that can run again, as the administrator would.
+    private void restore(Part part, List<NodeCommand> commands) {
+        List<Primitive> broken = facts.topology().all(Primitive.class).filter(each -> !canRun(each)).toList();
+        hardware.restore(part);
+        Stream.concat(primitives(part), broken.stream().filter(this::canRun)).map(Primitive::name).distinct().forEach(name -> {
+            resources.repair(name);
+            commands.add(anywhere("crm_resource", "--cleanup", "--resource=" + name));
+        });
+    }
+
+    private boolean canRun(Primitive primitive) {
+        return hardware.supports(primitive) && hardware.machine(primitive.name()).filter(_ -> primitive.isRemoteConnection())
+                .map(remote -> hardware.machines().stream().filter(LabMachine::isClusterNode)
+                        .anyMatch(node -> hardware.areConnected(node, remote, remote.addresses().getFirst().ip()))).orElse(true);
+    }
+
+    private Stream<Primitive> primitives(Part part) {
+        return facts.topology().find(part.element(), Resource.class).stream().flatMap(facts.resources()::primitives);
+    }
+
+    private Stream<Primitive> primitives(String resource) {
+        return facts.resources().find(resource).stream().flatMap(facts.resources()::primitives);
+    }
+
+    private static NodeCommand attribute(String node, String name, boolean on) {
+        return anywhere("crm_attribute", "--node=" + node, "--name=" + name, "--update=" + (on ? "on" : "off"));
+    }
+
+    private static NodeCommand signal(String node, String signal) {
+        return new NodeCommand(Optional.of(node), List.of("sh", "-c", "kill -" + signal + " $(cat /run/lab/daemon)"));
+    }
+
+    private static NodeCommand anywhere(String... words) {
+        return new NodeCommand(Optional.empty(), List.of(words));
+    }
+}

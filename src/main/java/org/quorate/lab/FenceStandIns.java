@@ -1,0 +1,120 @@
+package org.quorate.lab;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.quorate.analysis.Durations;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.FenceWiring;
+import org.quorate.analysis.Fencing;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Part;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.Host;
+import org.quorate.model.Numbers;
+
+/// Answers the calls of fence agents. A device powers off what it is wired to, which need not be its target.
+record FenceStandIns(Facts facts, Hardware hardware, Journal journal) {
+
+    Reply answer(String caller, Request.Call call) {
+        return facts.fencing().device(call.instance())
+                .flatMap(device -> facts.nodes().find(caller).map(node -> answer(device, node, call))).orElse(Reply.ERROR);
+    }
+
+    private Reply answer(FenceDevice device, Node caller, Request.Call call) {
+        Optional<Node> target = facts.nodes().find(call.target());
+        if (Set.of("off", "reboot").contains(call.action())) {
+            return target.map(node -> fence(device, caller, node, call)).orElse(Reply.ERROR);
+        }
+        List<Node> targets = facts.nodes().all().stream()
+                .filter(node -> node.kind() != Node.Kind.GUEST && device.reach(node.name()) != FenceDevice.Reach.NO).toList();
+        if (device.agent() != FenceAgent.KDUMP && !targets.isEmpty()
+                && targets.stream().noneMatch(node -> responds(device, caller, node))) {
+            return call.hasWaited() ? Reply.ERROR : new Reply.Wait(StandInTimes.NO_RESPONSE);
+        }
+        if (call.action().equals("on")) {
+            target.ifPresent(node -> hardware.powerOn(switched(device, node)));
+        }
+        return call.action().equals("list") ? new Reply.Exit(0, targets.stream()
+                .flatMap(node -> Stream.concat(Stream.of(node.name()), device.ports(node.name()).stream()))
+                .collect(Collectors.joining(" ")).replace('\n', ' ')) : Reply.SUCCESS;
+    }
+
+    private Reply fence(FenceDevice device, Node caller, Node target, Request.Call call) {
+        boolean responds = responds(device, caller, target);
+        if (!call.hasWaited()) {
+            return new Reply.Wait(device.primitive().parameter("delay").flatMap(Durations::millis).orElse(0L)
+                    + (responds || device.agent() == FenceAgent.KDUMP ? StandInTimes.ofFencing(facts, device) : StandInTimes.NO_RESPONSE));
+        }
+        journal.add(responds ? Observation.Kind.DEVICE_SUCCEEDED : Observation.Kind.DEVICE_FAILED, target.name(), device.name());
+        if (!responds) {
+            return Reply.ERROR;
+        }
+        hardware.powerOff(switched(device, target));
+        if (call.action().equals("reboot")) {
+            hardware.powerOn(switched(device, target));
+        }
+        return Reply.SUCCESS;
+    }
+
+    private boolean responds(FenceDevice device, Node caller, Node target) {
+        Optional<Host> host = facts.fencePaths().wiring().behind(device, target.name());
+        return facts.fenceAvailability().responds(device, host.map(Host::id).flatMap(facts.nodes()::on).orElse(target), caller,
+                hardware.outage());
+    }
+
+    private List<Part> switched(FenceDevice device, Node target) {
+        FenceWiring wiring = facts.fencePaths().wiring();
+        Optional<Host> host = wiring.behind(device, target.name()).or(() -> facts.topology().find(target.machine(), Host.class));
+        if (host.filter(each -> wiring.misses(device, target.name(), each)).isPresent()) {
+            return List.of();
+        }
+        List<Part> whole = List.of(Part.of(host.map(Host::id).or(target::machine).orElse(target.element())));
+        return switch (device.agent()) {
+            case FABRIC, KDUMP, PRETENCE, WATCHDOG -> List.of();
+            case OUTLET -> host.map(each -> IntStream.range(0, each.supplies().size())
+                    .filter(index -> wiring.cut(device, target, each).contains(each.supplies().get(index)))
+                    .mapToObj(index -> Part.supply(each.id(), index + 1)).toList()).filter(supplies -> !supplies.isEmpty()).orElse(whole);
+            case CONTROLLER, CHASSIS, HYPERVISOR, SBD, SOFTWARE, OTHER -> whole;
+        };
+    }
+
+    /// Lists the results since the last events. Pacemaker's first success for a node takes precedence over a reset or failure.
+    List<LabState.Fenced> fenced() {
+        Map<String, LabState.Fenced> fenced = new HashMap<>();
+        for (Observation.Kind kind : List.of(Observation.Kind.FENCED, Observation.Kind.FENCING_FAILED, Observation.Kind.RESET)) {
+            journal.observations().stream().filter(each -> each.kind() == kind)
+                    .filter(each -> kind != Observation.Kind.RESET
+                            || facts.nodes().find(each.node()).filter(Node::isClusterNode).isPresent())
+                    .forEach(each -> fenced.putIfAbsent(each.node(), result(each)));
+        }
+        return fenced.values().stream().sorted(Comparator.comparingLong(LabState.Fenced::millis).thenComparing(LabState.Fenced::node))
+                .toList();
+    }
+
+    /// Pacemaker's history does not name the level. It is the first one whose devices have all succeeded; the watchdog calls no agent.
+    private LabState.Fenced result(Observation end) {
+        String node = end.node();
+        if (end.kind() != Observation.Kind.FENCED) {
+            boolean isReset = end.kind() == Observation.Kind.RESET;
+            return new LabState.Fenced(node, isReset, Optional.empty(), isReset ? List.of(Fencing.WATCHDOG) : List.of(), end.millis());
+        }
+        List<String> succeeded = journal.subjects(Observation.Kind.DEVICE_SUCCEEDED, node).stream().distinct().toList();
+        Optional<FencingLevel> level = facts.fencing().levels(node).stream()
+                .filter(each -> each.devices().stream().allMatch(name -> succeeded.contains(name) || name.equals(Fencing.WATCHDOG)))
+                .findFirst();
+        List<String> devices = level.map(FencingLevel::devices).orElse(succeeded.isEmpty() ? List.of(Fencing.WATCHDOG) : succeeded);
+        // The history is polled, so the time of the last device is more exact.
+        long millis = journal.observations().stream().filter(each -> each.kind() == Observation.Kind.DEVICE_SUCCEEDED
+                && each.node().equals(node) && each.subject().equals(devices.getLast())).findFirst().orElse(end).millis();
+        return new LabState.Fenced(node, true, level.map(FencingLevel::index).flatMap(Numbers::integer), devices, millis);
+    }
+}

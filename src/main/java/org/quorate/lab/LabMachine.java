@@ -1,0 +1,93 @@
+package org.quorate.lab;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.quorate.agents.AgentTrait;
+import org.quorate.analysis.Addresses;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Part;
+import org.quorate.analysis.Remote;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.ElementId;
+import org.quorate.model.Numbers;
+import org.quorate.model.Primitive;
+
+/// A machine of the lab: a node, or the qnetd host.
+///
+/// @param element the node or quorum device
+/// @param place   its host, VM or site in the design
+/// @param vm      the resource that starts it
+/// @param port    the TCP port of pacemaker-remoted or qnetd
+record LabMachine(int number, String name, Role role, ElementId element, Optional<ElementId> place, List<Address> addresses,
+        Optional<String> vm, int port) {
+
+    private static final int QNETD_PORT = 5403;
+
+    enum Role {
+        CLUSTER, REMOTE, GUEST, QNETD
+    }
+
+    /// @param written the address or host name in the design
+    record Address(int link, String written, String ip) {
+
+        /// A host name gets an address from the range that RFC 2544 reserves for tests.
+        static Address of(int machine, int link, String written) {
+            return new Address(link, written,
+                    Addresses.isNumeric(written) ? written : "198.18.%d.%d".formatted(link + machine / 250 * 8, machine % 250 + 1));
+        }
+
+        boolean isIpv6() {
+            return ip.contains(":");
+        }
+    }
+
+    /// Lists the machines in the order in which they boot.
+    static List<LabMachine> of(Facts facts) {
+        List<LabMachine> all = new ArrayList<>();
+        facts.topology().quorumDevice().ifPresent(device -> all.add(new LabMachine(0,
+                device.name().replaceAll("[^\\w.-]", "-") + (facts.nodes().find(device.name()).isPresent() ? "-qnetd" : ""), Role.QNETD,
+                device.id(), device.place(), List.of(Address.of(0, 0, device.host().orElse("qnetd"))), Optional.empty(),
+                Numbers.integer(device.net().getOrDefault("port", "")).orElse(QNETD_PORT))));
+        for (Remote remote : facts.remotes()) {
+            Node node = remote.node();
+            boolean isGuest = node.kind() == Node.Kind.GUEST;
+            all.add(new LabMachine(all.size(), node.name(), isGuest ? Role.GUEST : Role.REMOTE, node.element(), node.machine(),
+                    List.of(Address.of(all.size(), 0, remote.writtenAddress().orElse(node.name()))),
+                    isGuest ? Optional.of(remote.resource().name()) : vmResource(facts, node),
+                    Numbers.integer(remote.port()).orElseGet(() -> Integer.valueOf(Remote.DEFAULT_PORT))));
+        }
+        for (Node node : facts.nodes().clusterNodes()) {
+            List<String> written = facts.topology().find(node.element(), ClusterNode.class).map(ClusterNode::addresses)
+                    .filter(addresses -> !addresses.stream().allMatch(String::isEmpty)).orElse(List.of(node.name()));
+            all.add(new LabMachine(all.size(), node.name(), Role.CLUSTER, node.element(), node.machine(),
+                    IntStream.range(0, written.size()).filter(link -> !written.get(link).isEmpty())
+                            .mapToObj(link -> Address.of(all.size(), link, written.get(link))).toList(), Optional.empty(), 0));
+        }
+        return List.copyOf(all);
+    }
+
+    static Optional<String> vmResource(Facts facts, Node node) {
+        return facts.primitives(AgentTrait.MACHINE).filter(each -> node.machine().isPresent() && each.machine().equals(node.machine()))
+                .map(Primitive::name).findFirst();
+    }
+
+    boolean isClusterNode() {
+        return role == Role.CLUSTER;
+    }
+
+    boolean hasWatchdog(Facts facts) {
+        return facts.sbd().isRunning() && (role == Role.CLUSTER || role == Role.REMOTE);
+    }
+
+    boolean is(Part part) {
+        return part.equals(Part.of(element)) || place.map(Part::of).equals(Optional.of(part));
+    }
+
+    boolean works(Outage outage) {
+        return outage.works(element) && place.map(outage::works).orElse(true);
+    }
+}

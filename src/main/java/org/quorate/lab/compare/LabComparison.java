@@ -1,0 +1,116 @@
+package org.quorate.lab.compare;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.cib.XmlElement;
+import org.quorate.lab.Lab;
+import org.quorate.lab.LabPlan;
+import org.quorate.lab.LabState;
+import org.quorate.lab.Observation;
+import org.quorate.model.Bundle;
+import org.quorate.model.Info;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.schedule.LiveClusterState;
+import org.quorate.simulate.whatif.ClusterCondition;
+import org.quorate.simulate.whatif.Downtime;
+import org.quorate.simulate.whatif.Engine;
+import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.WhatIf;
+
+/// Predicts the steps that a lab performs, and compares the results. Not thread-safe.
+public final class LabComparison {
+
+    private final Facts facts;
+    private final WhatIf whatIf;
+    private final StepComparison start;
+    private ClusterCondition condition;
+    private List<StepComparison.ResourceRow> earlier = List.of();
+
+    /// @param cib the lab's CIB. If Pacemaker has chosen other nodes at the start, later predictions begin with its placement
+    LabComparison(Facts facts, Info info, LabState started, Optional<XmlElement> cib) {
+        this.facts = facts;
+        WhatIf fresh = WhatIf.of(facts, info, Engine.BUILT_IN);
+        start = compare(fresh.next(fresh.running(), List.of()), started);
+        whatIf = cib.filter(_ -> start.resources().stream().anyMatch(row -> row.agreement() != Agreement.SAME))
+                .map(live -> WhatIf.now(facts, info, Engine.BUILT_IN, LiveClusterState.of(facts, info, live))).orElse(fresh);
+        condition = whatIf.running();
+    }
+
+    /// Begins with a lab that has just started, and predicts for the Pacemaker release that it runs.
+    public static LabComparison of(LabPlan plan, Lab lab) throws IOException {
+        Info info = plan.design().info();
+        return new LabComparison(plan.facts(),
+                new Info(info.title(), info.author(), info.revision(), info.notes(), Optional.of(lab.pacemaker()), info.pcs()), lab.state(),
+                Optional.of(lab.cib()));
+    }
+
+    /// Returns the comparison before any event.
+    public StepComparison start() {
+        return start;
+    }
+
+    /// @param observed the stable state after the events
+    public StepComparison next(List<Event> events, LabState observed) {
+        StepComparison step = compare(whatIf.next(condition, events), observed);
+        condition = step.predicted().after();
+        earlier = step.resources();
+        return step;
+    }
+
+    private StepComparison compare(Outcome outcome, LabState observed) {
+        List<LabState.Fenced> predicted = Snapshot.of(facts, List.of(outcome), 0).targets().stream()
+                .map(each -> new LabState.Fenced(each.fencing().node(), each.fencing().possible(), each.fencing().level(),
+                        each.fencing().devices(), each.at())).toList();
+        List<StepComparison.FencingRow> fencing = Stream.concat(observed.fenced().stream(), predicted.stream()).map(LabState.Fenced::node)
+                .distinct().map(node -> new StepComparison.FencingRow(node, find(predicted, node), find(observed.fenced(), node))).toList();
+        List<StepComparison.ResourceRow> rows = facts.topology().all(Primitive.class)
+                .filter(each -> !each.isFenceDevice() && !(facts.resources().outermost(each) instanceof Bundle))
+                .map(each -> row(each.name(), outcome, observed)).toList();
+        return new StepComparison(outcome, observed, fencing, new Ties(facts, outcome, earlier).mark(rows));
+    }
+
+    private static Optional<LabState.Fenced> find(List<LabState.Fenced> all, String node) {
+        return all.stream().filter(each -> each.node().equals(node)).findFirst();
+    }
+
+    private static StepComparison.ResourceRow row(String resource, Outcome outcome, LabState state) {
+        List<LabState.Instance> seen = state.instancesOf(resource);
+        List<Outcome.Fate> fates = outcome.fates().stream().filter(fate -> fate.resource().equals(resource)).toList();
+        // A prediction leaves open whether a blocked instance still runs on its node.
+        List<LabState.Instance> expected = fates.stream().filter(fate -> !outcome.after().silent().contains(fate.instance()))
+                .flatMap(fate -> fate.turn() == Outcome.Turn.BLOCKED
+                        ? seen.stream().filter(each -> fate.from().equals(Optional.of(each.node())))
+                        : fate.to().stream().map(node -> new LabState.Instance(resource, node, fate.role().after()))).toList();
+        StepComparison.Place predicted = place(expected,
+                fates.stream().flatMap(fate -> Stream.ofNullable(outcome.downtimes().get(fate.instance()))).map(Downtime::typical)
+                        .max(Long::compare));
+        StepComparison.Place observed = place(seen, downtime(resource, state).filter(_ -> !seen.isEmpty() && !outcome.events().isEmpty()));
+        return new StepComparison.ResourceRow(resource, predicted, observed, Agreement.of(predicted.isSameAs(observed)));
+    }
+
+    private static StepComparison.Place place(List<LabState.Instance> instances, Optional<Long> downtime) {
+        return new StepComparison.Place(instances.stream().map(LabState.Instance::node).sorted().toList(),
+                instances.stream().filter(LabState.Instance::promoted).map(LabState.Instance::node).sorted().toList(), downtime);
+    }
+
+    /// As in predictions, a failure counts from the events, and an orderly stop from its beginning.
+    private static Optional<Long> downtime(String resource, LabState state) {
+        Optional<Long> since = Optional.empty();
+        Optional<Long> downtime = Optional.empty();
+        for (Observation each : state.observations().stream().filter(one -> one.subject().equals(resource)).toList()) {
+            switch (each.kind()) {
+                case CRASHED -> since = since.or(() -> Optional.of(0L));
+                case STOPPING, DEMOTED -> since = since.or(() -> Optional.of(each.millis()));
+                case STARTED, PROMOTED -> downtime = since.map(millis -> each.millis() - millis);
+                default -> {
+                }
+            }
+        }
+        return downtime;
+    }
+}
