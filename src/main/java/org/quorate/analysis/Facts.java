@@ -10,6 +10,7 @@ import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentTrait;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.Distribution;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 
@@ -109,7 +110,8 @@ public final class Facts {
 
     private static Facts of(Topology topology, Optional<Observed> observed, boolean wantsFixes) {
         List<ClusterNode> strays = CibOnlyNodes.in(topology);
-        return new Facts(HostsByName.in(Effective.of(CibOnlyNodes.without(strays, topology))), strays, topology, observed, wantsFixes);
+        Topology effective = Distribution.withInitialDefaults(Effective.of(CibOnlyNodes.without(strays, topology)));
+        return new Facts(HostsByName.in(effective), strays, topology, observed, wantsFixes);
     }
 
     /// See [#withoutFixes].

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.model.CibBoolean;
-import org.quorate.model.ClusterNode;
+import org.quorate.model.Distribution;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Group;
 import org.quorate.model.NamePattern;
@@ -26,7 +26,6 @@ import org.quorate.model.Topology;
 public final class Fencing {
 
     private static final Pattern RHEL_BUILD = Pattern.compile("2\\.(?:0\\.[2-9]|1\\.\\d+)-[\\w.]*\\.el\\d");
-    private static final Pattern RHEL = Pattern.compile("(?i)\\b(?:Red Hat Enterprise Linux|RHEL|Rocky(?: Linux)?|AlmaLinux) (?:8\\.[1-9]|9\\b)");
 
     private static final String TARGET_ROLE = "target-role";
 
@@ -149,14 +148,18 @@ public final class Fencing {
     ///
     /// @param pacemaker the version, `2.1` or `3.0`; empty: 2.1
     public boolean isConcurrent(Optional<String> pacemaker) {
-        return concurrency().map(CibBoolean::isTrue).orElseGet(() -> pacemaker.filter(version -> !version.startsWith("2.")).isPresent() || isOfRhel());
+        return concurrency().map(CibBoolean::isTrue).orElseGet(() -> version(pacemaker).isAtLeast("3") || isOfRhel());
+    }
+
+    /// @param pacemaker the design's target
+    public PacemakerVersion version(Optional<String> pacemaker) {
+        return PacemakerVersion.of(topology, pacemaker);
     }
 
     /// Whether Pacemaker is that of RHEL 8.1 or later, or of a rebuild of it: by the version that the CIB names, else by the platforms of all nodes.
     public boolean isOfRhel() {
-        List<ClusterNode> members = topology.all(ClusterNode.class).toList();
         return topology.cluster().property("dc-version").map(version -> RHEL_BUILD.matcher(version).lookingAt()).orElseGet(
-                () -> !members.isEmpty() && members.stream().allMatch(node -> node.platform().filter(RHEL.asPredicate()).isPresent()));
+                () -> Distribution.commonDefault(topology, "concurrent-fencing").isPresent());
     }
 
     /// `concurrent-fencing` as it is set.

@@ -25,7 +25,13 @@ public final class Release {
 
     /// Whether it is Pacemaker 3.0 or later; what says nothing is for 2.1.
     public static boolean isThree(Topology topology, Info info) {
-        return info.pacemaker().map(version -> !version.startsWith("2.")).orElseGet(() -> isOfThree(featureSet(topology)));
+        return version(topology, info).isAtLeast("3");
+    }
+
+    /// Returns the version from the design, `dc-version`, the nodes' distribution or, failing these, the CIB's feature set.
+    public static PacemakerVersion version(Topology topology, Info info) {
+        PacemakerVersion version = PacemakerVersion.of(topology, info.pacemaker());
+        return !version.isKnown() && isOfThree(featureSet(topology)) ? PacemakerVersion.parse("3.0") : version;
     }
 
     /// Whether a `crm_feature_set` is one of Pacemaker 3.0 or later.
@@ -43,11 +49,8 @@ public final class Release {
 
     /// Whether the target Pacemaker is older than a version with three numbers; empty if neither the design nor the CIB decides that.
     public static Optional<Boolean> precedes(Topology topology, Info info, String version) {
-        Optional<String> exact =
-                topology.cluster().property("dc-version").map(NUMBERS::matcher).filter(Matcher::lookingAt).map(Matcher::group)
-                        .filter(found -> info.pacemaker().map(found::startsWith).orElse(true));
-        return exact.or(info::pacemaker).filter(known -> known.matches("\\d{1,4}(\\.\\d{1,4}){0,2}") && !version.startsWith(known + "."))
-                .map(known -> Arrays.compare(numbers(known), numbers(version)) < 0);
+        PacemakerVersion target = version(topology, info);
+        return target.isAtLeast(version) ? Optional.of(false) : target.mayBe(version) ? Optional.empty() : Optional.of(true);
     }
 
     private static int[] numbers(String version) {

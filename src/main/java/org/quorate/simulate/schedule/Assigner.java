@@ -1,11 +1,12 @@
 package org.quorate.simulate.schedule;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Assigns resources to nodes, each after what it depends on.
 ///
 /// Source: lib/pacemaker/pcmk_sched_allocate.c (`allocate_resources`), pcmk_sched_primitive.c (`pcmk__primitive_assign`),
-/// pcmk_sched_group.c (`pcmk__group_assign`, `expand_group_colocations`)
+/// pcmk_sched_group.c (`pcmk__group_assign`)
 final class Assigner {
 
     static final int NO_PREFERENCE = -1;
@@ -19,10 +20,10 @@ final class Assigner {
 
     Assigner(Work work) {
         this.work = work;
-        merge = new ScoreMerge(work);
+        merge = work.rules.merge(work);
         choice = new NodeChoice(work, new Utilization(work));
         following = new Following(work, choice);
-        Instances instances = new Instances(work, this, merge);
+        Instances instances = work.rules.instances(work, this, merge);
         clones = new CloneAssignment(work, this, merge, instances, new Promotion(work, merge, following, instances));
         bundles = new BundleAssignment(work, this, instances);
     }
@@ -56,20 +57,8 @@ final class Assigner {
             return -1;
         }
         rsc.allocating = true;
-        for (Colocation colocation : List.copyOf(rsc.thisWith)) {
-            boolean before = work.anyAvailable(rsc.table);
-            thisWith(rsc, colocation);
-            if (before && !work.anyAvailable(rsc.table)) {
-                rsc.reason = Reason.COLOCATION;
-                rsc.obstacle = Obstacle.of(colocation.id(), colocation.primary());
-            }
-        }
-        for (Colocation colocation : List.copyOf(rsc.withThis)) {
-            if (work.hasInfluence(colocation, null)) {
-                Table merged = merge.merge(work.rsc(colocation.dependent()), rsc.table, colocation, Scores.factor(colocation.score()),
-                        ScoreMerge.ACTIVE);
-                rsc.table = merged == null ? rsc.table : merged;
-            }
+        for (Predicate<Colocation> pass : work.rules.passes()) {
+            colocate(rsc, pass);
         }
         choose(rsc, prefer);
         rsc.allocating = false;
@@ -77,6 +66,26 @@ final class Assigner {
             connectionAssigned(rsc);
         }
         return rsc.assigned;
+    }
+
+    private void colocate(Rsc rsc, Predicate<Colocation> pass) {
+        for (Colocation colocation : List.copyOf(work.rules.thisWith(rsc))) {
+            if (pass.test(colocation)) {
+                boolean before = work.anyAvailable(rsc.table);
+                thisWith(rsc, colocation);
+                if (before && !work.anyAvailable(rsc.table)) {
+                    rsc.reason = Reason.COLOCATION;
+                    rsc.obstacle = Obstacle.of(colocation.id(), colocation.primary());
+                }
+            }
+        }
+        for (Colocation colocation : work.rules.withThis(rsc)) {
+            if (pass.test(colocation) && work.hasInfluence(colocation, null)) {
+                Table merged = merge.merge(work.rsc(colocation.dependent()), rsc.table, colocation, Scores.factor(colocation.score()),
+                        ScoreMerge.ACTIVE);
+                rsc.table = merged == null ? rsc.table : merged;
+            }
+        }
     }
 
     private void choose(Rsc rsc, int prefer) {
@@ -147,7 +156,7 @@ final class Assigner {
         }
         rsc.allocating = true;
         rsc.role = rsc.children.getFirst().role;
-        handDown(rsc);
+        work.rules.enter(rsc);
         int first = -1;
         for (Rsc member : rsc.children) {
             int node = assign(member, prefer);
@@ -157,21 +166,5 @@ final class Assigner {
         rsc.allocating = false;
         rsc.provisional = false;
         return rsc.item.collocated ? first : -1;
-    }
-
-    /// the group's colocations become those of its first and last member
-    private static void handDown(Rsc group) {
-        Rsc first = group.children.getFirst();
-        group.thisWith.forEach(first::addThisWith);
-        boolean unmanaged = !first.managed;
-        for (Rsc member : group.children.subList(1, group.children.size())) {
-            if (unmanaged) {
-                group.thisWith.stream().filter(colocation -> colocation.score() == Scores.INFINITY).forEach(member::addThisWith);
-            } else {
-                unmanaged = !member.managed;
-            }
-        }
-        group.withThis.forEach(group.last()::addWithThis);
-        group.forgetColocations();
     }
 }

@@ -20,7 +20,7 @@ final class BundleAssignment {
     int assign(Rsc bundle, int prefer) {
         bundle.allocating = true;
         List<Rsc> containers = bundle.item.replicas.stream().map(replica -> work.rsc(replica.container())).toList();
-        instances.distribute(bundle, MergeSort.sorted(containers, instances.order()), bundle.item.cloneMax, bundle.item.cloneNodeMax);
+        instances.distribute(bundle, MergeSort.sorted(containers, instances.order()));
         bundle.item.replicas.forEach(replica -> replica(replica, prefer));
         if (bundle.item.inner != null) {
             inside(bundle, work.rsc(bundle.item.inner), prefer);

@@ -36,7 +36,7 @@ final class CloneAssignment {
             }
         }
         clone.children = MergeSort.sorted(clone.children, instances.order());
-        instances.distribute(clone, clone.children, clone.item.cloneMax, clone.item.cloneNodeMax);
+        instances.distribute(clone, clone.children);
         if (clone.item.promotable) {
             promotion.chooseRoles(clone);
         }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.analysis.PacemakerVersion;
 import org.quorate.analysis.Release;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.CibBoolean;
@@ -96,6 +97,10 @@ record ClusterOptions(Map<String, String> values, NoQuorumPolicy noQuorumPolicy,
 
     private static boolean isTrue(Map<String, String> values, boolean otherwise, String... names) {
         return get(values, names).map(text -> CibBoolean.isTrue(text) || otherwise && !CibBoolean.isFalse(text)).orElse(otherwise);
+    }
+
+    PacemakerVersion version() {
+        return PacemakerVersion.parse(values.getOrDefault("dc-version", isThree ? "3.0" : ""));
     }
 
     Optional<String> value(String name) {

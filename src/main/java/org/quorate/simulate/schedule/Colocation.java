@@ -11,6 +11,11 @@ import org.jspecify.annotations.Nullable;
 record Colocation(String id, Item dependent, Item primary, int score, @Nullable String attribute, Role dependentRole, Role primaryRole,
                   boolean influence) {
 
+    /// Whether a constraint specifies it.
+    boolean isExplicit() {
+        return !id.isEmpty();
+    }
+
     /// Source: `cmp_primary_priority` and `cmp_dependent_priority`
     private static Comparator<Item> order() {
         return Comparator.comparingInt((Item item) -> item.priority).reversed()

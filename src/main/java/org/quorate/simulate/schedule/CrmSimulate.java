@@ -22,6 +22,7 @@ public final class CrmSimulate {
 
     private final Path program;
     private final long seconds;
+    private volatile String name = "";
 
     /// It did not say where anything runs.
     public static final class Failure extends Exception {
@@ -48,8 +49,11 @@ public final class CrmSimulate {
 
     /// `crm_simulate` with its version.
     public String name() throws Failure {
-        Matcher version = VERSION.matcher(run(List.of("--version")));
-        return "crm_simulate" + (version.find() ? " " + version.group(1) : "");
+        if (name.isEmpty()) {
+            Matcher version = VERSION.matcher(run(List.of("--version")));
+            name = "crm_simulate" + (version.find() ? " " + version.group(1) : "");
+        }
+        return name;
     }
 
     /// Where everything runs after the transition that follows from a CIB with its status.

@@ -182,8 +182,8 @@ final class Feasibility {
 
     private void colocations() {
         for (Rsc rsc : work.rscs) {
-            if (rsc.parent == null && !rsc.withThis.isEmpty()) {
-                for (Colocation colocation : rsc.withThis) {
+            if (rsc.parent == null) {
+                for (Colocation colocation : work.rules.withThis(rsc)) {
                     if (colocation.score() >= Scores.INFINITY) {
                         colocation(rsc, colocation);
                     }

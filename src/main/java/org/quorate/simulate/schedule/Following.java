@@ -29,7 +29,13 @@ final class Following {
                 return;
             }
             if (dependent.item.collocated) {
-                follow(dependent.children.getFirst(), primary, colocation);
+                Rsc first = dependent.children.getFirst();
+                int before = first.priority;
+                follow(first, primary, colocation);
+                if (first.priority != before && work.rules.sumsMemberPriorities()) {
+                    int added = Math.abs(first.priority) >= Scores.INFINITY ? first.priority : first.priority - before;
+                    dependent.priority = Scores.add(dependent.priority, added);
+                }
             } else if (colocation.score() < Scores.INFINITY) {
                 dependent.children.forEach(member -> follow(member, primary, colocation));
             }

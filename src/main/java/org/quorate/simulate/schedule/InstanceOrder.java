@@ -66,10 +66,11 @@ final class InstanceOrder implements Comparator<Rsc> {
 
     private int colocated(Rsc instance, int node) {
         Table merged = Table.only(node);
-        for (Colocation colocation : instance.parent.thisWith) {
+        Rsc ranked = work.rules.rankedBy(instance);
+        for (Colocation colocation : work.rules.thisWith(ranked)) {
             merged = merge.merge(work.rsc(colocation.primary()), merged, colocation, Scores.factor(colocation.score()), 0);
         }
-        for (Colocation colocation : instance.parent.withThis) {
+        for (Colocation colocation : work.rules.withThis(ranked)) {
             if (work.hasInfluence(colocation, instance)) {
                 merged = merge.merge(work.rsc(colocation.dependent()), merged, colocation, Scores.factor(colocation.score()),
                         ScoreMerge.NONNEGATIVE);

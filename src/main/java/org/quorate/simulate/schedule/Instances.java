@@ -1,18 +1,16 @@
 package org.quorate.simulate.schedule;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
 /// Spreads the instances of a clone, or the containers of a bundle, over nodes.
 ///
-/// Source: lib/pacemaker/pcmk_sched_clone.c (`distribute_children`, `allocate_instance`, `can_run_instance`,
-/// `append_parent_colocation`)
-final class Instances {
+/// Source: lib/pacemaker/pcmk_sched_clone.c (`distribute_children`, `allocate_instance`, `can_run_instance`)
+abstract class Instances {
 
-    private final Work work;
-    private final Assigner assigner;
+    final Work work;
+    final Assigner assigner;
     private final InstanceOrder order;
 
     Instances(Work work, Assigner assigner, ScoreMerge merge) {
@@ -21,12 +19,21 @@ final class Instances {
         order = new InstanceOrder(work, merge);
     }
 
+    /// Prepares an instance for an attempt to assign it.
+    abstract void prepare(Rsc parent, Rsc instance, boolean hasSpareNodes);
+
+    /// Tries to assign an instance to its current node.
+    ///
+    /// @param unplaced how many instances may still be placed, including this one
+    abstract boolean keep(Rsc parent, Rsc instance, int current, int unplaced);
+
     Comparator<Rsc> order() {
         return order;
     }
 
     /// @param instances in the order in which they are to be assigned
-    void distribute(Rsc parent, List<Rsc> instances, int most, int mostPerNode) {
+    void distribute(Rsc parent, List<Rsc> instances) {
+        int most = parent.item.cloneMax;
         int available = 0;
         Arrays.fill(parent.counts, 0);
         for (int node = 0; node < work.nodes; node++) {
@@ -38,8 +45,12 @@ final class Instances {
         for (Rsc instance : instances) {
             if (placed < most && instance.isActive() && instance.provisional && !instance.failed) {
                 int current = work.current(instance);
-                if (work.standing.isAvailable(current) && parent.counts[current] < best && assign(parent, instance, current, all, mostPerNode) >= 0) {
-                    placed++;
+                if (work.standing.isAvailable(current) && parent.counts[current] < best && !instance.allocating) {
+                    prepare(parent, instance, all);
+                    if (instance.table.at(current) >= 0 && keep(parent, instance, current, most - placed)) {
+                        count(parent, current);
+                        placed++;
+                    }
                 }
             }
         }
@@ -47,7 +58,7 @@ final class Instances {
             if (instance.provisional && placed >= most) {
                 work.ban(instance, ScoreOrigin.INSTANCE_LIMIT);
                 limit(instance);
-            } else if (instance.provisional && assign(parent, instance, Assigner.NO_PREFERENCE, all, mostPerNode) >= 0) {
+            } else if (instance.provisional && !instance.allocating && assign(parent, instance, all) >= 0) {
                 placed++;
             }
         }
@@ -69,32 +80,27 @@ final class Instances {
         instance.children.forEach(Instances::settle);
     }
 
-    private int assign(Rsc parent, Rsc instance, int prefer, boolean allColocations, int mostPerNode) {
-        if (!instance.provisional) {
-            return instance.location();
-        } else if (instance.allocating) {
-            return -1;
-        }
-        inherit(parent, instance, allColocations);
-        if (prefer >= 0 && instance.table.at(prefer) < 0) {
-            return -1;
-        }
-        for (int node = 0; node < work.nodes; node++) {
-            if (instance.table.at(node) != Scores.ABSENT) {
-                limit(parent, instance, node, mostPerNode);
-            }
-        }
-        Table backup = instance.table.copy();
-        int chosen = assigner.assign(instance, prefer);
-        if (chosen >= 0 && prefer >= 0 && chosen != prefer) {
-            instance.table = backup;
-            work.unassign(instance);
-            return -1;
-        }
+    private int assign(Rsc parent, Rsc instance, boolean hasSpareNodes) {
+        prepare(parent, instance, hasSpareNodes);
+        restrict(parent, instance);
+        int chosen = assigner.assign(instance, Assigner.NO_PREFERENCE);
+        count(parent, chosen);
+        return chosen;
+    }
+
+    static void count(Rsc parent, int chosen) {
         if (chosen >= 0 && parent.table.at(chosen) != Scores.ABSENT) {
             parent.counts[chosen]++;
         }
-        return chosen;
+    }
+
+    /// Bans an instance from the nodes that cannot take another one.
+    void restrict(Rsc parent, Rsc instance) {
+        for (int node = 0; node < work.nodes; node++) {
+            if (instance.table.at(node) != Scores.ABSENT) {
+                limit(parent, instance, node, parent.item.cloneNodeMax);
+            }
+        }
     }
 
     private void limit(Rsc parent, Rsc instance, int node, int mostPerNode) {
@@ -112,19 +118,5 @@ final class Instances {
             rsc.table.add(node, -Scores.INFINITY, origin);
         }
         rsc.children.forEach(child -> exclude(child, node, origin));
-    }
-
-    /// a second attempt adds them again
-    private void inherit(Rsc parent, Rsc instance, boolean all) {
-        for (Colocation colocation : new ArrayList<>(parent.thisWith)) {
-            if (all || colocation.score() < 0 || colocation.score() == Scores.INFINITY) {
-                instance.addThisWith(colocation);
-            }
-        }
-        for (Colocation colocation : new ArrayList<>(parent.withThis)) {
-            if (work.hasInfluence(colocation, instance) && (all || colocation.score() < 0)) {
-                instance.addWithThis(colocation);
-            }
-        }
     }
 }

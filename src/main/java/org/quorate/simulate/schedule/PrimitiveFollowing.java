@@ -17,7 +17,7 @@ final class PrimitiveFollowing {
     }
 
     void follow(Rsc dependent, Rsc primary, Colocation colocation) {
-        switch (effect(dependent, primary, colocation, false)) {
+        switch (effect(work, dependent, primary, colocation, false)) {
             case ROLE -> priority(dependent, primary, colocation);
             case LOCATION -> location(dependent, primary, colocation);
             case NOTHING -> { }
@@ -25,11 +25,11 @@ final class PrimitiveFollowing {
     }
 
     /// Whether a mandatory colocation would bind the two to one node.
-    static boolean binds(Rsc dependent, Rsc primary, Colocation colocation) {
-        return effect(dependent, primary, colocation, true) == Effect.LOCATION;
+    static boolean binds(Work work, Rsc dependent, Rsc primary, Colocation colocation) {
+        return effect(work, dependent, primary, colocation, true) == Effect.LOCATION;
     }
 
-    private static Effect effect(Rsc dependent, Rsc primary, Colocation colocation, boolean preview) {
+    private static Effect effect(Work work, Rsc dependent, Rsc primary, Colocation colocation, boolean preview) {
         if (!preview && primary.provisional) {
             return Effect.NOTHING;
         }
@@ -40,10 +40,7 @@ final class PrimitiveFollowing {
         if (!preview && !dependent.provisional) {
             return Effect.NOTHING;
         }
-        Role primaryRole = colocation.primaryRole();
-        boolean wrong = role != Role.UNKNOWN && role != dependent.next || primaryRole != Role.UNKNOWN && primaryRole != primary.next;
-        boolean right = role != Role.UNKNOWN && role == dependent.next || primaryRole != Role.UNKNOWN && primaryRole == primary.next;
-        return colocation.score() > 0 && wrong || colocation.score() < 0 && right ? Effect.NOTHING : Effect.LOCATION;
+        return work.rules.rolesMatch(dependent, primary, colocation) ? Effect.LOCATION : Effect.NOTHING;
     }
 
     private void location(Rsc dependent, Rsc primary, Colocation colocation) {
@@ -71,11 +68,11 @@ final class PrimitiveFollowing {
     }
 
     private void priority(Rsc dependent, Rsc primary, Colocation colocation) {
-        if (primary.assigned < 0 || dependent.assigned < 0) {
+        if (dependent.assigned < 0 || !work.rules.affectsPromotion(primary, colocation)) {
             return;
         }
         int[] keys = work.standing.keys(colocation.attribute());
-        if (keys[dependent.assigned] != keys[primary.assigned]) {
+        if (primary.assigned < 0 || keys[dependent.assigned] != keys[primary.assigned]) {
             if (colocation.score() == Scores.INFINITY && colocation.dependentRole() == Role.PROMOTED) {
                 dependent.priority = -Scores.INFINITY;
             }

@@ -79,7 +79,7 @@ final class Promotion {
         record(instance, instance.priority, next == Role.UNPROMOTED || next == Role.STOPPED ? ScoreOrigin.TARGET_ROLE : ScoreOrigin.PROMOTION, "");
         locations(instance, instance.item.locations, node);
         locations(instance, clone.item.locations, node);
-        for (Colocation colocation : List.copyOf(instance.thisWith)) {
+        for (Colocation colocation : List.copyOf(work.rules.thisWith(instance))) {
             int before = instance.priority;
             following.follow(instance, work.rsc(colocation.primary()), colocation);
             if (instance.table.isRecording() && instance.priority != before) {
@@ -123,10 +123,8 @@ final class Promotion {
                 clone.table.set(node, Scores.add(instance.sortIndex, clone.table.at(node)));
             }
         }
-        for (Colocation colocation : clone.thisWith) {
-            if (colocation.dependentRole() == Role.PROMOTED) {
-                merge(clone, colocation.primary(), colocation, colocation.score() < Scores.INFINITY ? ScoreMerge.ACTIVE : 0);
-            }
+        for (Colocation colocation : work.rules.promotionPrimaries(clone)) {
+            merge(clone, colocation.primary(), colocation, colocation.score() < Scores.INFINITY ? ScoreMerge.ACTIVE : 0);
         }
         for (Colocation colocation : clone.withThis) {
             if (colocation.primaryRole() == Role.PROMOTED && work.hasInfluence(colocation, null)) {

@@ -15,7 +15,7 @@ public final class RecordedRun {
 
     private RecordedRun(ClusterState state, Predicate<Item> outermost) {
         SchedulingProblem problem = state.hasRun() ? state.problem().in(state) : state.problem();
-        work = new Work(problem, state, problem.recording(state, item -> outermost.test(outermost(item))));
+        work = new Work(problem, state, problem.recording(state, item -> outermost.test(outermost(item))), problem.rules);
         assignment = Scheduler.run(work);
     }
 

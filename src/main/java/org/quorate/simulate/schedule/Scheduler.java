@@ -9,8 +9,12 @@ public final class Scheduler {
     }
 
     public static Assignment assign(SchedulingProblem problem, ClusterState state) {
+        return assign(problem, state, problem.rules);
+    }
+
+    static Assignment assign(SchedulingProblem problem, ClusterState state, PlacementRules rules) {
         SchedulingProblem present = state.hasRun() ? problem.in(state) : problem;
-        return run(new Work(present, state, present.initialIn(state)));
+        return run(new Work(present, state, present.initialIn(state), rules));
     }
 
     static Assignment run(Work work) {

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.NodeIds;
+import org.quorate.analysis.PacemakerVersion;
 import org.quorate.analysis.Release;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.outline.CibOutline;
@@ -35,6 +36,7 @@ public final class SchedulingProblem {
     private static final int MOST_VARIANTS = 100;
 
     final ClusterOptions options;
+    final PlacementRules rules;
     final List<SchedulerNode> nodes;
     final List<Item> items;
     /// highest priority first, else in document order
@@ -68,6 +70,7 @@ public final class SchedulingProblem {
         this.reading = reading;
         now = reading.now;
         options = reading.options;
+        rules = PlacementRules.of(options.version());
         nodes = List.copyOf(reading.nodes);
         items = List.copyOf(reading.items);
         top = List.copyOf(reading.top);
@@ -105,7 +108,7 @@ public final class SchedulingProblem {
 
     /// The CIB of a design as a running cluster has it, without a status.
     static XmlElement cib(Facts facts, Info info) {
-        XmlElement configuration = CibOutline.of(running(facts, AgentLimits.in(facts)), NodeIds.of(facts.topology())).configuration();
+        XmlElement configuration = CibOutline.of(withVersion(running(facts, AgentLimits.in(facts)), info), NodeIds.of(facts.topology())).configuration();
         Map<String, String> attributes = new HashMap<>();
         facts.topology().cluster().validateWith().ifPresent(name -> attributes.put("validate-with", name));
         attributes.put("crm_feature_set", Release.isThree(facts.topology(), info) ? "3.20.0" : "3.16.0");
@@ -113,6 +116,14 @@ public final class SchedulingProblem {
         CibTree.children(configuration, "nodes").flatMap(nodes -> CibTree.children(nodes, "node"))
                 .flatMap(node -> node.attribute("id").stream()).findFirst().ifPresent(id -> attributes.put("dc-uuid", id));
         return new XmlElement("cib", attributes, List.of(configuration));
+    }
+
+    /// Records the design's Pacemaker version where a running cluster has it.
+    private static Topology withVersion(Topology topology, Info info) {
+        PacemakerVersion version = Release.version(topology, info);
+        Cluster cluster = topology.cluster();
+        return !version.isKnown() ? topology : topology.withCluster(
+                cluster.withProperties(NvSet.with(cluster.properties(), "dc-version", Optional.of(Value.of(version.toString())))));
     }
 
     /// A DC with sbd on its node tells the scheduler that nodes have watchdogs, which are as good as a fence device. Devices that are

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Source: lib/pacemaker/pcmk_sched_colocation.c (`pcmk__add_colocated_node_scores`, `add_node_scores_matching_attr`,
 /// `best_node_score_matching_attr`)
-final class ScoreMerge {
+abstract class ScoreMerge {
 
     /// scores that leave nothing are taken back
     static final int ACTIVE = 1;
@@ -16,7 +16,7 @@ final class ScoreMerge {
     /// what the resource depends on counts, not what depends on it
     static final int THIS_WITH = 4;
 
-    private final Work work;
+    final Work work;
     /// the best score of the resource that is merged, by value of the attribute, the missing one first; -INFINITY between two merges
     private final int[] best;
 
@@ -24,6 +24,18 @@ final class ScoreMerge {
         this.work = work;
         best = Work.filled(work.nodes + 1, -Scores.INFINITY);
     }
+
+    /// Returns the colocations that are followed for a group after those of its members.
+    abstract List<Colocation> beyondMembers(Rsc group, boolean thisWith);
+
+    /// Returns the part of a factor that also scales the next colocation of a chain.
+    abstract float chained(float factor);
+
+    /// Whether the primary of an anti-colocation is drawn to a node where its dependent has a negative score.
+    abstract boolean yieldsNode(Colocation apart, int dependentScore);
+
+    /// Returns the scores that a resource passes on.
+    abstract Table scores(Rsc rsc, @Nullable Colocation via);
 
     /// @param table null: start from the resource's own
     /// @return the table with the wishes, or as it was
@@ -72,13 +84,12 @@ final class ScoreMerge {
 
     private @Nullable Table others(Rsc rsc, @Nullable Table table, float factor, int flags) {
         boolean thisWith = (flags & THIS_WITH) != 0;
-        List<Colocation> list = thisWith ? rsc.thisWith : rsc.isGroup() ? rsc.last().withThis : rsc.withThis;
-        float sign = factor < 0 ? -1 : 1;
+        List<Colocation> list = rsc.isGroup() ? beyondMembers(rsc, thisWith) : thisWith ? work.rules.thisWith(rsc) : work.rules.withThis(rsc);
         Table merged = table;
         for (Colocation colocation : list) {
             if (thisWith || work.hasInfluence(colocation, null)) {
                 Rsc other = work.rsc(thisWith ? colocation.primary() : colocation.dependent());
-                merged = merge(other, merged, colocation, sign * colocation.score() / Scores.INFINITY, flags | ACTIVE);
+                merged = merge(other, merged, colocation, chained(factor) * colocation.score() / Scores.INFINITY, flags | ACTIVE);
             }
         }
         return merged;
@@ -86,11 +97,11 @@ final class ScoreMerge {
 
     private void addMatching(Table table, Rsc rsc, @Nullable Colocation via, float factor, boolean onlyPositive) {
         int[] keys = work.standing.keys(via == null ? null : via.attribute());
-        raise(rsc, keys);
+        raise(scores(rsc, via), keys);
         for (int node : table.open()) {
             int score = best[keys[node] + 1];
             int before = table.at(node);
-            if (before == Scores.ABSENT || before == Scores.UNUSABLE || factor < 0 && score < 0) {
+            if (before == Scores.ABSENT || before == Scores.UNUSABLE || factor < 0 && score < 0 && (via == null || !yieldsNode(via, score))) {
                 continue;
             }
             int passedOn = Scores.passedOn(factor, score);
@@ -115,9 +126,9 @@ final class ScoreMerge {
     }
 
     /// finds the best score by value of the attribute
-    private void raise(Rsc rsc, int[] keys) {
-        for (int node : rsc.table.open()) {
-            int score = rsc.table.at(node);
+    private void raise(Table table, int[] keys) {
+        for (int node : table.open()) {
+            int score = table.at(node);
             if (score > best[keys[node] + 1] && work.standing.isAvailable(node)) {
                 best[keys[node] + 1] = score;
             }

@@ -20,12 +20,16 @@ final class Settling {
     }
 
     Startup settled(ClusterState start) {
+        return settled(start, problem.rules);
+    }
+
+    Startup settled(ClusterState start, PlacementRules rules) {
         ClusterState now = start;
-        Assignment plan = plan(start, now);
+        Assignment plan = plan(start, now, rules);
         Map<String, Placed> places = plan.places();
         for (int transition = 1; transition < MOST_TRANSITIONS; transition++) {
             now = ReplicaMeta.keepingRefusals(start, running(now, plan));
-            plan = plan(start, now);
+            plan = plan(start, now, rules);
             Map<String, Placed> next = CloneNumbers.kept(plan.places(), nodes(places));
             boolean rests = isSame(places, next);
             places = next;
@@ -36,7 +40,7 @@ final class Settling {
         return new Startup(ReplicaMeta.keepingRefusals(start, running(now, plan)), new Assignment(plan.engine(), places, plan.fenced()));
     }
 
-    private Assignment plan(ClusterState start, ClusterState now) {
+    private Assignment plan(ClusterState start, ClusterState now, PlacementRules rules) {
         return Scheduler.assign(problem, start.hasRun() ? now : ReplicaMeta.preferringPrimaries(now));
     }
 

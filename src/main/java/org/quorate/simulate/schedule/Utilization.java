@@ -66,16 +66,16 @@ final class Utilization {
             return;
         }
         list.add(rsc);
-        for (Colocation colocation : rsc.thisWith) {
+        for (Colocation colocation : work.rules.thisWith(rsc)) {
             Rsc primary = work.rsc(colocation.primary());
-            if (primary != origin && colocation.score() == Scores.INFINITY && PrimitiveFollowing.binds(rsc, primary, colocation)) {
+            if (primary != origin && colocation.score() == Scores.INFINITY && PrimitiveFollowing.binds(work, rsc, primary, colocation)) {
                 collect(primary, origin, list);
             }
         }
-        for (Colocation colocation : rsc.withThis) {
+        for (Colocation colocation : work.rules.withThis(rsc)) {
             Rsc dependent = work.rsc(colocation.dependent());
             boolean unsure = rsc.item.variant == Variant.CLONE && dependent.item.variant != Variant.CLONE;
-            if (dependent != origin && !unsure && colocation.score() == Scores.INFINITY && PrimitiveFollowing.binds(dependent, rsc, colocation)) {
+            if (dependent != origin && !unsure && colocation.score() == Scores.INFINITY && PrimitiveFollowing.binds(work, dependent, rsc, colocation)) {
                 collect(dependent, origin, list);
             }
         }

@@ -13,6 +13,7 @@ final class Work {
     final SchedulingProblem problem;
     final ClusterState state;
     final ClusterOptions options;
+    final PlacementRules rules;
     /// how many
     final int nodes;
     final Standing standing;
@@ -23,7 +24,8 @@ final class Work {
     boolean uncertain;
 
     /// @param initial the table that each item starts with
-    Work(SchedulingProblem problem, ClusterState state, Table[] initial) {
+    Work(SchedulingProblem problem, ClusterState state, Table[] initial, PlacementRules rules) {
+        this.rules = rules;
         this.problem = problem;
         this.state = state;
         options = problem.options;

@@ -52,7 +52,8 @@ final class FencingOrder {
     /// How several nodes are fenced, and what says so.
     String words() {
         String set = fencing.concurrency().map(value -> "concurrent-fencing=" + value)
-                .orElseGet(() -> "concurrent-fencing is %s by default in Pacemaker %s%s".formatted(isConcurrent(), pacemaker.orElse("2.1"), fencing.isOfRhel() ? " for RHEL" : ""));
+                .orElseGet(() -> "concurrent-fencing is %s by default in Pacemaker %s%s".formatted(isConcurrent(),
+                        pacemaker.orElse(fencing.version(pacemaker).isAtLeast("3") ? "3.0" : "2.1"), fencing.isOfRhel() ? " for RHEL" : ""));
         return (isConcurrent() ? "nodes are fenced in parallel: " : "nodes are fenced one at a time: ") + set;
     }
 

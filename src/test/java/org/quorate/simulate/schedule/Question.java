@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,6 +16,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
+import org.quorate.model.Info;
 import org.quorate.template.Templates;
 
 /// Something to ask both schedulers.
@@ -25,8 +27,12 @@ record Question(String name, ClusterState state) {
 
     /// What is asked of a design: the start from nothing, the settled cluster, and what follows from random events.
     static List<Question> of(String name, Design design, long seed) {
+        return of(name, design, seed, target("2.1.5"));
+    }
+
+    static List<Question> of(String name, Design design, long seed, Info info) {
         Random random = new Random(seed);
-        SchedulingProblem problem = SchedulingProblem.of(Facts.of(design.topology()));
+        SchedulingProblem problem = SchedulingProblem.of(Facts.of(design.topology()), info);
         ClusterState fresh = ClusterState.fresh(problem);
         ClusterState settled = fresh.settled();
         List<Question> questions = new ArrayList<>(List.of(new Question(name + " fresh", fresh), new Question(name + " settled", settled)));
@@ -35,6 +41,39 @@ record Question(String name, ClusterState state) {
             questions.add(event(name + " event " + i, settled, nodes, random));
         }
         return questions;
+    }
+
+    /// The questions of a random cluster for a Pacemaker version, and also a failed start and a node that returns.
+    static List<Question> withRecoveries(long seed, String pacemaker) {
+        Design design = randomDesign(seed);
+        List<Question> questions = new ArrayList<>(of("seed " + seed, design, seed, target(pacemaker)));
+        ClusterState settled = questions.get(1).state();
+        Random random = new Random(new Random(seed).nextLong());
+        for (List<Question> kind : List.of(failedStarts("seed " + seed, settled), returns("seed " + seed, settled))) {
+            if (!kind.isEmpty()) {
+                questions.add(kind.get(random.nextInt(kind.size())));
+            }
+        }
+        return questions;
+    }
+
+    static Info target(String pacemaker) {
+        return new Info("", "", "", "", Optional.of(pacemaker), Optional.empty());
+    }
+
+    /// For each running instance: it has failed and cannot start again on its node.
+    static List<Question> failedStarts(String name, ClusterState settled) {
+        SchedulingProblem problem = settled.problem();
+        return problem.items.stream().filter(Item::isPrimitive).flatMap(item -> settled.activity(item).nodes().stream()
+                .map(node -> new Question(name + " failed start of " + item.id,
+                        settled.failing(List.of(item.id)).failingToStart(item.id, problem.nodes.get(node).name())))).toList();
+    }
+
+    /// For each cluster node: it returns after the cluster has become stable without it.
+    static List<Question> returns(String name, ClusterState settled) {
+        return settled.problem().nodes.stream().filter(node -> !node.isRemote()).map(SchedulerNode::name)
+                .map(node -> new Question(name + " return of " + node,
+                        settled.without(List.of(node)).settled().with(Map.of(node, _ -> NodeState.UP)))).toList();
     }
 
     private static Question event(String name, ClusterState settled, List<String> nodes, Random random) {
@@ -60,10 +99,13 @@ record Question(String name, ClusterState state) {
     }
 
     static List<Question> random(long seed) {
+        return of("seed " + seed, randomDesign(seed), seed);
+    }
+
+    private static Design randomDesign(long seed) {
         try {
             String text = XmlText.of(new RandomCluster(seed).cib());
-            Design design = Importer.read(List.of(new NamedText("cib.xml", text)), false).design();
-            return of("seed " + seed, design, seed);
+            return Importer.read(List.of(new NamedText("cib.xml", text)), false).design();
         } catch (UnusableFileException broken) {
             throw new IllegalStateException("seed " + seed, broken);
         }

@@ -1,0 +1,93 @@
+package org.quorate.analysis;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.model.CibBoolean;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Distribution;
+import org.quorate.model.Topology;
+
+/// A Pacemaker version as far as it is known: a release such as 2.1.7, a series such as 2.1, or no number at all.
+public record PacemakerVersion(List<Integer> numbers) {
+
+    public static final PacemakerVersion UNKNOWN = new PacemakerVersion(List.of());
+    public static final String FENCE_REMOTE = "fence-remote-without-quorum";
+    private static final Pattern NUMBERS = Pattern.compile("(?i)(?:^|pacemaker[ -]?)([1-9](?:\\.\\d{1,4}){0,2})\\b");
+
+    public PacemakerVersion {
+        numbers = List.copyOf(numbers);
+    }
+
+    /// Reads the numbers at the start of a text, or after the word Pacemaker.
+    public static PacemakerVersion parse(String text) {
+        Matcher found = NUMBERS.matcher(text);
+        return found.find() ? new PacemakerVersion(Stream.of(found.group(1).split("\\.")).map(Integer::valueOf).toList()) : UNKNOWN;
+    }
+
+    /// Returns the design's target, made more exact by `dc-version` or else by the nodes' platforms where these agree with it.
+    public static PacemakerVersion of(Topology topology, Optional<String> target) {
+        PacemakerVersion version = parse(target.orElse("")).narrowedTo(parse(topology.cluster().property("dc-version").orElse("")));
+        // the node with the oldest version becomes the DC
+        return topology.all(ClusterNode.class).flatMap(node -> node.platform().stream()).distinct().map(PacemakerVersion::ofPlatform)
+                .min(PacemakerVersion::compare).map(version::narrowedTo).orElse(version);
+    }
+
+    private static PacemakerVersion ofPlatform(String platform) {
+        return parse(platform).narrowedTo(parse(Distribution.find(platform).map(Distribution::pacemaker).orElse("")));
+    }
+
+    private PacemakerVersion narrowedTo(PacemakerVersion other) {
+        return includes(other) ? other : this;
+    }
+
+    private boolean includes(PacemakerVersion other) {
+        return other.numbers.size() >= numbers.size() && other.numbers.subList(0, numbers.size()).equals(numbers);
+    }
+
+    /// Whether this is the given release, or is too inexact to rule it out.
+    public boolean mayBe(String release) {
+        return includes(parse(release));
+    }
+
+    /// Whether this is known to be the given release or a later one.
+    public boolean isAtLeast(String release) {
+        return compare(parse(release)) >= 0;
+    }
+
+    public boolean isKnown() {
+        return !numbers.isEmpty();
+    }
+
+    /// Whether a partition without quorum fences a remote node whose connection could run outside the partition.
+    /// A series is taken to know the property if that is set.
+    ///
+    /// Source: lib/pengine/utils.c (`pe_can_fence`) and lib/common/options.c of 2.1.10 and 3.0.1
+    ///
+    /// @param property the value of [#FENCE_REMOTE]
+    public boolean fencesRemotesWithoutQuorum(Optional<String> property) {
+        boolean isRead = isAtLeast("3.0.1") || mayBe("3.0.1") || mayBe("2.1.10") || (isAtLeast("2.1.10") && !isAtLeast("3"));
+        return property.filter(_ -> isRead).map(CibBoolean::isTrue).orElseGet(() -> !isAtLeast("3.0.1"));
+    }
+
+    private int compare(PacemakerVersion other) {
+        for (int i = 0; i < Math.max(numbers.size(), other.numbers.size()); i++) {
+            if (number(i) != other.number(i)) {
+                return Integer.compare(number(i), other.number(i));
+            }
+        }
+        return 0;
+    }
+
+    private int number(int place) {
+        return place < numbers.size() ? numbers.get(place) : 0;
+    }
+
+    @Override
+    public String toString() {
+        return numbers.stream().map(String::valueOf).collect(Collectors.joining("."));
+    }
+}
