@@ -39,7 +39,7 @@ final class DocumentForms {
             Field.withDefault("title", Forms.TEXT, "", "The title."),
             Field.withDefault("author", Forms.TEXT, "", "The author."),
             Field.withDefault("revision", Forms.TEXT, "", "The revision of the design."),
-            Field.optional("pacemaker", Forms.TEXT, "The target Pacemaker version: \"2.1\" (the default) or \"3.0\"."),
+            Field.optional("pacemaker", Forms.TEXT, "The target Pacemaker version: \"2.1\" (the default), \"3.0\" or a release: \"2.1.7\"."),
             Field.optional("pcs", Forms.TEXT, "The target pcs version: \"0.10\", \"0.11\" (the default) or \"0.12\"."),
             Field.withDefault("notes", Forms.TEXT, "", "Free-text notes.")).inLines();
 

@@ -14,7 +14,6 @@ import org.quorate.layout.Placed;
 import org.quorate.layout.Relocation;
 import org.quorate.model.Bundle;
 import org.quorate.model.Primitive;
-import org.quorate.simulate.Placement;
 import org.quorate.simulate.whatif.Outcome.Fate;
 import org.quorate.simulate.whatif.Snapshot;
 
@@ -66,7 +65,7 @@ public final class InstanceBoxes {
     /// A running cluster can have a resource elsewhere from the start. The numbers of clone instances do not identify them.
     private Optional<String> drawnOn(Fate fate) {
         return fate.from().isEmpty() || fate.instance().contains(":") ? fate.from()
-                : Placement.estimate(facts).nodes().getOrDefault(fate.instance(), fate.from());
+                : arrangement.placement().nodes().getOrDefault(fate.instance(), fate.from());
     }
 
     /// The node on which an instance is drawn in normal operation.

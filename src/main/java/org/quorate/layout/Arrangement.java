@@ -13,6 +13,7 @@ import org.quorate.model.Diagram;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.Diagram.Spot;
 import org.quorate.model.ElementId;
+import org.quorate.simulate.Placement;
 
 /// Where every visible box lies.
 public final class Arrangement {
@@ -47,6 +48,11 @@ public final class Arrangement {
     /// Of everything visible.
     public Rect bounds() {
         return bounds;
+    }
+
+    /// Where resources are drawn in normal operation.
+    public Placement placement() {
+        return containment.placement();
     }
 
     Containment containment() {

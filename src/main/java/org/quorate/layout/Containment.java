@@ -18,7 +18,9 @@ import org.quorate.simulate.Placement;
 ///                 that stands for them: a cluster node that of its machine, a clone that of its first instance
 /// @param instances for each clone, bundle and resource in one: the boxes of all its instances
 /// @param promoted the boxes of promoted instances, and of the groups and bundle replicas around them
-public record Containment(Box root, Map<ElementId, BoxId> standIns, Map<ElementId, List<BoxId>> instances, Set<BoxId> promoted) {
+/// @param placement where resources are drawn in normal operation
+public record Containment(Box root, Map<ElementId, BoxId> standIns, Map<ElementId, List<BoxId>> instances, Set<BoxId> promoted,
+        Placement placement) {
 
     /// @param placement where resources run; those that run nowhere are put into a tray
     public static Containment of(Design design, Facts facts, Placement placement) {

@@ -69,7 +69,7 @@ final class ContainmentBuilder {
         topology.all(RemoteNodeEntry.class).forEach(entry -> nodeBox(entry.name()).ifPresent(box -> standIns.put(entry.id(), box)));
         Box root = family.tree();
         return new Containment(root, java.util.Collections.unmodifiableMap(standIns), Map.copyOf(instances),
-                root.all().filter(this::isPromoted).map(Box::id).collect(Collectors.toUnmodifiableSet()));
+                root.all().filter(this::isPromoted).map(Box::id).collect(Collectors.toUnmodifiableSet()), placement);
     }
 
     private boolean isPromoted(Box box) {

@@ -75,7 +75,8 @@ public record Overlaid(Arrangement arrangement, Set<BoxId> gone, Map<BoxId, BoxI
             standIns.values().retainAll(gone);
             standIns.putAll(after.containment().standIns());
             return new Overlaid(
-                    Packing.arrange(new Containment(root, standIns, after.containment().instances(), after.containment().promoted()),
+                    Packing.arrange(new Containment(root, standIns, after.containment().instances(), after.containment().promoted(),
+                            after.placement()),
                             diagram, seats(decided)), gone, moved);
         }
 

@@ -15,6 +15,7 @@ import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Constraint;
 import org.quorate.model.Element;
+import org.quorate.model.Info;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
@@ -62,7 +63,12 @@ final class Res22RunsNowhere implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        Placement placement = Placement.estimate(facts);
+        return check(facts, Info.EMPTY);
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts, Info info) {
+        Placement placement = Placement.estimate(facts, info);
         RootCauses causes = RootCauses.of(facts, placement);
         Map<Resource, Idle> idle = new LinkedHashMap<>();
         placement.idle().stream()

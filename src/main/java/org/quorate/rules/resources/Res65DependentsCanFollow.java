@@ -15,6 +15,7 @@ import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Design;
 import org.quorate.model.Group;
+import org.quorate.model.Info;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
@@ -36,12 +37,17 @@ final class Res65DependentsCanFollow implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.resources().topLevel().filter(each -> each instanceof Primitive || each instanceof Group)
-                .flatMap(dependent -> facts.colocations().bonds(dependent).stream().filter(Colocations.Bond::together)
-                        .flatMap(bond -> problem(facts, dependent, bond).stream()).limit(1));
+        return check(facts, Info.EMPTY);
     }
 
-    private static Optional<Problem> problem(Facts facts, Resource dependent, Colocations.Bond bond) {
+    @Override
+    public Stream<Problem> check(Facts facts, Info info) {
+        return facts.resources().topLevel().filter(each -> each instanceof Primitive || each instanceof Group)
+                .flatMap(dependent -> facts.colocations().bonds(dependent).stream().filter(Colocations.Bond::together)
+                        .flatMap(bond -> problem(facts, info, dependent, bond).stream()).limit(1));
+    }
+
+    private static Optional<Problem> problem(Facts facts, Info info, Resource dependent, Colocations.Bond bond) {
         Resource primary = bond.with();
         boolean isPromoted = bond.constraint().withRole().filter(Actions::isPromoted).isPresent();
         List<Node> usable = facts.locations().allowed(dependent);
@@ -50,10 +56,10 @@ final class Res65DependentsCanFollow implements Rule {
         boolean isMoot = usable.containsAll(facts.nodes().clusterNodes())
                 || (!isPromoted && usable.size() == 1 && usable.getFirst().kind() != Node.Kind.GUEST);
         if (beyond.isEmpty() || isMoot || (!isPromoted && (primary instanceof Clone || primary instanceof Bundle))
-                || !runs(facts, Placement.estimate(facts), dependent, false)) {
+                || !runs(facts, Placement.estimate(facts, info), dependent, false)) {
             return Optional.empty();
         }
-        Placement after = Placement.estimate(withBans(facts, primary, usable));
+        Placement after = Placement.estimate(withBans(facts, primary, usable), info);
         if (!runs(facts, after, primary, isPromoted) || runs(facts, after, dependent, false)) {
             return Optional.empty();
         }

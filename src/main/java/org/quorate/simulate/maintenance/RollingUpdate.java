@@ -102,14 +102,14 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
                 condition = step.back().after();
             }
         }
-        return new RollingUpdate(steps, cautions(facts));
+        return new RollingUpdate(steps, cautions(facts, whatIf));
     }
 
-    private static List<String> cautions(Facts facts) {
+    private static List<String> cautions(Facts facts, WhatIf whatIf) {
         return Stream.of(
                 facts.topology().cluster().validateWith()
                         .map(_ -> "This plan assumes that the cluster has exactly this configuration. Apply pending changes first."),
-                Optional.of(Placement.estimate(facts).unmanaged()).filter(names -> !names.isEmpty())
+                Optional.of(Placement.estimate(facts, whatIf.info()).unmanaged()).filter(names -> !names.isEmpty())
                         .map(names -> "Stop or move unmanaged resources manually: %s.".formatted(Ranges.of(names))))
                 .flatMap(Optional::stream).toList();
     }

@@ -34,7 +34,7 @@ record ClusterOptions(Map<String, String> values, NoQuorumPolicy noQuorumPolicy,
         Map<String, String> values = new HashMap<>();
         cib.section("crm_config").ifPresent(section ->
                 sets.addTo(values, section, "cluster_property_set", "cib-bootstrap-options", false, RuleEvaluation.About.NOTHING));
-        boolean fencing = isTrue(values, true, "stonith-enabled", "stonith_enabled");
+        boolean fencing = isTrue(values, true, "stonith-enabled", "stonith_enabled", "fencing-enabled");
         boolean device = cib.in("resources").stream().flatMap(XmlElement::all).anyMatch(ClusterOptions::isDevice)
                 || isTrue(values, false, "have-watchdog");
         return new ClusterOptions(values, policy(values, fencing, cib), isTrue(values, true, "symmetric-cluster", "symmetric_cluster"), fencing,

@@ -52,7 +52,8 @@ final class FencingReach {
 
     boolean canFence(int node) {
         return work.options.fencing() && work.options.hasDevice() && (work.state.hasQuorum()
-                || work.options.noQuorumPolicy() == ClusterOptions.NoQuorumPolicy.IGNORE || work.standing.online[node]);
+                || work.options.noQuorumPolicy() == ClusterOptions.NoQuorumPolicy.IGNORE
+                || work.problem.fencesWithoutQuorum(node, other -> work.standing.online[other]));
     }
 
     /// A guest is fenced by stopping its VM, which needs the VM's host up or fenced. What will be connected counts as up.

@@ -116,7 +116,8 @@ final class KnownStatus {
 
     boolean canFence(int node) {
         return problem.options.fencing() && problem.options.hasDevice()
-                && (quorum || problem.options.noQuorumPolicy() == ClusterOptions.NoQuorumPolicy.IGNORE || nodes[node].online);
+                && (quorum || problem.options.noQuorumPolicy() == ClusterOptions.NoQuorumPolicy.IGNORE
+                        || problem.fencesWithoutQuorum(node, other -> nodes[other].online));
     }
 
     void ban(Item item, int node) {

@@ -48,7 +48,10 @@ final class OrderingLoops {
 
     /// Blocks those that are all to start now, and those that would all have to stop.
     static void block(Work work, Feasibility feasibility) {
-        for (Set<Item> circle : work.problem.circles) {
+        if (work.problem.circles.isEmpty()) {
+            return;
+        }
+        for (Set<Item> circle : among(work.problem.top, work.problem.orderings.stream().filter(each -> !isIgnored(work, each)).toList())) {
             List<Rsc> members = circle.stream().map(work::rsc).toList();
             if (!members.stream().flatMap(OrderingLoops::instances).allMatch(rsc -> rsc.managed)) {
                 continue;
@@ -62,6 +65,14 @@ final class OrderingLoops {
                 members.forEach(rsc -> feasibility.block(rsc, Reason.CIRCLE, Obstacle.NONE));
             }
         }
+    }
+
+    /// Pacemaker ignores an ordering that makes the VM of a guest node wait for a start inside that guest.
+    ///
+    /// Source: lib/pacemaker/pcmk_sched_ordering.c (`ordering_is_invalid`)
+    private static boolean isIgnored(Work work, Ordering ordering) {
+        return ordering.firsts().stream().mapToInt(first -> work.rsc(first).assigned)
+                .anyMatch(node -> node >= 0 && work.standing.isGuest(node) && work.problem.connections[node].container == ordering.then());
     }
 
     /// All run, and one is to stop: the others have to before it, and it before them. Fencing stands in for the stops on a lost node.

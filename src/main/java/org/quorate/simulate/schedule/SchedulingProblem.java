@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -316,6 +317,22 @@ public final class SchedulingProblem {
     /// Whether a resource starts only when all nodes that are lost have been fenced: `requires`, `fencing` for most.
     public boolean requiresFencing(String instance) {
         return item(instance).filter(item -> item.requires == Item.Requires.FENCING).isPresent();
+    }
+
+    /// Whether a partition without quorum may fence a remote node that it is connected to.
+    public boolean fencesWithoutQuorum(String remote, List<String> partition) {
+        return node(remote).filter(target -> fencesWithoutQuorum(target.index(),
+                other -> nodes.get(other).isRemote() || partition.contains(nodes.get(other).name()))).isPresent();
+    }
+
+    /// The same for any node. Without `fence-remote-without-quorum`, each node with a score for the connection must be online.
+    ///
+    /// Source: Pacemaker 3.0.1, lib/pengine/utils.c (`pe_can_fence`)
+    boolean fencesWithoutQuorum(int node, IntPredicate isOnline) {
+        Item connection = connections[node];
+        return isOnline.test(node) && (connection == null || connection.container != null
+                || options.version().fencesRemotesWithoutQuorum(options.value(PacemakerVersion.FENCE_REMOTE))
+                || IntStream.range(0, nodes.size()).filter(other -> initial[connection.index].at(other) != Scores.ABSENT).allMatch(isOnline));
     }
 
     /// Whether a resource moves between living nodes without being stopped: `allow-migrate`.

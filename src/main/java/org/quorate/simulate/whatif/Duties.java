@@ -13,6 +13,7 @@ import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.Judged.Cause;
 import org.quorate.simulate.whatif.Judged.Duty;
 
@@ -29,8 +30,10 @@ final class Duties {
     private final Upkeep upkeep;
     private final QuorumLoss policy;
     private final SharedLocks locks;
+    private final SchedulingProblem problem;
 
-    Duties(Facts facts, Members members, Upkeep upkeep, QuorumLoss policy) {
+    Duties(Facts facts, Members members, Upkeep upkeep, QuorumLoss policy, SchedulingProblem problem) {
+        this.problem = problem;
         this.facts = facts;
         this.members = members;
         this.upkeep = upkeep;
@@ -60,7 +63,21 @@ final class Duties {
             partitions.forEach(partition -> members.nodes(partition).stream().filter(node -> locks.getFenced(before, node.name()))
                     .forEach(node -> add(node, partition, Cause.STORAGE, outage, duties)));
         }
+        if (winner.isEmpty() && policy == QuorumLoss.FREEZE && facts.fencing().isEnabled()) {
+            partitions.forEach(partition -> remotesWithoutQuorum(before, outage, partition, unstoppable, duties));
+        }
         return duties;
+    }
+
+    /// A frozen partition keeps its remote connections, and may fence the remote nodes that fail.
+    private void remotesWithoutQuorum(ClusterCondition before, Outage outage, BitSet partition, Set<String> unstoppable, List<Duty> duties) {
+        List<String> online = members.names(partition);
+        List<Node> lost = upkeep.lostRemotes(before, outage);
+        facts.nodes().of(Node.Kind.REMOTE).filter(remote -> lost.contains(remote) || unstoppable.contains(remote.name()))
+                .filter(remote -> online.contains(before.placement().getOrDefault(remote.name(), ""))
+                        && problem.fencesWithoutQuorum(remote.name(), online))
+                .forEach(remote -> add(remote, partition,
+                        !lost.contains(remote) ? Cause.OPERATION : outage.works(remote) ? Cause.APART : Cause.GONE, outage, duties));
     }
 
     /// The nodes that sbd resets, each by itself.

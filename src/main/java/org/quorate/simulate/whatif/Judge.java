@@ -17,6 +17,7 @@ import org.quorate.analysis.Outage;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.quorum.Partitioning;
 import org.quorate.simulate.quorum.VoteState;
+import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.Judged.Duty;
 
 /// From what has failed to who is fenced: partitions, votes, fencing duties. Keeps votes that it has counted before, since most
@@ -35,7 +36,7 @@ public final class Judge {
     private final Map<VoteKey, Counted> counted = new ConcurrentHashMap<>();
 
     /// @param order of fencing
-    Judge(Facts facts, FencingOrder order) {
+    Judge(Facts facts, FencingOrder order, SchedulingProblem problem) {
         this.facts = facts;
         this.order = order;
         members = new Members(facts);
@@ -44,7 +45,7 @@ public final class Judge {
         policy = QuorumLoss.of(facts);
         selfReset = new SelfReset(facts);
         locks = new SharedLocks(facts);
-        duties = new Duties(facts, members, upkeep, policy);
+        duties = new Duties(facts, members, upkeep, policy, problem);
     }
 
     private record VoteKey(VoteState before, List<BitSet> partitions, BitSet toQnetd, Set<String> left) {

@@ -36,6 +36,7 @@ import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.schedule.Startup;
+import org.quorate.simulate.schedule.VersionCaveats;
 import org.quorate.simulate.whatif.Outcome.Death;
 import org.quorate.simulate.whatif.Outcome.PartitionOutcome;
 
@@ -45,6 +46,8 @@ import org.quorate.simulate.whatif.Outcome.PartitionOutcome;
 public final class WhatIf {
 
     private final Facts facts;
+    private final Info info;
+    private final VersionCaveats versions;
     private final FencingOrder order;
     private final SchedulingProblem problem;
     private final Engine engine;
@@ -55,11 +58,13 @@ public final class WhatIf {
 
     private WhatIf(Facts facts, Info info, SchedulingProblem problem, Engine engine, Function<WhatIf, ClusterCondition> start) {
         this.facts = facts;
+        this.info = info;
+        versions = new VersionCaveats(problem);
         this.engine = engine;
         this.problem = problem;
         words = new EventWords(facts, Names.of(facts.topology().elements()));
         order = new FencingOrder(facts.fencing(), info.pacemaker());
-        judge = new Judge(facts, order);
+        judge = new Judge(facts, order, problem);
         upkeep = new Upkeep(facts);
         running = start.apply(this);
     }
@@ -138,6 +143,11 @@ public final class WhatIf {
         return VoteRules.of(facts).refusal();
     }
 
+    /// Says which Pacemaker the predictions are for.
+    public Info info() {
+        return info;
+    }
+
     Facts facts() {
         return facts;
     }
@@ -192,6 +202,7 @@ public final class WhatIf {
                 .map(node -> new Gap("the machine of " + node.name(), "none of the hosts of the design",
                         "%s is not linked to a host: assuming that no host in the design runs it".formatted(node.name())));
         return Stream.of(facts.gaps().stream(), order.gap(outcomes).stream(), machines,
+                versions.of(outcomes.stream().filter(outcome -> outcome.engine().equals(Assignment.BUILT_IN)).map(Outcome::decision).toList()),
                 outcomes.stream().flatMap(outcome -> Stream.concat(machineNames(outcome), PredictionCaveats.in(facts, outcome))).distinct())
                 .flatMap(gaps -> gaps).toList();
     }

@@ -40,6 +40,11 @@ class PlacementAgreementTest {
     }
 
     @Test
+    void startsAnOrderingLoopThroughAGuestNode() throws CrmSimulate.Failure {
+        assertThat(compared(tool(), Question.random(132).getFirst()).different()).isEmpty();
+    }
+
+    @Test
     @Tag("full")
     void placesAThousandRandomClustersAsPacemakerDoes() {
         assertThat(shareAlike(IntStream.rangeClosed(1, 1000))).isGreaterThanOrEqualTo(0.999);

@@ -15,6 +15,7 @@ import org.quorate.cib.XmlText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
+import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Info;
 import org.quorate.template.Templates;
@@ -46,6 +47,11 @@ record Question(String name, ClusterState state) {
     /// The questions of a random cluster for a Pacemaker version, and also a failed start and a node that returns.
     static List<Question> withRecoveries(long seed, String pacemaker) {
         Design design = randomDesign(seed);
+        if (pacemaker.startsWith("3")) {
+            // crm_simulate would spend most of its time on upgrading the schema
+            design = design.withTopology(design.topology()
+                    .withCluster(Components.with(design.topology().cluster(), "validateWith", Optional.of("pacemaker-4.0"))));
+        }
         List<Question> questions = new ArrayList<>(of("seed " + seed, design, seed, target(pacemaker)));
         ClusterState settled = questions.get(1).state();
         Random random = new Random(new Random(seed).nextLong());
