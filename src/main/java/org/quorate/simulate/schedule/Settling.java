@@ -41,7 +41,7 @@ final class Settling {
     }
 
     private Assignment plan(ClusterState start, ClusterState now, PlacementRules rules) {
-        return Scheduler.assign(problem, start.hasRun() ? now : ReplicaMeta.preferringPrimaries(now));
+        return Scheduler.assign(problem, start.hasRun() ? now : ReplicaMeta.preferringPrimaries(now), rules);
     }
 
     private static Map<String, String> nodes(Map<String, Placed> places) {

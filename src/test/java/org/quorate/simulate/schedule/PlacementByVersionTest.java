@@ -39,7 +39,7 @@ class PlacementByVersionTest {
     @CsvSource(textBlock = """
             1-ascs-ers,       start-fails:ers@node2,     ers,      ,      node1
             2-app-near-db,    start-fails:app-srv@node1, db-srv,   node2, node1
-            3-member-follows, ,                          shop-srv, ,      node2
+            3-member-follows, ,                          shop-srv, ,      node1
             4-backup-drbd,    ,                          backup,   node1, node2
             5-blocked-group,  ,                          address,  node1,
             """)
