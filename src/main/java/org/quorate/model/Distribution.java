@@ -49,9 +49,9 @@ public record Distribution(String id, String title, String pacemaker, Optional<S
         return ROWS.reversed().stream().filter(row -> row.isReachedBy(text)).map(Row::distribution).findFirst();
     }
 
-    /// Returns the default of an option if all platforms that the cluster nodes specify have the same one.
+    /// Returns the default of an option if the platforms of all cluster nodes are known and have the same one.
     public static Optional<String> commonDefault(Topology topology, String option) {
-        List<Optional<String>> values = topology.all(ClusterNode.class).flatMap(node -> node.platform().stream()).distinct()
+        List<Optional<String>> values = topology.all(ClusterNode.class).map(node -> node.platform().orElse("")).distinct()
                 .map(platform -> find(platform).map(found -> found.defaults().get(option))).distinct().toList();
         return values.size() == 1 ? values.getFirst() : Optional.empty();
     }
