@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.cib.XmlText;
 import org.quorate.designfile.DesignFile;
 import org.quorate.finding.UnusableFileException;
 
@@ -60,12 +58,13 @@ class CurrentPlacementAgreementTest {
         int cases = 0;
         int uncertain = 0;
         int loops = 0;
-        for (int seed = 1; seed <= 1000; seed++) {
+        int first = Integer.getInteger("first", 1);
+        for (int seed = first; seed < first + Integer.getInteger("random", 1000); seed++) {
             for (Question question : Question.withRecoveries(seed, VERSION)) {
                 cases++;
                 try {
                     Comparison comparison = compare(question);
-                    if (!comparison.different().isEmpty() && bothFindALoop(question, folder.resolve("cib.xml"))) {
+                    if (!comparison.different().isEmpty() && question.hasConfirmedLoop(folder)) {
                         loops++;
                     } else if (!comparison.different().isEmpty()) {
                         different.add(question + ": " + comparison.different());
@@ -80,18 +79,6 @@ class CurrentPlacementAgreementTest {
         System.out.printf("%d of %d cases differ; %d more only in uncertain instances; %d have an ordering loop%n", different.size(), cases,
                 uncertain, loops);
         assertThat(different).hasSizeLessThanOrEqualTo(cases * 2 / 1000);
-    }
-
-    /// crm_simulate lists the starts in an ordering loop, but then fails to execute them.
-    private static boolean bothFindALoop(Question question, Path file) throws IOException, InterruptedException {
-        if (Scheduler.assign(question.state().problem(), question.state()).places().values().stream()
-                .flatMap(placed -> placed.reason().stream()).noneMatch(List.of(Reason.CIRCLE, Reason.DEADLOCK)::contains)) {
-            return false;
-        }
-        Files.writeString(file, XmlText.of(StatusWriting.cib(question.state())));
-        Process process = new ProcessBuilder("crm_simulate", "-x", file.toString(), "-S").redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return process.waitFor() != 0 && output.contains("invalid transition");
     }
 
     private Comparison compare(Question question) throws CrmSimulate.Failure {

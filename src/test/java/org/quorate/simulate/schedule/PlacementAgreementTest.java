@@ -3,6 +3,7 @@ package org.quorate.simulate.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.RealTool;
@@ -35,8 +37,8 @@ class PlacementAgreementTest {
     }
 
     @Test
-    void placesRandomClustersAsPacemakerDoes() {
-        assertThat(shareAlike(IntStream.rangeClosed(1, 12))).isGreaterThanOrEqualTo(0.999);
+    void placesRandomClustersAsPacemakerDoes(@TempDir Path folder) throws IOException, InterruptedException {
+        assertThat(shareAlike(folder, IntStream.rangeClosed(1, 12))).isGreaterThanOrEqualTo(0.999);
     }
 
     @Test
@@ -46,11 +48,11 @@ class PlacementAgreementTest {
 
     @Test
     @Tag("full")
-    void placesAThousandRandomClustersAsPacemakerDoes() {
-        assertThat(shareAlike(IntStream.rangeClosed(1, 1000))).isGreaterThanOrEqualTo(0.999);
+    void placesAThousandRandomClustersAsPacemakerDoes(@TempDir Path folder) throws IOException, InterruptedException {
+        assertThat(shareAlike(folder, IntStream.rangeClosed(1, 1000))).isGreaterThanOrEqualTo(0.999);
     }
 
-    private static double shareAlike(IntStream seeds) {
+    private static double shareAlike(Path folder, IntStream seeds) throws IOException, InterruptedException {
         CrmSimulate tool = tool();
         Map<String, Map<String, String>> different = new LinkedHashMap<>();
         List<String> unanswered = new ArrayList<>();
@@ -64,6 +66,9 @@ class PlacementAgreementTest {
                 } catch (CrmSimulate.Failure failure) {
                     // crm_simulate 2.1.5 runs into an assertion of its own now and then
                     unanswered.add(question.name() + ": " + failure.getMessage());
+                    continue;
+                }
+                if (!comparison.different().isEmpty() && question.hasConfirmedLoop(folder)) {
                     continue;
                 }
                 alike += comparison.same();

@@ -1,6 +1,7 @@
 package org.quorate.simulate.schedule;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,6 +98,18 @@ record Question(String name, ClusterState state) {
             }
         };
         return new Question(name + (quorum ? "" : " without quorum"), after.quorate(quorum));
+    }
+
+    /// Whether both schedulers find an ordering loop. crm_simulate lists the starts in it, but then fails to execute them.
+    boolean hasConfirmedLoop(Path folder) throws IOException, InterruptedException {
+        if (Scheduler.assign(state.problem(), state).places().values().stream()
+                .flatMap(placed -> placed.reason().stream()).noneMatch(List.of(Reason.CIRCLE, Reason.DEADLOCK)::contains)) {
+            return false;
+        }
+        Path file = Files.writeString(folder.resolve("cib.xml"), XmlText.of(StatusWriting.cib(state)));
+        Process process = new ProcessBuilder("crm_simulate", "-x", file.toString(), "-S").redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return process.waitFor() != 0 && output.contains("invalid transition");
     }
 
     @Override
