@@ -19,7 +19,8 @@ import org.quorate.model.Score;
 final class ScoreAgreement {
 
     private static final Pattern LINE =
-            Pattern.compile("(?m)^[ *]*(?:pcmk__(?:primitive_assign|native_allocate): )?(\\S+ (?:allocation|promotion) score on \\S+): (\\S+)$");
+            Pattern.compile(
+                    "(?m)^[ *]*(?:pcmk__(?:primitive_assign|native_allocate): )?(\\S+ (?:allocation|promotion) score on \\S+): (\\S+)$");
 
     private final Path file;
     final List<String> differences = new ArrayList<>();
