@@ -17,6 +17,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.agents.CostlyPatternException;
+import org.quorate.blueprint.BlueprintException;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.cli.output.Version;
@@ -111,6 +112,7 @@ public final class Commands {
         DesignFiles files = new DesignFiles(streams);
         Map<String, Supplier<Object>> all = new LinkedHashMap<>();
         all.put("new", () -> new NewCommand(streams, files));
+        all.put("add", () -> new AddCommand(streams, files));
         all.put("import", () -> new ImportCommand(streams, files));
         all.put("check", () -> new CheckCommand(streams, files));
         all.put("rules", () -> new RulesCommand(streams));
@@ -192,6 +194,7 @@ public final class Commands {
             case InvalidPathException unfit -> streams.err().println("quorate: " + Terminal.line(
                     "The file name %s cannot be used: %s. If the name has non-ASCII letters, set LC_ALL=C.UTF-8.".formatted(unfit.getInput(), unfit.getReason())));
             case Refusal refusal -> streams.err().println("quorate: " + Terminal.line(refusal.getMessage()));
+            case BlueprintException wrong -> wrong.reason().lines().forEach(line -> streams.err().println("quorate: " + Terminal.line(line)));
             case CostlyPatternException costly -> streams.err().println("quorate: " + Terminal.line(costly.getMessage()));
             case UnusableRulesException jar -> streams.err().println("quorate: " + Terminal.line(jar.getMessage()));
             case CompletionException elsewhere when elsewhere.getCause() instanceof Exception cause -> {

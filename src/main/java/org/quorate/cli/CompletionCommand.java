@@ -11,10 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
+import org.quorate.blueprint.Blueprints;
 import org.quorate.cli.output.Streams;
 import org.quorate.rules.Rules;
-import org.quorate.template.Template;
-import org.quorate.template.Templates;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -103,7 +102,7 @@ final class CompletionCommand implements Callable<Integer> {
         }
         return switch (argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel()) {
             case "RULE" -> Rules.standard().ids();
-            case "--template" -> Templates.all().stream().map(Template::name).toList();
+            case "--template" -> NewCommand.names(Blueprints.load(List.of()));
             case "--format" -> ExportCommand.formats();
             default -> null;
         };

@@ -2,14 +2,23 @@ package org.quorate.cli;
 
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.blueprint.Blueprint;
+import org.quorate.blueprint.Blueprints;
+import org.quorate.blueprint.Combination;
+import org.quorate.blueprint.Distributions;
 import org.quorate.cli.output.Streams;
+import org.quorate.model.Design;
 import org.quorate.template.Template;
 import org.quorate.template.Templates;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `quorate new`
@@ -19,11 +28,17 @@ final class NewCommand implements Callable<Integer> {
     private final Streams streams;
     private final DesignFiles files;
 
-    @Option(names = "--template", paramLabel = "NAME", description = "The template to use. Omit it to list the templates.")
+    @Option(names = "--template", paramLabel = "NAME", description = "A template, a blueprint or a blueprint file. Omit it to list them.")
     private @Nullable String name;
 
-    @Option(names = "--set", paramLabel = "PARAMETER=NUMBER", description = "Set a parameter of the template. Repeatable.")
-    private Map<String, Integer> counts = new LinkedHashMap<>();
+    @Option(names = "--set", paramLabel = "PARAMETER=VALUE", description = "Set a parameter, such as platform or distribution. Repeatable.")
+    private Map<String, String> values = new LinkedHashMap<>();
+
+    @Option(names = "--parameters", description = "List the parameters of the template instead of creating a design.")
+    private boolean listsParameters;
+
+    @Mixin
+    private BlueprintOption own = new BlueprintOption();
 
     @Option(names = "-o", paramLabel = "DESIGN", description = "The file to create. Use - for standard output.")
     private @Nullable String output;
@@ -35,21 +50,66 @@ final class NewCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Refusal, IOException {
+        Optional<Template> template = Optional.ofNullable(name).flatMap(Templates::named);
         if (name == null) {
             Templates.all().forEach(this::describe);
-            return ExitCode.FINE;
+            BlueprintListing.workloads(own.load(""), streams);
+        } else if (template.isEmpty()) {
+            useBlueprint(name);
+        } else if (listsParameters) {
+            describe(template.get());
+        } else {
+            files.create(output(), create(template.get()));
         }
-        Template template = Templates.named(name).orElseThrow(() -> new Refusal("Template " + name + " does not exist. Use one of: "
-                + Templates.all().stream().map(Template::name).collect(Collectors.joining(", "))));
-        if (output == null) {
-            throw new Refusal("No output file specified. Use -o DESIGN.");
+        return ExitCode.FINE;
+    }
+
+    static List<String> names(Blueprints blueprints) {
+        return Stream.concat(Templates.all().stream().map(Template::name),
+                blueprints.all(Blueprint.Kind.WORKLOAD).stream().map(Blueprint::name)).toList();
+    }
+
+    private void useBlueprint(String workload) throws Refusal, IOException {
+        Blueprints blueprints = own.load(workload);
+        if (!Blueprints.isFile(workload) && !names(blueprints).contains(workload) && !blueprints.unusable().containsKey(workload)) {
+            throw new Refusal("Template " + workload + " does not exist. Use one of: " + String.join(", ", names(blueprints)));
+        }
+        Combination combination =
+                blueprints.combine(BlueprintOption.workload(blueprints, workload), Optional.ofNullable(values.remove("platform")));
+        if (listsParameters) {
+            BlueprintListing.parameters(combination, values, streams);
+            return;
+        }
+        Design design = combination.create(values);
+        files.create(output(), design);
+        BlueprintListing.result("Created", Design.EMPTY, design, streams);
+        if (Distributions.of(design).isEmpty()) {
+            streams.notes().println("No distribution specified. Use --set distribution=NAME to select its versions, agents and paths.");
+        }
+    }
+
+    private Design create(Template template) throws Refusal {
+        String distribution = Objects.requireNonNullElse(values.remove(Distributions.PARAMETER), "");
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        for (Map.Entry<String, String> value : values.entrySet()) {
+            if (!value.getValue().matches("[+-]?\\d{1,9}")) {
+                throw new Refusal("%s is '%s'; expected a whole number. Use --parameters to list the parameters of %s."
+                        .formatted(value.getKey(), value.getValue(), template.name()));
+            }
+            counts.put(value.getKey(), Integer.valueOf(value.getValue()));
         }
         try {
-            files.create(output, template.create(counts));
+            return Distributions.applied(template.create(counts), distribution);
         } catch (IllegalArgumentException impossible) {
             throw new Refusal(impossible.getMessage());
         }
-        return ExitCode.FINE;
+    }
+
+    private String output() throws Refusal {
+        if (output == null) {
+            throw new Refusal("No output file specified. Use -o DESIGN.");
+        }
+        return output;
     }
 
     private void describe(Template template) {

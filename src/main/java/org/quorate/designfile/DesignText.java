@@ -11,6 +11,7 @@ import org.quorate.designfile.yaml.CommentFitting;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.designfile.yaml.Node.Mapping;
 import org.quorate.designfile.yaml.Node.Scalar;
+import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Place;
 import org.quorate.designfile.yaml.Problems;
 import org.quorate.designfile.yaml.YamlPrinter;
@@ -81,6 +82,15 @@ public final class DesignText {
     /// Parses a part of a design, as a clipboard holds it: it may refer to elements that it does not have.
     public static Parsed parsePart(String name, String text) throws UnusableFileException {
         return parse(name, text, false);
+    }
+
+    /// Reads a design from a tree that was assembled in memory.
+    ///
+    /// @return empty if the tree has errors, which are then among the problems
+    public static Optional<Design> fromTree(Node root, Problems problems) {
+        Optional<Parsed> parsed = parse(new YamlReader.Document(root, List.of()), problems, true);
+        parsed.ifPresent(read -> Limits.exceededBy(read.design().topology()).forEach(excess -> problems.error(Place.NONE, excess.message())));
+        return parsed.filter(_ -> !problems.areFatal()).map(Parsed::design);
     }
 
     private static Parsed parse(String name, String text, boolean whole) throws UnusableFileException {

@@ -1,12 +1,28 @@
 package org.quorate.model;
 
+import java.util.List;
 import java.util.Optional;
 
 /// What a design says about itself.
 ///
 /// @param pacemaker the version that it is for, `2.1` or `3.0`; empty: 2.1, or what an import came with
 /// @param pcs       the version that it is for, `0.10`, `0.11`, `0.12`; empty: 0.11
-public record Info(String title, String author, String revision, String notes, Optional<String> pacemaker, Optional<String> pcs) {
+/// @param outside   the tasks that must be done outside the cluster
+public record Info(String title, String author, String revision, String notes, Optional<String> pacemaker, Optional<String> pcs,
+                   List<String> outside) {
 
     public static final Info EMPTY = new Info("", "", "", "", Optional.empty(), Optional.empty());
+
+    public Info {
+        outside = List.copyOf(outside);
+    }
+
+    /// This constructor is part of the released rule API.
+    public Info(String title, String author, String revision, String notes, Optional<String> pacemaker, Optional<String> pcs) {
+        this(title, author, revision, notes, pacemaker, pcs, List.of());
+    }
+
+    public Info withOutside(List<String> tasks) {
+        return new Info(title, author, revision, notes, pacemaker, pcs, tasks);
+    }
 }

@@ -28,6 +28,10 @@ public record Places(Path config, Path state) {
         return config.resolve("profile.yaml");
     }
 
+    public Path blueprints() {
+        return config.resolve("blueprints");
+    }
+
     public Path settings() {
         return config.resolve("settings.properties");
     }

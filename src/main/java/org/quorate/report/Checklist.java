@@ -28,6 +28,13 @@ final class Checklist {
                 new Checklist(review).filled(all));
     }
 
+    static List<Html> outside(Review review) {
+        List<String> tasks = review.design().info().outside();
+        Table table = new Table().column("Done", 7).column("Task", 93);
+        tasks.forEach(task -> table.row(Html.of("td", Table.box()).styled("tick"), task));
+        return tasks.isEmpty() ? List.of() : List.of(Html.of("h2", "To do outside the cluster"), table.html("prepare"));
+    }
+
     private Html filled(List<Preparation> all) {
         Optional<QuorumDevice> device = review.design().topology().quorumDevice();
         for (Preparation machines : all) {

@@ -94,7 +94,7 @@ public final class ReportText {
                 review.changes().filter(_ -> !review.isRefused()).map(changes -> changes.applying(review.rules())).orElse(List.of()),
                 new Inventory(review).section(), ClusterSection.of(review), sizing.join(), services.join(), figure.join(),
                 Software.of(review),
-                review.isRefused() ? List.of() : Checklist.of(review),
+                review.isRefused() ? List.of() : Checklist.of(review), Checklist.outside(review),
                 tests.join(), upkeep.join(), signatures(review, front.hasRisks()));
     }
 

@@ -67,7 +67,8 @@ final class DesignForms {
                 Field.of("revision", "Revision", TextEditor.words("none")),
                 Field.of("pacemaker", "Pacemaker version", Editors.suggesting(Codec.TEXT.optional(), "2.1 (default)", "2.0", "2.1", "2.1.5", "2.1.7", "3.0")),
                 Field.of("pcs", "pcs version", Editors.suggesting(Codec.TEXT.optional(), "0.11 (default)", "0.10", "0.11", "0.12")),
-                Field.of("notes", "Notes", TextEditor.area("")))));
+                Field.of("notes", "Notes", TextEditor.area("")),
+                Field.of("outside", "To do outside the cluster", Editors.texts("task")))));
     }
 
     private static Form<Topology> topology() {

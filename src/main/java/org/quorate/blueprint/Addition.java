@@ -1,0 +1,10 @@
+package org.quorate.blueprint;
+
+import java.util.List;
+import org.quorate.model.Design;
+
+/// A design with an added workload.
+///
+/// @param changes the name clashes and the changes to existing configuration, which the user must confirm
+public record Addition(Design design, List<String> changes) {
+}

@@ -1,0 +1,79 @@
+package org.quorate.blueprint;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.finding.Similar;
+import org.quorate.model.CibBoolean;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Design;
+import org.quorate.model.Network;
+import org.quorate.text.Count;
+
+/// The design to which a workload is added. Supplies the defaults for nodes, subnet and distribution.
+public record ExistingCluster(Design design, Facts facts) {
+
+    public static ExistingCluster of(Design design) {
+        return new ExistingCluster(design, Facts.of(design.topology()));
+    }
+
+    /// Fills each list of nodes that was not entered with the first free nodes of its kind.
+    Map<String, String> completed(Combination combination, Map<String, String> entered) {
+        Map<String, String> values = new HashMap<>(entered);
+        Map<String, String> defaults = combination.values(Map.of(), Optional.empty());
+        List<Parameter> lists = nodeLists(combination);
+        Set<String> taken = new HashSet<>();
+        lists.forEach(list -> taken.addAll(names(entered, list)));
+        for (Parameter list : lists.stream().filter(each -> !entered.containsKey(each.name())).toList()) {
+            List<String> free = facts.nodes().of(kind(list)).map(Node::name).filter(name -> !taken.contains(name)).limit(names(defaults, list).size()).toList();
+            List<String> chosen = free.subList(0, free.size() - (list.pairs() ? free.size() % 2 : 0));
+            taken.addAll(chosen);
+            values.put(list.name(), String.join(", ", chosen));
+        }
+        boolean optIn = design.topology().cluster().property("symmetric-cluster").filter(value -> !CibBoolean.isTrue(value)).isPresent();
+        values.put("confine", Boolean.toString(optIn || taken.size() < facts.nodes().all().size()));
+        values.put(Distributions.PARAMETER, Distributions.of(design));
+        Optional.of(design.topology().cluster().name()).filter(Parameter::isName).ifPresent(name -> values.put("name", name));
+        subnet().ifPresent(subnet -> values.putIfAbsent("subnet", subnet));
+        return values;
+    }
+
+    void requireNodes(Combination combination, Map<String, String> values) {
+        List<String> all = facts.nodes().all().stream().map(Node::name).toList();
+        for (Parameter list : nodeLists(combination)) {
+            List<String> names = names(values, list);
+            names.stream().filter(name -> !all.contains(name)).findFirst().ifPresent(name -> {
+                throw new BlueprintException(list.name(), "Node %s does not exist in the design. Enter existing nodes for %s (%s).%s"
+                        .formatted(name, list.label(), list.name(), Similar.hint(name, all)));
+            });
+            if (names.size() < list.least() && !list.optional()) {
+                throw new BlueprintException(list.name(), "%s (%s) needs at least %s, but has %d. Enter more nodes, or add them to the design first."
+                        .formatted(list.label(), list.name(), Count.of(list.least(), kind(list).term()), names.size()));
+            }
+        }
+    }
+
+    private Optional<String> subnet() {
+        return Stream.concat(design.topology().all(Network.class).flatMap(network -> network.subnet().stream()),
+                design.topology().all(ClusterNode.class).flatMap(node -> node.addresses().stream()).map(address -> address.replaceFirst("\\d+$", "0/24")))
+                .filter(text -> AddressRange.parse(text).isPresent()).findFirst();
+    }
+
+    private static List<Parameter> nodeLists(Combination combination) {
+        return combination.parameters(true).stream().filter(each -> each.type() == Parameter.Type.NODES || each.type() == Parameter.Type.REMOTES).toList();
+    }
+
+    private static Node.Kind kind(Parameter list) {
+        return list.type() == Parameter.Type.REMOTES ? Node.Kind.REMOTE : Node.Kind.CLUSTER;
+    }
+
+    private static List<String> names(Map<String, String> values, Parameter list) {
+        return Parameter.split(values.getOrDefault(list.name(), ""));
+    }
+}

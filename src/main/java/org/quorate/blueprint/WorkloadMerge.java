@@ -1,0 +1,171 @@
+package org.quorate.blueprint;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Fencing;
+import org.quorate.model.Cluster;
+import org.quorate.model.ClusterElement;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Components;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.Foreign;
+import org.quorate.model.NaturalId;
+import org.quorate.model.Nv;
+import org.quorate.model.NvSet;
+import org.quorate.model.PhysicalElement;
+import org.quorate.model.RemoteNodeEntry;
+import org.quorate.model.Resource;
+import org.quorate.model.Scenario;
+import org.quorate.model.Settings;
+import org.quorate.model.Tag;
+import org.quorate.model.edit.Changes;
+import org.quorate.model.edit.Edit;
+
+/// Adds the objects of one expanded workload to a design, and records the changes that need confirmation.
+final class WorkloadMerge {
+
+    private final Facts facts;
+    private final Set<String> taken;
+    private final List<String> changes = new ArrayList<>();
+    private final Map<ElementId, ElementId> ids = new HashMap<>();
+    private Design result;
+
+    WorkloadMerge(ExistingCluster existing) {
+        facts = existing.facts();
+        result = existing.design();
+        taken = result.topology().all(ClusterElement.class).map(Element::name).collect(Collectors.toCollection(HashSet::new));
+        facts.nodes().all().forEach(node -> taken.add(node.name()));
+    }
+
+    Addition of(Design expanded, Blueprint blueprint) {
+        requireAddable(expanded, blueprint);
+        Design workload = renamed(expanded);
+        List<Resource> top = Facts.of(workload.topology()).resources().topLevel().toList();
+        for (Element element : workload.topology().elements()) {
+            switch (element) {
+                case RemoteNodeEntry entry -> addAttributes(entry);
+                case FencingLevel level when level.target() instanceof FencingLevel.NodeTarget(String node) -> extendFencing(level, node);
+                case Resource resource when top.contains(resource) -> add(withDefaults(resource, workload.topology().cluster()));
+                default -> add(element);
+            }
+        }
+        String tag = free(blueprint.name().replaceAll("[^\\w.-]", "-").replaceFirst("^(?![A-Za-z_])", "workload-"));
+        if (!top.isEmpty()) {
+            add(new Tag(NaturalId.free(result.topology().elements(), Tag.class, tag), tag, top.stream().map(Resource::name).toList(), Foreign.NONE));
+        }
+        result = Changes.cluster(result, cluster -> cluster.withProperties(overlaid(cluster.properties(), workload.topology().cluster().properties(), "cluster property")));
+        Stream<Scenario> scenarios = workload.scenarios().stream().map(each -> Components.with(each, "name", tag + ": " + each.name()));
+        // A waiver without an object would also hide findings of the existing design.
+        Stream<Settings.Waiver> waivers = workload.settings().waivers().stream().filter(each -> each.object().isPresent())
+                .map(each -> Components.with(each, "object", each.object().map(id -> ids.getOrDefault(id, id))));
+        return new Addition(result.withScenarios(joined(result.scenarios(), scenarios))
+                .withSettings(result.settings().withWaivers(joined(result.settings().waivers(), waivers)))
+                .withInfo(result.info().withOutside(joined(result.info().outside(), workload.info().outside().stream()))), List.copyOf(changes));
+    }
+
+    private void requireAddable(Design workload, Blueprint blueprint) {
+        if (!workload.topology().cluster().withProperties(List.of()).withResourceDefaults(List.of()).equals(Cluster.EMPTY)) {
+            throw new BlueprintException(blueprint.file() + ": Of the cluster's options, only properties and resourceDefaults can be added to a design. "
+                    + "Move the others to newCluster.");
+        }
+        Stream.concat(Facts.of(workload.topology()).nodes().all().stream().map(node -> node.name()).filter(taken::contains),
+                workload.topology().all(PhysicalElement.class).filter(each -> result.topology().elements().contains(each.id())).map(Element::name))
+                .findFirst().ifPresent(name -> {
+                    throw new BlueprintException("%s already exists in the design. Enter another name for the new one.".formatted(name));
+                });
+    }
+
+    private Design renamed(Design workload) {
+        List<ClusterElement> named = workload.topology().all(ClusterElement.class).filter(each -> !(each instanceof RemoteNodeEntry || each instanceof FencingLevel)).toList();
+        List<ClusterElement> clashing = named.stream().filter(each -> taken.contains(each.name())).toList();
+        named.forEach(each -> taken.add(each.name()));
+        Design renamed = workload;
+        for (ClusterElement element : clashing) {
+            String name = free(element.name());
+            changes.add("%s already exists. The new one is named %s.".formatted(element.name(), name));
+            renamed = Edit.rename(element.id(), name).apply(renamed);
+        }
+        return renamed;
+    }
+
+    private String free(String wanted) {
+        String name = wanted;
+        for (int number = 2; !taken.add(name); number++) {
+            name = wanted + "-" + number;
+        }
+        return name;
+    }
+
+    private void add(Element element) {
+        ElementId id = element instanceof PhysicalElement ? element.id() : NaturalId.free(result.topology().elements(), element.getClass(), element.name());
+        ids.put(element.id(), id);
+        put((Element) Components.with((Record) element, "id", id));
+    }
+
+    private void put(Element element) {
+        result = result.withTopology(result.topology().withElements(result.topology().elements().with(element)));
+    }
+
+    /// Turns the workload's resource defaults into meta attributes, so that existing resources are not affected.
+    private static Resource withDefaults(Resource resource, Cluster workload) {
+        List<NvSet> meta = resource.metaAttributes();
+        for (Nv pair : pairs(workload.resourceDefaults())) {
+            meta = NvSet.names(meta, pair.name()) ? meta : NvSet.with(meta, pair.name(), Optional.of(pair.value()));
+        }
+        return (Resource) Components.with((Record) resource, "metaAttributes", meta);
+    }
+
+    private void addAttributes(RemoteNodeEntry entry) {
+        String subject = entry.name() + " attribute";
+        result.topology().named(ClusterNode.class, entry.name()).<Element>map(node -> node.withAttributes(overlaid(node.attributes(), entry.attributes(), subject)))
+                .or(() -> result.topology().named(RemoteNodeEntry.class, entry.name()).map(old -> old.withAttributes(overlaid(old.attributes(), entry.attributes(), subject))))
+                .ifPresentOrElse(this::put, () -> add(entry));
+    }
+
+    /// Appends the workload's devices to each way in which the node is fenced already.
+    private void extendFencing(FencingLevel wanted, String node) {
+        List<Fencing.Step> steps = facts.fencing().steps(node);
+        if (steps.isEmpty()) {
+            throw new BlueprintException("%s has no fence device that %s could follow. Set up fencing first.".formatted(node, String.join(", ", wanted.devices())));
+        }
+        for (int i = 0; i < steps.size(); i++) {
+            List<String> devices = joined(steps.get(i).devices(), wanted.devices().stream());
+            String index = Integer.toString(i + 1);
+            steps.get(i).level().filter(level -> level.target().equals(wanted.target())).ifPresentOrElse(
+                    level -> put(Components.with(level, "devices", devices)),
+                    () -> add(new FencingLevel(wanted.id(), free("fl-" + node + "-" + index), wanted.target(), index, devices, Foreign.NONE)));
+        }
+        changes.add("Each fencing level of %s also gets %s.".formatted(node, String.join(", ", wanted.devices())));
+    }
+
+    private List<NvSet> overlaid(List<NvSet> present, List<NvSet> wanted, String subject) {
+        List<NvSet> sets = present;
+        for (Nv pair : pairs(wanted)) {
+            Optional<String> old = NvSet.text(sets, pair.name());
+            if (old.isEmpty() || !old.equals(pair.text())) {
+                changes.add("The %s %s changes from %s to %s.".formatted(subject, pair.name(), old.orElse("its default"), pair.text().orElse("a secret")));
+                sets = NvSet.with(sets, pair.name(), Optional.of(pair.value()));
+            }
+        }
+        return sets;
+    }
+
+    private static List<Nv> pairs(List<NvSet> sets) {
+        return sets.stream().flatMap(set -> set.pairs().stream()).toList();
+    }
+
+    private static <T> List<T> joined(List<T> present, Stream<T> more) {
+        return Stream.concat(present.stream(), more.filter(each -> !present.contains(each))).toList();
+    }
+}

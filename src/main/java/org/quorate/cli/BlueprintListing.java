@@ -1,0 +1,54 @@
+package org.quorate.cli;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.quorate.blueprint.Blueprint;
+import org.quorate.blueprint.Blueprints;
+import org.quorate.blueprint.Combination;
+import org.quorate.blueprint.Growth;
+import org.quorate.blueprint.Parameter;
+import org.quorate.cli.output.Streams;
+import org.quorate.cli.output.Terminal;
+import org.quorate.model.Design;
+
+/// Prints blueprints, their parameters and their results.
+final class BlueprintListing {
+
+    private BlueprintListing() {
+    }
+
+    static void workloads(Blueprints blueprints, Streams streams) {
+        for (Blueprint workload : blueprints.all(Blueprint.Kind.WORKLOAD)) {
+            Stream.of(workload.name(), "    " + workload.title() + ". " + workload.content().summary(),
+                    "    --set platform=" + blueprints.platforms(workload).stream().map(Blueprint::name).collect(Collectors.joining("|")))
+                    .map(Terminal::line).forEach(streams.out()::println);
+        }
+        streams.out().printf("%nAll take --set distribution=NAME. To list all parameters, use --template NAME --parameters.%n");
+        blueprints.unusable().values().stream().flatMap(String::lines).map(Terminal::line).forEach(streams.err()::println);
+    }
+
+    static void parameters(Combination combination, Map<String, String> entered, Streams streams) {
+        Map<String, String> values = combination.values(entered, Optional.empty());
+        List<String> lines = new ArrayList<>(List.of(combination.workload().title() + " on " + combination.platform().title()));
+        for (Parameter parameter : combination.parameters(false)) {
+            lines.add("    --set %-42s %s".formatted(parameter.name() + "=" + values.getOrDefault(parameter.name(), "").replace(", ", ","), parameter.label()));
+            parameter.choices().keySet().stream().gather(Gatherers.windowFixed(6)).forEach(row -> lines.add("            " + String.join(", ", row)));
+        }
+        combination.sources().forEach(source -> lines.add("Source: " + source));
+        lines.stream().map(Terminal::line).forEach(streams.out()::println);
+    }
+
+    static void result(String verb, Design before, Design after, Streams streams) {
+        streams.notes().println(verb + " " + Growth.between(before, after) + ".");
+        List<String> tasks = after.info().outside().stream().filter(task -> !before.info().outside().contains(task)).toList();
+        if (!tasks.isEmpty()) {
+            streams.notes().println("To do outside the cluster:");
+            tasks.forEach(task -> streams.notes().println("  " + Terminal.line(task)));
+        }
+    }
+}
