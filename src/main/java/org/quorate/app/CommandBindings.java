@@ -8,6 +8,7 @@ import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
 import org.quorate.app.action.MenuName;
+import org.quorate.app.blueprint.BlueprintCommands;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.control.Typing;
 import org.quorate.app.dialog.Dialogs;
@@ -64,6 +65,8 @@ final class CommandBindings {
         bindType(Command.MAKE_PROMOTABLE, ResourceType.PROMOTABLE);
         bindType(Command.MAKE_SINGLE, ResourceType.SINGLE);
         new FencingCommand(work.session(), work.selection(), actions, work.tasks(), dialogs, work.checker()).bind(layers);
+        new BlueprintCommands(work.session(), actions, work.tasks(), dialogs, parts.program().themes().themeProperty(), work.checker(),
+                files.commands()::begin).bind(layers);
         bindOutput();
         bindModes();
         SearchTargets targets = new SearchTargets(parts, files::openLesson);

@@ -12,6 +12,7 @@ public final class ScenarioForms {
             "The expected result of a scenario. Only the specified keys are tested.",
             Field.optional("quorate", Forms.FLAG, "Whether a partition keeps quorum."),
             Field.texts("runs", "Resource instances that must be running afterwards, each with its node, or `any` for any node."),
+            Field.texts("promoted", "Promotable resources, each with the node on which it must be promoted, `any` or `none`.").since(3),
             Field.list("stopped", Forms.TEXT, "Resource instances that must be stopped afterwards."),
             Field.list("fenced", Forms.TEXT, "Nodes that are fenced in the last step."),
             Field.list("unfenceable", Forms.TEXT, "Nodes that need fencing in the last step but cannot be fenced."),

@@ -145,7 +145,8 @@ public record Survey(List<NamedText> files) {
     private Info withVersions(Info info) {
         MachineText all = new MachineText(joined(files.stream()));
         return new Info(info.title(), info.author(), info.revision(), info.notes(),
-                info.pacemaker().or(() -> all.pacemaker().flatMap(Survey::target)), info.pcs().or(() -> all.pcs().flatMap(Survey::target)));
+                info.pacemaker().or(() -> all.pacemaker().flatMap(Survey::target)), info.pcs().or(() -> all.pcs().flatMap(Survey::target)),
+                info.outside());
     }
 
     /// nothing is written for Pacemaker 1 and pcs 0.9

@@ -26,8 +26,12 @@ public record Scenario(String name, String description, List<List<String>> steps
     /// @param unfenceable nodes that ought to be fenced in the last step and cannot be
     /// @param nobodyFenced whether no node has to be fenced in the last step
     /// @param within      seconds after which the last step has settled, typically
+    /// @param promoted    promotable resources, each with the node on which it is promoted, [#ANY] or [#NOWHERE]
     public record Expectation(Optional<Boolean> quorate, Map<String, String> runs, List<String> stopped, List<String> fenced, List<String> unfenceable,
-                              boolean nobodyFenced, Optional<Integer> within) {
+                              boolean nobodyFenced, Optional<Integer> within, Map<String, String> promoted) {
+
+        /// Replaces the node if no instance may be promoted.
+        public static final String NOWHERE = "none";
 
         public static final Expectation NONE = new Expectation(Optional.empty(), Map.of(), List.of(), List.of(), List.of());
 
@@ -35,27 +39,44 @@ public record Scenario(String name, String description, List<List<String>> steps
             this(quorate, runs, stopped, fenced, unfenceable, false, Optional.empty());
         }
 
+        /// This constructor is part of the released rule API.
+        public Expectation(Optional<Boolean> quorate, Map<String, String> runs, List<String> stopped, List<String> fenced,
+                           List<String> unfenceable, boolean nobodyFenced, Optional<Integer> within) {
+            this(quorate, runs, stopped, fenced, unfenceable, nobodyFenced, within, Map.of());
+        }
+
         /// in place of a node: whichever
         public static final String ANY = "any";
 
         public Expectation {
             runs = Ordered.copyOf(runs);
+            promoted = Ordered.copyOf(promoted);
             stopped = List.copyOf(stopped);
             fenced = List.copyOf(fenced);
             unfenceable = List.copyOf(unfenceable);
         }
 
         private Expectation without(Set<String> gone) {
-            Map<String, String> left = new java.util.LinkedHashMap<>();
-            runs.forEach((resource, node) -> left.put(resource, gone.contains(node) ? ANY : node));
-            left.keySet().removeIf(resource -> names(resource, gone));
-            return new Expectation(quorate, left, kept(stopped, gone), kept(fenced, gone), kept(unfenceable, gone), nobodyFenced, within);
+            return new Expectation(quorate, placesWithout(runs, gone), kept(stopped, gone), kept(fenced, gone), kept(unfenceable, gone),
+                    nobodyFenced, within, placesWithout(promoted, gone));
         }
 
         private Expectation speakingOf(String old, String name) {
+            return new Expectation(quorate, placesRenamed(runs, old, name), swapped(stopped, old, name), swapped(fenced, old, name),
+                    swapped(unfenceable, old, name), nobodyFenced, within, placesRenamed(promoted, old, name));
+        }
+
+        private static Map<String, String> placesWithout(Map<String, String> places, Set<String> gone) {
+            Map<String, String> left = new java.util.LinkedHashMap<>();
+            places.forEach((resource, node) -> left.put(resource, gone.contains(node) ? ANY : node));
+            left.keySet().removeIf(resource -> names(resource, gone));
+            return left;
+        }
+
+        private static Map<String, String> placesRenamed(Map<String, String> places, String old, String name) {
             Map<String, String> swapped = new java.util.LinkedHashMap<>();
-            runs.forEach((resource, node) -> swapped.put(swap(resource, old, name), swap(node, old, name)));
-            return new Expectation(quorate, swapped, swapped(stopped, old, name), swapped(fenced, old, name), swapped(unfenceable, old, name), nobodyFenced, within);
+            places.forEach((resource, node) -> swapped.put(swap(resource, old, name), swap(node, old, name)));
+            return swapped;
         }
     }
 

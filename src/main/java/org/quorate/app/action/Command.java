@@ -19,6 +19,7 @@ import javafx.scene.input.KeyCombination;
 public enum Command {
 
     NEW(FILE, 0, "", "New", "mdi2f-file-plus-outline", "Shortcut+N"),
+    NEW_CLUSTER(FILE, 0, "", "New cluster…", "mdi2v-view-grid-plus-outline"),
     PLAN(FILE, 0, "", "Plan a cluster…", "mdi2a-auto-fix", "Shortcut+Alt+N"),
     NEW_FROM_TEMPLATE(FILE, 0, "", "New from template…", "mdi2f-file-tree-outline"),
     OPEN(FILE, 0, "", "Open…", "mdi2f-folder-open-outline", "Shortcut+O"),
@@ -119,6 +120,7 @@ public enum Command {
     INSERT_HOST(INSERT, 1, "", "Host", "mdi2s-server-outline"),
     INSERT_VM(INSERT, 1, "", "Virtual machine", "mdi2m-monitor"),
     INSERT_SERVICE(INSERT, 2, "", "Service", "mdi2c-cog-outline"),
+    INSERT_WORKLOAD(INSERT, 2, "", "Workload…", "mdi2v-view-grid-plus-outline"),
     INSERT_FENCE_DEVICE(INSERT, 2, "", "Fence device", "mdi2s-shield-outline"),
     INSERT_QUORUM_DEVICE(INSERT, 2, "", "Quorum device", "mdi2s-scale-balance"),
     INSERT_NOTE(INSERT, 3, "", "Note", "mdi2n-note-text-outline"),

@@ -2,9 +2,6 @@ package org.quorate.app.fencing;
 
 import java.util.Optional;
 import java.util.function.Function;
-import javafx.application.Platform;
-import javafx.geometry.Pos;
-import javafx.scene.Scene;
 import javafx.scene.layout.StackPane;
 import javafx.util.Subscription;
 import org.quorate.analysis.Facts;
@@ -15,6 +12,7 @@ import org.quorate.app.action.Handler;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
+import org.quorate.app.shell.ModalSheet;
 import org.quorate.app.task.Tasks;
 import org.quorate.compose.fencing.FencingSetup;
 import org.quorate.model.Design;
@@ -60,30 +58,11 @@ public final class FencingCommand {
     private void open(StackPane layers) {
         FencingSetup setup = FencingSetup.of(session.design(), session.facts());
         FencingDialog dialog = new FencingDialog(setup, setup.nodesAmong(selection.ids()), tasks, dialogs, checker.apply(session.design()));
-        StackPane backdrop = new StackPane(dialog);
-        backdrop.getStyleClass().add("sheet-backdrop");
-        backdrop.setAlignment(Pos.TOP_CENTER);
-        backdrop.setMinSize(0, 0);
-        backdrop.setPrefSize(0, 0);
-        Scene scene = layers.getScene();
-        javafx.scene.Node focused = scene.getFocusOwner();
-        Subscription open = Subscription.combine(
-                // The design can still be replaced, for example by a dropped file.
-                session.listen((before, after) -> {
-                    if (!after.equals(before)) {
-                        dialog.close();
-                    }
-                }),
-                scene.focusOwnerProperty().subscribe(() -> Platform.runLater(dialog::keepFocus)));
+        Subscription shown = ModalSheet.show(dialog, layers, session, actions, dialog::close, dialog::focusFirst);
         dialog.whenClosed(edit -> {
-            open.unsubscribe();
-            layers.getChildren().remove(backdrop);
-            actions.allow(this, _ -> true);
+            shown.unsubscribe();
             edit.ifPresent(session::commit);
-            (focused != null && focused.getScene() != null ? focused : layers).requestFocus();
         });
-        actions.allow(this, command -> command == Command.QUIT);
-        layers.getChildren().add(backdrop);
         dialog.start();
     }
 }

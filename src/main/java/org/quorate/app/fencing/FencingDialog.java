@@ -3,7 +3,6 @@ package org.quorate.app.fencing;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -114,12 +113,8 @@ final class FencingDialog extends VBox {
         end(Optional.empty());
     }
 
-    /// Returns the focus after Tab has left the dialog.
-    void keepFocus() {
-        if (getScene() != null
-                && Stream.iterate(getScene().getFocusOwner(), Objects::nonNull, javafx.scene.Node::getParent).noneMatch(this::equals)) {
-            levels.focusAdd();
-        }
+    void focusFirst() {
+        levels.focusAdd();
     }
 
     private FencingSetup setup() {

@@ -15,7 +15,7 @@ import org.quorate.lesson.Step;
 /// would solve it.
 final class Permission {
 
-    private static final Set<Command> HARMLESS = EnumSet.of(Command.NEW, Command.PLAN, Command.NEW_FROM_TEMPLATE, Command.OPEN,
+    private static final Set<Command> HARMLESS = EnumSet.of(Command.NEW, Command.NEW_CLUSTER, Command.PLAN, Command.NEW_FROM_TEMPLATE, Command.OPEN,
             Command.IMPORT, Command.NEW_WINDOW, Command.CLOSE, Command.QUIT, Command.PREFERENCES, Command.NEXT_PANEL,
             Command.PREVIOUS_PANEL);
 

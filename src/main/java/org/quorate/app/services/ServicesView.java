@@ -40,8 +40,9 @@ public final class ServicesView extends DiagramView<ServicesDiagram> {
 
     private final ServicesModel model;
     private final Button first = new Button("Add a resource");
+    private final Button workload = new Button("Add a workload");
     private final Label emptyText = Labels.of("", "muted");
-    private final VBox empty = new VBox(12, emptyText, first);
+    private final VBox empty = new VBox(12, emptyText, first, workload);
     private final ServicesEditing editing;
     private final ServicesPointer pointer;
 
@@ -52,6 +53,9 @@ public final class ServicesView extends DiagramView<ServicesDiagram> {
         pointer = new ServicesPointer(this, model, editing);
         first.setId("services-add");
         first.getStyleClass().add("accent");
+        workload.setId("services-add-workload");
+        workload.visibleProperty().bind(first.visibleProperty());
+        workload.disableProperty().bind(first.disableProperty());
         connect(new ServicesKeys(this, model), empty);
     }
 
@@ -109,6 +113,7 @@ public final class ServicesView extends DiagramView<ServicesDiagram> {
         new ServicesCommands(this, model, editing, actions).bind();
         pointer.menu(new DiagramMenu(this, model.session(), actions, MENU,
                 () -> model.editable().flatMap(diagram -> model.selected().stream().findFirst().flatMap(diagram::enable))));
+        workload.setOnAction(_ -> actions.run(Command.INSERT_WORKLOAD));
         first.setOnAction(_ -> actions.run(Command.QUICK_ADD));
         model.listen(() -> {
             if (model.isActive()) {

@@ -4,17 +4,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.value.ObservableValue;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.quorate.app.control.Icons;
+import org.quorate.app.control.LabelledChoice;
 import org.quorate.app.control.Labels;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.finding.Severities;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.theme.Theme;
+import org.quorate.blueprint.Distributions;
 import org.quorate.compose.Plan;
 import org.quorate.compose.PlannedCluster;
 import org.quorate.finding.Finding;
@@ -29,6 +32,7 @@ public final class PlanChoice {
     private static final int SAID = 3;
 
     private final Dialogs dialogs;
+    private final LabelledChoice distribution = new LabelledChoice("new-distribution", Distributions.titles(), true);
     private final Function<Design, Checker> checker;
     private final Newest trial;
     private final PlanForm form = new PlanForm();
@@ -42,20 +46,23 @@ public final class PlanChoice {
         picture = new MiniatureView(theme);
         verdict.setId("plan-verdict");
         form.listen(this::look);
+        distribution.setOnAction(_ -> look());
     }
 
     /// Asks until the answers make sense.
     ///
     /// @return a new design; empty when the user wants none
     public Optional<Design> ask() {
-        VBox outcome = new VBox(12, picture, verdict);
+        HBox system = new HBox(12, Labels.of("Distribution"), distribution);
+        system.setAlignment(Pos.CENTER_LEFT);
+        VBox outcome = new VBox(12, system, picture, verdict);
         outcome.getStyleClass().add("plan-outcome");
         VBox content = new VBox(14, Labels.wrapped("Describe the cluster. You can change everything on the canvas later.", "muted"),
                 new HBox(28, form, outcome));
         look();
         while (dialogs.choose("Plan a cluster", content, List.of(DRAW, "Cancel")).equals(DRAW)) {
             try {
-                return Optional.of(PlannedCluster.of(form.plan()));
+                return Optional.of(Distributions.applied(PlannedCluster.of(form.plan()), distribution.getValue()));
             } catch (IllegalArgumentException refused) {
                 refuse(refused);
             }
@@ -65,9 +72,10 @@ public final class PlanChoice {
 
     private void look() {
         Plan plan = form.plan();
+        String system = distribution.getValue();
         trial.<Runnable>run(() -> {
             try {
-                Design design = PlannedCluster.of(plan);
+                Design design = Distributions.applied(PlannedCluster.of(plan), system);
                 Miniature miniature = Miniature.of(design);
                 List<Finding> found = checker.apply(design).check(design).findings();
                 return () -> show(miniature, found.stream().filter(finding -> finding.severity() != Severity.INFO).toList());

@@ -13,7 +13,9 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
+import org.quorate.app.control.LabelledChoice;
 import org.quorate.app.dialog.Dialogs;
+import org.quorate.blueprint.Distributions;
 import org.quorate.model.Design;
 import org.quorate.template.Parameter;
 import org.quorate.template.Template;
@@ -25,6 +27,7 @@ public final class TemplateChoice {
     private static final String CREATE = "Create";
 
     private final Dialogs dialogs;
+    private final LabelledChoice distribution = new LabelledChoice("new-distribution", Distributions.titles(), true);
 
     public TemplateChoice(Dialogs dialogs) {
         this.dialogs = dialogs;
@@ -64,13 +67,13 @@ public final class TemplateChoice {
                 ? Optional.of(create(template, counts)) : Optional.empty();
     }
 
-    private static Design create(Template template, Map<String, Spinner<Integer>> counts) {
+    private Design create(Template template, Map<String, Spinner<Integer>> counts) {
         Map<String, Integer> values = new LinkedHashMap<>();
         counts.forEach((name, spinner) -> values.put(name, spinner.getValue()));
-        return template.create(values);
+        return Distributions.applied(template.create(values), distribution.getValue());
     }
 
-    private static void show(Template template, VBox form, Map<String, Spinner<Integer>> counts) {
+    private void show(Template template, VBox form, Map<String, Spinner<Integer>> counts) {
         counts.clear();
         Label summary = new Label(template.summary());
         summary.setWrapText(true);
@@ -83,6 +86,8 @@ public final class TemplateChoice {
             range.getStyleClass().add("muted");
             grid.addRow(grid.getRowCount(), new Label(parameter.description()), spinner, range);
         }
+        grid.addRow(grid.getRowCount(), new Label("Distribution"), distribution);
+        GridPane.setColumnSpan(distribution, 2);
         form.getChildren().setAll(summary, grid);
     }
 

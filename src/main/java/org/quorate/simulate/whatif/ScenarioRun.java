@@ -55,6 +55,7 @@ public record ScenarioRun(Scenario scenario, List<Outcome> outcomes, List<Check>
         expected.quorate().ifPresent(quorate -> checks.add(new Check(quorate ? "quorum is kept" : "quorum is lost",
                 outcome.isQuorate() == quorate ? Optional.empty() : Optional.of(quorate ? "it is lost" : "it is kept"))));
         expected.runs().forEach((resource, node) -> checks.add(runs(resource, node, places)));
+        expected.promoted().forEach((resource, node) -> checks.add(promoted(resource, node, places)));
         expected.stopped().forEach(resource -> checks.add(new Check(resource + " is stopped", places.of(resource).flatMap(Optional::stream).findFirst().map("it runs on "::concat))));
         expected.fenced().forEach(node -> checks.add(new Check(node + " is fenced", isFenced(node, true, outcome) ? Optional.empty() : Optional.of("it is not fenced"))));
         expected.unfenceable().forEach(node -> checks.add(new Check(node + " cannot be fenced", isFenced(node, false, outcome) ? Optional.empty()
@@ -68,6 +69,18 @@ public record ScenarioRun(Scenario scenario, List<Outcome> outcomes, List<Check>
         expected.within().ifPresent(seconds -> checks.add(new Check("the cluster is stable within %d s%s".formatted(seconds, excluded),
                 outcome.settled() <= seconds * 1000L ? Optional.empty() : Optional.of("it takes %d s".formatted(Math.ceilDiv(outcome.settled(), 1000L))))));
         return checks;
+    }
+
+    private static Check promoted(String resource, String node, Places places) {
+        List<String> actual = places.promoted(resource);
+        boolean exists = places.resources().find(resource).isPresent();
+        Optional<String> instead = Optional.of(!exists ? "it does not exist"
+                : actual.isEmpty() ? "it is not promoted" : "it is promoted on " + Names.listed(actual, Prose.MOST));
+        return switch (node) {
+            case Scenario.Expectation.NOWHERE -> new Check(resource + " is not promoted", instead.filter(_ -> !exists || !actual.isEmpty()));
+            case Scenario.Expectation.ANY -> new Check(resource + " is promoted", instead.filter(_ -> actual.isEmpty()));
+            default -> new Check(resource + " is promoted on " + node, instead.filter(_ -> !actual.contains(node)));
+        };
     }
 
     private static Check runs(String resource, String node, Places places) {
@@ -86,6 +99,12 @@ public record ScenarioRun(Scenario scenario, List<Outcome> outcomes, List<Check>
         private Stream<Optional<String>> of(String name) {
             List<String> primitives = resources.find(name).stream().flatMap(resources::primitives).map(Resource::name).toList();
             return primitives.isEmpty() ? Stream.of(node(name)) : primitives.stream().map(this::node);
+        }
+
+        private List<String> promoted(String name) {
+            List<String> primitives = resources.find(name).stream().flatMap(resources::primitives).map(Resource::name).toList();
+            return outcome.fates().stream().filter(fate -> fate.role().after() && primitives.contains(fate.instance().split(":")[0]))
+                    .flatMap(fate -> fate.to().stream()).distinct().toList();
         }
 
         private Optional<String> node(String primitive) {

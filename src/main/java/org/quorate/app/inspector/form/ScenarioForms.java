@@ -46,6 +46,7 @@ final class ScenarioForms {
         return Form.of(Scenario.Expectation.class,
                 Field.of("quorate", "Quorum is kept", Controls.answer()).help("Whether a partition is expected to keep quorum"),
                 Field.of("runs", "Running resources", Editors.options()).help("Resource instances expected to run, each with its node. Use \"any\" for any node."),
+                Field.of("promoted", "Promoted resources", Editors.options()).help("Promotable resources, each with a node, \"any\" or \"none\""),
                 Field.of("stopped", "Stopped resources", Editors.texts("resource")).help("Resource instances expected to be stopped"),
                 Field.of("fenced", "Fenced nodes", Editors.texts("node")).help("Nodes expected to be fenced in the last step"),
                 Field.of("unfenceable", "Cannot be fenced", Editors.texts("node")).help("Nodes whose fencing is expected to fail in the last step"),

@@ -1,0 +1,116 @@
+package org.quorate.app.blueprint;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import javafx.css.PseudoClass;
+import javafx.geometry.Pos;
+import javafx.scene.control.Control;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.quorate.app.control.Icons;
+import org.quorate.app.control.LabelledChoice;
+import org.quorate.app.control.Labels;
+import org.quorate.blueprint.Parameter;
+
+/// The fields of a blueprint's parameters, by section. Defaults follow the values on which they depend.
+final class ParameterForm extends VBox {
+
+    private static final String ADVANCED = "Advanced";
+    private static final Map<String, Integer> SECTION_ORDER = Map.of("Cluster", -1, "Fencing", 1, ADVANCED, 2);
+
+    private final BiConsumer<String, String> entered;
+    private final Map<Parameter, Control> fields = new HashMap<>();
+    private final Hyperlink more = new Hyperlink(ADVANCED);
+    private final VBox advanced = new VBox(6);
+    private boolean filling;
+
+    ParameterForm(BiConsumer<String, String> entered) {
+        super(6);
+        this.entered = entered;
+        more.setId("blueprint-advanced");
+        more.getStyleClass().addAll("strong", "blueprint-section");
+        more.setOnAction(_ -> advanced.setVisible(!advanced.isVisible()));
+        advanced.setVisible(false);
+        advanced.managedProperty().bind(advanced.visibleProperty());
+        advanced.visibleProperty().subscribe(open -> more.setGraphic(Icons.fold(open, "unknown-icon")));
+    }
+
+    void show(List<Parameter> parameters) {
+        fields.clear();
+        getChildren().clear();
+        for (String section : parameters.stream().map(Parameter::section).distinct().sorted(Comparator.comparing(name -> SECTION_ORDER.getOrDefault(name, 0))).toList()) {
+            List<HBox> rows = parameters.stream().filter(parameter -> parameter.section().equals(section)).map(this::row).toList();
+            if (section.equals(ADVANCED)) {
+                advanced.getChildren().setAll(rows);
+                getChildren().addAll(more, advanced);
+            } else {
+                getChildren().add(Labels.of(section, "strong", "blueprint-section"));
+                getChildren().addAll(rows);
+            }
+        }
+    }
+
+    void fill(BlueprintRequest request) {
+        Map<String, String> values = request.combination().values(request.entered(), request.existing());
+        filling = true;
+        fields.forEach((parameter, field) -> {
+            String value = values.getOrDefault(parameter.name(), "");
+            if (field instanceof LabelledChoice choice) {
+                choice.setValue(value);
+            } else if (field instanceof TextField text) {
+                text.setPromptText(parameter.example() ? "Can be entered later" : value);
+                if (getScene() == null || !text.equals(getScene().getFocusOwner())) {
+                    text.setText(parameter.example() ? request.entered().getOrDefault(parameter.name(), "") : value);
+                }
+            }
+        });
+        filling = false;
+    }
+
+    /// @param name the invalid parameter; empty if there is none
+    void markInvalid(String name) {
+        fields.forEach((parameter, field) -> {
+            field.pseudoClassStateChanged(PseudoClass.getPseudoClass("danger"), parameter.name().equals(name));
+            if (parameter.name().equals(name) && parameter.section().equals(ADVANCED)) {
+                advanced.setVisible(true);
+            }
+        });
+    }
+
+    private HBox row(Parameter parameter) {
+        Control field = field(parameter);
+        fields.put(parameter, field);
+        field.setPrefWidth(0);
+        HBox.setHgrow(field, Priority.ALWAYS);
+        Label label = Labels.of(parameter.label(), "muted", "blueprint-label");
+        label.setLabelFor(field);
+        HBox row = new HBox(label, field);
+        row.setAlignment(Pos.CENTER_LEFT);
+        return row;
+    }
+
+    private Control field(Parameter parameter) {
+        String id = "blueprint-value-" + parameter.name();
+        BiConsumer<String, String> listener = (_, value) -> {
+            if (!filling) {
+                entered.accept(parameter.name(), value);
+            }
+        };
+        if (parameter.choices().isEmpty()) {
+            TextField text = new TextField();
+            text.setId(id);
+            text.textProperty().subscribe(listener);
+            return text;
+        }
+        LabelledChoice choice = new LabelledChoice(id, parameter.choices(), parameter.optional());
+        choice.valueProperty().subscribe(listener);
+        return choice;
+    }
+}
