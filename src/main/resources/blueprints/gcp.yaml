@@ -1,7 +1,7 @@
 blueprint: platform
 title: Google Cloud
 summary: Compute Engine instances in zones, behind an internal load balancer
-cloud: google-cloud
+cloud: google_cloud
 includes: [cloud]
 sources:
   - sap-linuxlab/community.sap_install, values for Google Cloud (March 2026); gcp-ilb replaces its haproxy

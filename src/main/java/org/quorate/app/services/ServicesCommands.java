@@ -32,7 +32,7 @@ import org.quorate.model.edit.Edit;
 final class ServicesCommands {
 
     private static final Set<Command> INSERTING =
-            Set.of(Command.QUICK_ADD, Command.CONNECT, Command.COLOCATE_SELECTED, Command.ORDER_SELECTED,
+            Set.of(Command.INSERT_WORKLOAD, Command.QUICK_ADD, Command.CONNECT, Command.COLOCATE_SELECTED, Command.ORDER_SELECTED,
                     Command.TAG_SELECTED, Command.GROUP_SELECTED);
     private static final Set<Command> ARRANGING = Set.of(Command.FOLD, Command.MEMBER_UP, Command.MEMBER_DOWN);
 
