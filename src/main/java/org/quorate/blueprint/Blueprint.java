@@ -51,7 +51,8 @@ public record Blueprint(String name, String file, Content content) {
             case Scalar _ -> Stream.empty();
             case Sequence list -> list.items().stream().flatMap(Blueprint::agents);
             case Mapping mapping -> mapping.entries().stream().flatMap(
-                    entry -> entry.name().equals("agent") && entry.value() instanceof Scalar agent ? Stream.of(agent.text()) : agents(entry.value()));
+                    entry -> entry.name().equals("agent") && entry.value() instanceof Scalar agent ? Stream.of(agent.text())
+                            : agents(entry.value()));
         };
     }
 }

@@ -100,7 +100,8 @@ public final class Blueprints {
 
     private void include(Blueprint part, Set<String> seen, List<Blueprint> parts) {
         if (seen.add(part.name())) {
-            part.content().includes().forEach(name -> include(among(usable.values(), part.file() + ": The included blueprint", name), seen, parts));
+            part.content().includes()
+                    .forEach(name -> include(among(usable.values(), part.file() + ": The included blueprint", name), seen, parts));
             parts.add(part);
         }
     }
@@ -130,8 +131,9 @@ public final class Blueprints {
             unusable.remove(name);
         } catch (UnusableFileException wrong) {
             usable.remove(name);
-            unusable.put(name, wrong.problems().stream().map(each -> SourceLines.message(wrong.file(), each.line(), each.column(), each.message()))
-                    .collect(Collectors.joining("\n")));
+            unusable.put(name,
+                    wrong.problems().stream().map(each -> SourceLines.message(wrong.file(), each.line(), each.column(), each.message()))
+                            .collect(Collectors.joining("\n")));
         } catch (IOException unreadable) {
             usable.remove(name);
             unusable.put(name, String.valueOf(unreadable.getMessage()));

@@ -66,7 +66,8 @@ public record Combination(Blueprint workload, Blueprint platform, List<Blueprint
         validate(entered, expansion, false);
         Design design = design(expansion, entered, false);
         String distribution = entered.getOrDefault(Distributions.PARAMETER, Expressions.text(expansion.value(Distributions.PARAMETER)));
-        String notes = Stream.concat(design.info().notes().lines(), sources().stream().map("Source: "::concat)).collect(Collectors.joining("\n"));
+        String notes =
+                Stream.concat(design.info().notes().lines(), sources().stream().map("Source: "::concat)).collect(Collectors.joining("\n"));
         return Distributions.applied(design.withInfo(Components.with(design.info(), "notes", notes)), distribution);
     }
 
@@ -136,7 +137,8 @@ public record Combination(Blueprint workload, Blueprint platform, List<Blueprint
             return new Sequence(second.place(), Stream.concat(first.items().stream(), second.items().stream()).toList(), second.style());
         }
         if (!(earlier instanceof Scalar)) {
-            throw lines.error(later, "Expected a %s, to combine with the other blueprint files.".formatted(earlier instanceof Mapping ? "mapping" : "list"));
+            throw lines.error(later,
+                    "Expected a %s, to combine with the other blueprint files.".formatted(earlier instanceof Mapping ? "mapping" : "list"));
         }
         return later;
     }

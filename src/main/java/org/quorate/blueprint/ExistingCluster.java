@@ -31,7 +31,8 @@ public record ExistingCluster(Design design, Facts facts) {
         Set<String> taken = new HashSet<>();
         lists.forEach(list -> taken.addAll(names(entered, list)));
         for (Parameter list : lists.stream().filter(each -> !entered.containsKey(each.name())).toList()) {
-            List<String> free = facts.nodes().of(kind(list)).map(Node::name).filter(name -> !taken.contains(name)).limit(names(defaults, list).size()).toList();
+            List<String> free = facts.nodes().of(kind(list)).map(Node::name).filter(name -> !taken.contains(name))
+                    .limit(names(defaults, list).size()).toList();
             List<String> chosen = free.subList(0, free.size() - (list.pairs() ? free.size() % 2 : 0));
             taken.addAll(chosen);
             values.put(list.name(), String.join(", ", chosen));
@@ -53,20 +54,23 @@ public record ExistingCluster(Design design, Facts facts) {
                         .formatted(name, list.label(), list.name(), Similar.hint(name, all)));
             });
             if (names.size() < list.least() && !list.optional()) {
-                throw new BlueprintException(list.name(), "%s (%s) needs at least %s, but has %d. Enter more nodes, or add them to the design first."
-                        .formatted(list.label(), list.name(), Count.of(list.least(), kind(list).term()), names.size()));
+                throw new BlueprintException(list.name(),
+                        "%s (%s) needs at least %s, but has %d. Enter more nodes, or add them to the design first."
+                                .formatted(list.label(), list.name(), Count.of(list.least(), kind(list).term()), names.size()));
             }
         }
     }
 
     private Optional<String> subnet() {
         return Stream.concat(design.topology().all(Network.class).flatMap(network -> network.subnet().stream()),
-                design.topology().all(ClusterNode.class).flatMap(node -> node.addresses().stream()).map(address -> address.replaceFirst("\\d+$", "0/24")))
+                design.topology().all(ClusterNode.class).flatMap(node -> node.addresses().stream())
+                        .map(address -> address.replaceFirst("\\d+$", "0/24")))
                 .filter(text -> AddressRange.parse(text).isPresent()).findFirst();
     }
 
     private static List<Parameter> nodeLists(Combination combination) {
-        return combination.parameters(true).stream().filter(each -> each.type() == Parameter.Type.NODES || each.type() == Parameter.Type.REMOTES).toList();
+        return combination.parameters(true).stream()
+                .filter(each -> each.type() == Parameter.Type.NODES || each.type() == Parameter.Type.REMOTES).toList();
     }
 
     private static Node.Kind kind(Parameter list) {

@@ -77,10 +77,12 @@ final class Expansion {
     private Node computed(String name, Scalar usedAt) {
         Node definition = definitions.get(name);
         if (definition == null) {
-            throw lines.error(usedAt, "%s is not defined. Add it to the parameters or values.%s".formatted(name, Similar.hint(name, definitions.keySet())));
+            throw lines.error(usedAt,
+                    "%s is not defined. Add it to the parameters or values.%s".formatted(name, Similar.hint(name, definitions.keySet())));
         }
         if (computing.size() > LONGEST_CHAIN || !computing.add(name)) {
-            throw lines.error(usedAt, "%s depends on itself or on too many values: %s. Remove a reference.".formatted(name, String.join(", ", computing)));
+            throw lines.error(usedAt,
+                    "%s depends on itself or on too many values: %s. Remove a reference.".formatted(name, String.join(", ", computing)));
         }
         try {
             return one(definition, Map.of()).orElse(Scalar.text(""));
@@ -90,7 +92,8 @@ final class Expansion {
     }
 
     private Expressions expressions(Scalar source, Map<String, Node> variables) {
-        return new Expressions(source, name -> counted(Optional.ofNullable(variables.get(name)).orElseGet(() -> value(name, source)), source), lines);
+        return new Expressions(source,
+                name -> counted(Optional.ofNullable(variables.get(name)).orElseGet(() -> value(name, source)), source), lines);
     }
 
     /// Returns nothing for a false condition or an empty expression.
@@ -98,8 +101,10 @@ final class Expansion {
         count(node);
         return switch (node) {
             case Scalar scalar when !scalar.text().contains("$(") -> Optional.of(scalar);
-            case Scalar scalar -> Optional.of(expressions(scalar, variables).value()).filter(value -> !(value instanceof Scalar text && text.text().isEmpty()));
-            case Sequence list -> Optional.of(new Sequence(list.place(), list.items().stream().flatMap(item -> many(item, variables).stream()).toList(), list.style()));
+            case Scalar scalar -> Optional.of(expressions(scalar, variables).value())
+                    .filter(value -> !(value instanceof Scalar text && text.text().isEmpty()));
+            case Sequence list -> Optional.of(new Sequence(list.place(),
+                    list.items().stream().flatMap(item -> many(item, variables).stream()).toList(), list.style()));
             case Mapping mapping when mapping.value("for").isPresent() -> Optional.of(repeated(mapping, variables));
             case Mapping mapping -> chosen(mapping, variables);
         };
@@ -169,7 +174,8 @@ final class Expansion {
         String actual = expressions.filled(sides.getFirst());
         return sides.size() == 1 ? !actual.isEmpty() && !actual.equals("false")
                 : Stream.of(sides.getLast().split("\\|")).map(String::strip).anyMatch(option -> option.endsWith("*")
-                        ? actual.startsWith(expressions.filled(option.substring(0, option.length() - 1))) : actual.equals(expressions.filled(option)));
+                        ? actual.startsWith(expressions.filled(option.substring(0, option.length() - 1)))
+                        : actual.equals(expressions.filled(option)));
     }
 
     private Optional<Scalar> directive(Mapping mapping, String key) {

@@ -78,9 +78,10 @@ record Expressions(Scalar source, Function<String, Node> names, SourceLines line
             return first;
         }
         long rest = terms.stream().skip(1).map(this::path).mapToLong(this::number).sum();
-        return Scalar.text(AddressRange.parse(text(first)).map(subnet -> subnet.host(rest).orElseThrow(() -> new BlueprintException(terms.getFirst(),
-                "The subnet %s has no host number %d. Enter a larger subnet.".formatted(text(first), rest))))
-                .orElseGet(() -> Long.toString(number(first) + rest)));
+        return Scalar.text(
+                AddressRange.parse(text(first)).map(subnet -> subnet.host(rest).orElseThrow(() -> new BlueprintException(terms.getFirst(),
+                        "The subnet %s has no host number %d. Enter a larger subnet.".formatted(text(first), rest))))
+                        .orElseGet(() -> Long.toString(number(first) + rest)));
     }
 
     private long number(Node node) {
@@ -109,7 +110,8 @@ record Expressions(Scalar source, Function<String, Node> names, SourceLines line
             case Mapping mapping -> mapping.value(step);
             case Sequence list -> step(list.items(), step);
             case Scalar scalar when step.equals("lower") -> Optional.of(Scalar.text(scalar.text().toLowerCase(Locale.ROOT)));
-            case Scalar scalar -> AddressRange.parse(scalar.text()).filter(_ -> step.equals("prefix")).map(subnet -> Scalar.bare(subnet.prefix()));
+            case Scalar scalar ->
+                    AddressRange.parse(scalar.text()).filter(_ -> step.equals("prefix")).map(subnet -> Scalar.bare(subnet.prefix()));
         };
     }
 
@@ -118,8 +120,10 @@ record Expressions(Scalar source, Function<String, Node> names, SourceLines line
         return switch (step) {
             case "count" -> Optional.of(Scalar.bare(items.size()));
             case "rest" -> Optional.of(Sequence.of(items.stream().skip(1).toList(), Style.FLOW));
-            case "pairs" -> Optional.of(Sequence.of(items.stream().gather(Gatherers.windowFixed(2)).map(pair -> Sequence.of(pair, Style.FLOW)).toList(), Style.FLOW));
-            default -> isNumber(step) && !items.isEmpty() ? Optional.of(items.get(Math.floorMod(Integer.parseInt(step) - 1, items.size()))) : Optional.empty();
+            case "pairs" -> Optional.of(Sequence
+                    .of(items.stream().gather(Gatherers.windowFixed(2)).map(pair -> Sequence.of(pair, Style.FLOW)).toList(), Style.FLOW));
+            default -> isNumber(step) && !items.isEmpty() ? Optional.of(items.get(Math.floorMod(Integer.parseInt(step) - 1, items.size())))
+                    : Optional.empty();
         };
     }
 }

@@ -74,7 +74,8 @@ public record Parameter(String name, String label, String section, Type type, No
 
     private void validate(String text) {
         require(text.chars().noneMatch(Character::isISOControl), text, "one line of text");
-        require(choices.isEmpty() || choices.containsKey(text) || (type == Type.DISTRIBUTION && Distribution.find(text).isPresent()), text, "one of: " + String.join(", ", choices.keySet()));
+        require(choices.isEmpty() || choices.containsKey(text) || (type == Type.DISTRIBUTION && Distribution.find(text).isPresent()), text,
+                "one of: " + String.join(", ", choices.keySet()));
         require(shape.isEmpty() || text.matches(shape.chars().mapToObj(Parameter::pattern).collect(Collectors.joining())), text,
                 "the form " + shape + " (A: capital letter, 9: digit, X: either)");
         switch (type) {

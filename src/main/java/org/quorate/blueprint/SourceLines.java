@@ -35,7 +35,8 @@ record SourceLines(List<Blueprint> parts) {
             case Scalar scalar -> new Scalar(place, scalar.text(), scalar.plain());
             case Sequence list -> new Sequence(place, list.items().stream().map(item -> shifted(item, offset)).toList(), list.style());
             case Mapping mapping -> new Mapping(place, mapping.entries().stream()
-                    .map(entry -> new Entry((Scalar) shifted(entry.key(), offset), shifted(entry.value(), offset))).toList(), mapping.style(), mapping.label());
+                    .map(entry -> new Entry((Scalar) shifted(entry.key(), offset), shifted(entry.value(), offset))).toList(),
+                    mapping.style(), mapping.label());
         };
     }
 }

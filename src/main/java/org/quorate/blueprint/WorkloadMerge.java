@@ -62,32 +62,38 @@ final class WorkloadMerge {
         }
         String tag = free(blueprint.name().replaceAll("[^\\w.-]", "-").replaceFirst("^(?![A-Za-z_])", "workload-"));
         if (!top.isEmpty()) {
-            add(new Tag(NaturalId.free(result.topology().elements(), Tag.class, tag), tag, top.stream().map(Resource::name).toList(), Foreign.NONE));
+            add(new Tag(NaturalId.free(result.topology().elements(), Tag.class, tag), tag, top.stream().map(Resource::name).toList(),
+                    Foreign.NONE));
         }
-        result = Changes.cluster(result, cluster -> cluster.withProperties(overlaid(cluster.properties(), workload.topology().cluster().properties(), "cluster property")));
+        result = Changes.cluster(result, cluster -> cluster
+                .withProperties(overlaid(cluster.properties(), workload.topology().cluster().properties(), "cluster property")));
         Stream<Scenario> scenarios = workload.scenarios().stream().map(each -> Components.with(each, "name", tag + ": " + each.name()));
         // A waiver without an object would also hide findings of the existing design.
         Stream<Settings.Waiver> waivers = workload.settings().waivers().stream().filter(each -> each.object().isPresent())
                 .map(each -> Components.with(each, "object", each.object().map(id -> ids.getOrDefault(id, id))));
         return new Addition(result.withScenarios(joined(result.scenarios(), scenarios))
                 .withSettings(result.settings().withWaivers(joined(result.settings().waivers(), waivers)))
-                .withInfo(result.info().withOutside(joined(result.info().outside(), workload.info().outside().stream()))), List.copyOf(changes));
+                .withInfo(result.info().withOutside(joined(result.info().outside(), workload.info().outside().stream()))),
+                List.copyOf(changes));
     }
 
     private void requireAddable(Design workload, Blueprint blueprint) {
         if (!workload.topology().cluster().withProperties(List.of()).withResourceDefaults(List.of()).equals(Cluster.EMPTY)) {
-            throw new BlueprintException(blueprint.file() + ": Of the cluster's options, only properties and resourceDefaults can be added to a design. "
-                    + "Move the others to newCluster.");
+            throw new BlueprintException(
+                    blueprint.file() + ": Of the cluster's options, only properties and resourceDefaults can be added to a design. "
+                            + "Move the others to newCluster.");
         }
         Stream.concat(Facts.of(workload.topology()).nodes().all().stream().map(node -> node.name()).filter(taken::contains),
-                workload.topology().all(PhysicalElement.class).filter(each -> result.topology().elements().contains(each.id())).map(Element::name))
+                workload.topology().all(PhysicalElement.class).filter(each -> result.topology().elements().contains(each.id()))
+                        .map(Element::name))
                 .findFirst().ifPresent(name -> {
                     throw new BlueprintException("%s already exists in the design. Enter another name for the new one.".formatted(name));
                 });
     }
 
     private Design renamed(Design workload) {
-        List<ClusterElement> named = workload.topology().all(ClusterElement.class).filter(each -> !(each instanceof RemoteNodeEntry || each instanceof FencingLevel)).toList();
+        List<ClusterElement> named = workload.topology().all(ClusterElement.class)
+                .filter(each -> !(each instanceof RemoteNodeEntry || each instanceof FencingLevel)).toList();
         List<ClusterElement> clashing = named.stream().filter(each -> taken.contains(each.name())).toList();
         named.forEach(each -> taken.add(each.name()));
         Design renamed = workload;
@@ -108,7 +114,8 @@ final class WorkloadMerge {
     }
 
     private void add(Element element) {
-        ElementId id = element instanceof PhysicalElement ? element.id() : NaturalId.free(result.topology().elements(), element.getClass(), element.name());
+        ElementId id = element instanceof PhysicalElement ? element.id()
+                : NaturalId.free(result.topology().elements(), element.getClass(), element.name());
         ids.put(element.id(), id);
         put((Element) Components.with((Record) element, "id", id));
     }
@@ -128,8 +135,10 @@ final class WorkloadMerge {
 
     private void addAttributes(RemoteNodeEntry entry) {
         String subject = entry.name() + " attribute";
-        result.topology().named(ClusterNode.class, entry.name()).<Element>map(node -> node.withAttributes(overlaid(node.attributes(), entry.attributes(), subject)))
-                .or(() -> result.topology().named(RemoteNodeEntry.class, entry.name()).map(old -> old.withAttributes(overlaid(old.attributes(), entry.attributes(), subject))))
+        result.topology().named(ClusterNode.class, entry.name())
+                .<Element>map(node -> node.withAttributes(overlaid(node.attributes(), entry.attributes(), subject)))
+                .or(() -> result.topology().named(RemoteNodeEntry.class, entry.name())
+                        .map(old -> old.withAttributes(overlaid(old.attributes(), entry.attributes(), subject))))
                 .ifPresentOrElse(this::put, () -> add(entry));
     }
 
@@ -137,14 +146,16 @@ final class WorkloadMerge {
     private void extendFencing(FencingLevel wanted, String node) {
         List<Fencing.Step> steps = facts.fencing().steps(node);
         if (steps.isEmpty()) {
-            throw new BlueprintException("%s has no fence device that %s could follow. Set up fencing first.".formatted(node, String.join(", ", wanted.devices())));
+            throw new BlueprintException("%s has no fence device that %s could follow. Set up fencing first.".formatted(node,
+                    String.join(", ", wanted.devices())));
         }
         for (int i = 0; i < steps.size(); i++) {
             List<String> devices = joined(steps.get(i).devices(), wanted.devices().stream());
             String index = Integer.toString(i + 1);
             steps.get(i).level().filter(level -> level.target().equals(wanted.target())).ifPresentOrElse(
                     level -> put(Components.with(level, "devices", devices)),
-                    () -> add(new FencingLevel(wanted.id(), free("fl-" + node + "-" + index), wanted.target(), index, devices, Foreign.NONE)));
+                    () -> add(new FencingLevel(wanted.id(), free("fl-" + node + "-" + index), wanted.target(), index, devices,
+                            Foreign.NONE)));
         }
         changes.add("Each fencing level of %s also gets %s.".formatted(node, String.join(", ", wanted.devices())));
     }
@@ -154,7 +165,8 @@ final class WorkloadMerge {
         for (Nv pair : pairs(wanted)) {
             Optional<String> old = NvSet.text(sets, pair.name());
             if (old.isEmpty() || !old.equals(pair.text())) {
-                changes.add("The %s %s changes from %s to %s.".formatted(subject, pair.name(), old.orElse("its default"), pair.text().orElse("a secret")));
+                changes.add("The %s %s changes from %s to %s.".formatted(subject, pair.name(), old.orElse("its default"),
+                        pair.text().orElse("a secret")));
                 sets = NvSet.with(sets, pair.name(), Optional.of(pair.value()));
             }
         }

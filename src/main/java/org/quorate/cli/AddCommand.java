@@ -57,8 +57,9 @@ final class AddCommand implements Callable<Integer> {
         }
         Blueprints blueprints = own.load(name);
         ExistingCluster existing = ExistingCluster.of(file.design());
-        String platform = Optional.ofNullable(values.remove("platform")).or(() -> blueprints.platformOf(existing.facts()).map(Blueprint::name))
-                .orElseThrow(() -> new Refusal("No platform matches the cloud of " + file.name() + ". Use --set platform=NAME."));
+        String platform =
+                Optional.ofNullable(values.remove("platform")).or(() -> blueprints.platformOf(existing.facts()).map(Blueprint::name))
+                        .orElseThrow(() -> new Refusal("No platform matches the cloud of " + file.name() + ". Use --set platform=NAME."));
         Combination combination = blueprints.combine(BlueprintOption.workload(blueprints, name), Optional.of(platform));
         Addition addition = combination.addTo(existing, values);
         addition.changes().stream().map(Terminal::line).forEach(streams.err()::println);
@@ -69,7 +70,8 @@ final class AddCommand implements Callable<Integer> {
         BlueprintListing.result("Added", file.design(), addition.design(), streams);
         Map<String, String> used = combination.values(values, Optional.of(existing));
         streams.notes().println(Terminal.line("Values used on " + platform + " (verify the result with 'quorate check'):"));
-        combination.parameters(true).forEach(each -> streams.notes().println("  " + Terminal.line(each.name() + "=" + used.get(each.name()))));
+        combination.parameters(true)
+                .forEach(each -> streams.notes().println("  " + Terminal.line(each.name() + "=" + used.get(each.name()))));
         return ExitCode.FINE;
     }
 }

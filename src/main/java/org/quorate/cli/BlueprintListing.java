@@ -36,8 +36,10 @@ final class BlueprintListing {
         Map<String, String> values = combination.values(entered, Optional.empty());
         List<String> lines = new ArrayList<>(List.of(combination.workload().title() + " on " + combination.platform().title()));
         for (Parameter parameter : combination.parameters(false)) {
-            lines.add("    --set %-42s %s".formatted(parameter.name() + "=" + values.getOrDefault(parameter.name(), "").replace(", ", ","), parameter.label()));
-            parameter.choices().keySet().stream().gather(Gatherers.windowFixed(6)).forEach(row -> lines.add("            " + String.join(", ", row)));
+            lines.add("    --set %-42s %s".formatted(parameter.name() + "=" + values.getOrDefault(parameter.name(), "").replace(", ", ","),
+                    parameter.label()));
+            parameter.choices().keySet().stream().gather(Gatherers.windowFixed(6))
+                    .forEach(row -> lines.add("            " + String.join(", ", row)));
         }
         combination.sources().forEach(source -> lines.add("Source: " + source));
         lines.stream().map(Terminal::line).forEach(streams.out()::println);

@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
 /// The `--blueprints` option, which selects a team's own blueprints.
 final class BlueprintOption {
 
-    @Option(names = "--blueprints", paramLabel = "FOLDER", description = "Your team's blueprints (default: blueprints in your configuration folder).")
+    @Option(names = "--blueprints", paramLabel = "FOLDER",
+            description = "Your team's blueprints (default: blueprints in your configuration folder).")
     private @Nullable Path folder;
 
     /// @param name the requested blueprint, which is read too if it is a file

@@ -53,7 +53,8 @@ class BundledBlueprintsTest {
     void theDefaultsPassTheCheckAndTheScenarios(Combination combination) throws Exception {
         Design design = combination.create(Map.of());
         assertSound(design);
-        assertThat(CHECKER.check(design).muted().stream().flatMap(muted -> muted.waiver().stream())).containsAll(design.settings().waivers())
+        assertThat(CHECKER.check(design).muted().stream().flatMap(muted -> muted.waiver().stream()))
+                .containsAll(design.settings().waivers())
                 .noneMatch(waiver -> waiver.reason().isBlank());
         assertThat(design.topology().all(Primitive.class)).allMatch(each -> AgentCatalogue.bundled().find(each.agent()).isPresent());
         assertThat(List.of(design.scenarios(), design.info().outside(), combination.sources())).noneMatch(List::isEmpty);
@@ -62,16 +63,19 @@ class BundledBlueprintsTest {
 
     @ParameterizedTest
     @CsvSource({"postgresql-paf, azure, nodes, a b", "postgresql-paf, aws, nodes, a b", "postgresql-paf, bare-metal, nodes, a b",
-            "postgresql-paf, gcp, distribution, debian-13", "hana-scale-up, azure, distribution, rhel-9", "ensa2, aws, distribution, sles-16",
+            "postgresql-paf, gcp, distribution, debian-13", "hana-scale-up, azure, distribution, rhel-9",
+            "ensa2, aws, distribution, sles-16",
             "ensa2, bare-metal, nodes, a b c", "nfs-drbd, bare-metal, fencing, redfish", "sqlserver-ag, bare-metal, third, synchronous",
-            "lustre-remotes, bare-metal, distribution, rhel-8", "openstack-compute, bare-metal, distribution, rhel-10", "gfs2-kvm-guests, bare-metal, guests, a"})
+            "lustre-remotes, bare-metal, distribution, rhel-8", "openstack-compute, bare-metal, distribution, rhel-10",
+            "gfs2-kvm-guests, bare-metal, guests, a"})
     void otherValuesPassToo(String workload, String platform, String parameter, String value) throws Exception {
         assertSound(combination(workload, platform).create(Map.of(parameter, value)));
     }
 
     @ParameterizedTest
     @CsvSource({"postgresql-paf, hana-scale-out, aws", "ensa2, hana-scale-up, azure", "hana-scale-up, postgresql-paf, gcp",
-            "nfs-drbd, lustre-remotes, bare-metal", "sqlserver-ag, gfs2-kvm-guests, bare-metal", "gfs2-kvm-guests, hana-scale-out, bare-metal",
+            "nfs-drbd, lustre-remotes, bare-metal", "sqlserver-ag, gfs2-kvm-guests, bare-metal",
+            "gfs2-kvm-guests, hana-scale-out, bare-metal",
             "openstack-compute, lustre-remotes, bare-metal"})
     void aWorkloadCanJoinAnother(String added, String first, String platform) throws Exception {
         ExistingCluster existing = ExistingCluster.of(combination(first, platform).create(Map.of()).withScenarios(List.of()));
@@ -84,7 +88,8 @@ class BundledBlueprintsTest {
             "topology, any, false", "misspelt, none, false"})
     void aScenarioCanExpectAPromotion(String resource, String node, boolean met) throws Exception {
         WhatIf whatIf = WhatIf.of(Facts.of(combination("hana-scale-up", "bare-metal").create(Map.of()).topology()));
-        Scenario scenario = new Scenario("", "", List.of(List.of("hana1")), Components.with(Scenario.Expectation.NONE, "promoted", Map.of(resource, node)));
+        Scenario scenario = new Scenario("", "", List.of(List.of("hana1")),
+                Components.with(Scenario.Expectation.NONE, "promoted", Map.of(resource, node)));
         assertThat(ScenarioRun.of(whatIf, scenario).checks()).extracting(ScenarioRun.Check::isMet).containsExactly(met);
     }
 
@@ -94,7 +99,8 @@ class BundledBlueprintsTest {
                 .forEach(finding -> faults.add(finding.rule() + " " + finding.subjects() + " " + finding.message()));
         WhatIf whatIf = WhatIf.of(Facts.of(design.topology()), design.info(), Engine.BUILT_IN);
         for (Scenario scenario : design.scenarios()) {
-            ScenarioRun.of(whatIf, scenario).checks().stream().filter(check -> !check.isMet()).forEach(check -> faults.add(scenario.name() + ": " + check));
+            ScenarioRun.of(whatIf, scenario).checks().stream().filter(check -> !check.isMet())
+                    .forEach(check -> faults.add(scenario.name() + ": " + check));
         }
         assertThat(faults).isEmpty();
     }

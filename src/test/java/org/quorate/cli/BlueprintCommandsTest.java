@@ -43,8 +43,9 @@ class BlueprintCommandsTest {
     }
 
     private CommandsTest.Outcome create(String template, String... values) {
-        return CommandsTest.run(Stream.concat(Stream.of("new", "--blueprints", folder.toString(), "--template", template, "-o", file().toString()),
-                Stream.of(values).flatMap(value -> Stream.of("--set", value))).toArray(String[]::new));
+        return CommandsTest
+                .run(Stream.concat(Stream.of("new", "--blueprints", folder.toString(), "--template", template, "-o", file().toString()),
+                        Stream.of(values).flatMap(value -> Stream.of("--set", value))).toArray(String[]::new));
     }
 
     private CommandsTest.Outcome add(String... words) {
@@ -66,7 +67,8 @@ class BlueprintCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"nfs-drbd, platform=aws, bare-metal", "ensa2, platform=azur, azure", "ensa2, sid=en2, AXX", "ensa2, sdi=EN2, sid", "ensa2, nodes=a a, nodes",
+    @CsvSource({"nfs-drbd, platform=aws, bare-metal", "ensa2, platform=azur, azure", "ensa2, sid=en2, AXX", "ensa2, sdi=EN2, sid",
+            "ensa2, nodes=a a, nodes",
             "ensa2, nodes=a, nodes", "ensa2, subnet=10.0.0.0/28, /28", "ensa2, ers-ip=10.0.0.256, ers-ip", "lustre-remotes, oss=a b c, oss",
             "hana-scale-out, maker=east1, maker", "hana-scale-out, secondary=a b c, secondary", "ensa2, distribution=dos, rhel-9"})
     void aBadValueWritesNothing(String template, String value, String named) {
@@ -84,15 +86,26 @@ class BlueprintCommandsTest {
     }
 
     @Test
+    void theExampleOfTheManualWorksInACloud() throws Exception {
+        Files.writeString(folder.resolve("shop.yaml"), Files.readString(Path.of("docs/blueprint-format.md")).split("```(yaml)?", -1)[1]);
+        create("shop", "platform=gcp");
+        assertThat(CommandsTest.run("check", file().toString()).code()).isZero();
+        assertThat(CommandsTest.run("simulate", file().toString(), "--scenario", "A node fails").code()).isZero();
+    }
+
+    @Test
     void theReportListsTheTasks() throws Exception {
         Files.writeString(folder.resolve("own.yaml"), OWN);
         create("own", "text=<order disks>");
-        assertThat(CommandsTest.run("export", file().toString(), "--format", "report").out()).containsPattern("(?s)To do outside the cluster.*&lt;order disks");
+        assertThat(CommandsTest.run("export", file().toString(), "--format", "report").out())
+                .containsPattern("(?s)To do outside the cluster.*&lt;order disks");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"default: | defualt: | 2", "fake: $(text) | fake: $(txet) | 7", "agent: | agnet: | 7", "hello | $(text) | 2",
-            "[$(text)] | [$(text] | 3", "[$(text)] | [$(text.upper)] | 3", "{primitive | {for: x, primitive | 7", "{primitive | {if: text, primitive | 7"})
+    @CsvSource(delimiter = '|',
+            value = {"default: | defualt: | 2", "fake: $(text) | fake: $(txet) | 7", "agent: | agnet: | 7", "hello | $(text) | 2",
+                    "[$(text)] | [$(text] | 3", "[$(text)] | [$(text.upper)] | 3", "{primitive | {for: x, primitive | 7",
+                    "{primitive | {if: text, primitive | 7"})
     void anErrorInAFileNamesItsLine(String good, String bad, int line) throws Exception {
         Files.writeString(folder.resolve("own.yaml"), OWN.replace(good, bad));
         CommandsTest.Outcome answer = create("own");
@@ -103,7 +116,8 @@ class BlueprintCommandsTest {
 
     @Test
     void aTeamsPlatformCombinesWithABundledWorkload() throws Exception {
-        String platform = "blueprint: platform\nincludes: [bare-metal]\nworkloads: [nfs-drbd]\nnewCluster: {cluster: {corosync: {%s: {join: 70}}}}";
+        String platform =
+                "blueprint: platform\nincludes: [bare-metal]\nworkloads: [nfs-drbd]\nnewCluster: {cluster: {corosync: {%s: {join: 70}}}}";
         Files.writeString(folder.resolve("lab.yaml"), platform.formatted("totme"));
         assertThat(create("nfs-drbd", "platform=lab").err()).contains("lab.yaml:4:35:");
         Files.writeString(folder.resolve("lab.yaml"), platform.formatted("totem"));
@@ -117,7 +131,8 @@ class BlueprintCommandsTest {
         String text = "# ours\n" + Files.readString(file());
         Files.writeString(file(), text);
         Design before = design();
-        assertThat(List.of(add("postgresql-paf"), add("sqlserver-ag"), add("lustre-remotes", "--yes"), add("ensa2", "--set", "nodes=pg1,pg9")))
+        assertThat(
+                List.of(add("postgresql-paf"), add("sqlserver-ag"), add("lustre-remotes", "--yes"), add("ensa2", "--set", "nodes=pg1,pg9")))
                 .extracting(CommandsTest.Outcome::code).containsOnly(2);
         assertThat(file()).hasContent(text);
 
@@ -126,8 +141,10 @@ class BlueprintCommandsTest {
         assertThat(file()).content().startsWith("# ours");
         assertThat(after.elements()).containsAll(before.topology().elements());
         assertThat(after.cluster()).isEqualTo(before.topology().cluster());
-        assertThat(after.all(Tag.class).flatMap(tag -> tag.references().stream())).containsExactlyInAnyOrder("pgsqld-clone-2", "pg-address-2");
-        assertThat(NvSet.text(after.named(Clone.class, "pgsqld-clone-2").orElseThrow().metaAttributes(), "migration-threshold")).contains("5");
+        assertThat(after.all(Tag.class).flatMap(tag -> tag.references().stream())).containsExactlyInAnyOrder("pgsqld-clone-2",
+                "pg-address-2");
+        assertThat(NvSet.text(after.named(Clone.class, "pgsqld-clone-2").orElseThrow().metaAttributes(), "migration-threshold"))
+                .contains("5");
         assertThat(design().scenarios().getLast().expected().promoted()).containsOnlyKeys("pgsqld-2");
 
         add("sqlserver-ag", "--yes");

@@ -81,7 +81,8 @@ final class BlueprintDialog extends VBox {
         (choice.isAdding() ? add : create).setSelected(true);
         HBox end = new HBox(Buttons.icon("blueprint-close", "mdi2c-close", "Close", this::close));
         end.getStyleClass().add("sheet-header-end");
-        VBox words = new VBox(3, Labels.of("Blueprints", "sheet-title"), Labels.of("Choose a workload and a platform. You can change everything later.", "muted"));
+        VBox words = new VBox(3, Labels.of("Blueprints", "sheet-title"),
+                Labels.of("Choose a workload and a platform. You can change everything later.", "muted"));
         words.setMinWidth(USE_PREF_SIZE);
         HBox header = new HBox(words, new Spacer(), modes, end);
         header.getStyleClass().add("sheet-header");

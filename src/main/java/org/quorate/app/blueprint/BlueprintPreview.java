@@ -27,7 +27,8 @@ import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
 
 /// Draws, checks and simulates the design that a request creates. Computed in the background.
-record BlueprintPreview(DisplayList cluster, DisplayList services, String commands, List<Line> lines, List<String> outside, String summary) {
+record BlueprintPreview(DisplayList cluster, DisplayList services, String commands, List<Line> lines, List<String> outside,
+        String summary) {
 
     /// @param severity empty for a scenario that is met
     record Line(Optional<Severity> severity, String text) {
@@ -55,7 +56,8 @@ record BlueprintPreview(DisplayList cluster, DisplayList services, String comman
         if (!adding && Distributions.of(after).isEmpty()) {
             lines.add(Line.of(Severity.INFO, "Choose the distribution to get its versions, agents and paths."));
         }
-        List<ElementId> added = after.topology().all(Resource.class).map(Resource::id).filter(id -> adding && !before.topology().elements().contains(id)).toList();
+        List<ElementId> added = after.topology().all(Resource.class).map(Resource::id)
+                .filter(id -> adding && !before.topology().elements().contains(id)).toList();
         return new BlueprintPreview(ClusterPicture.NORMAL.draw(after, facts, ExportOptions.DEFAULT).list(),
                 ServicesPicture.WHOLE.draw(after, facts, ExportOptions.DEFAULT.withSelect(added)).list(),
                 adding ? ChangeScript.of(before, after, Differences.between(before, after), ExportOptions.DEFAULT).text()
@@ -67,8 +69,10 @@ record BlueprintPreview(DisplayList cluster, DisplayList services, String comman
     private static Line verdict(WhatIf whatIf, Scenario scenario) {
         try {
             return ScenarioRun.of(whatIf, scenario).checks().stream().filter(check -> !check.isMet()).findFirst()
-                    .map(check -> Line.of(Severity.WARNING, "%s: expected that %s, but %s.".formatted(scenario.name(), check.expected(), check.actual().orElseThrow())))
-                    .orElseGet(() -> new Line(Optional.empty(), scenario.description().isBlank() ? scenario.name() : scenario.description()));
+                    .map(check -> Line.of(Severity.WARNING,
+                            "%s: expected that %s, but %s.".formatted(scenario.name(), check.expected(), check.actual().orElseThrow())))
+                    .orElseGet(
+                            () -> new Line(Optional.empty(), scenario.description().isBlank() ? scenario.name() : scenario.description()));
         } catch (UnclearEventException unclear) {
             return Line.of(Severity.ERROR, scenario.name() + ": " + unclear.getMessage());
         }

@@ -45,7 +45,8 @@ final class ParameterForm extends VBox {
     void show(List<Parameter> parameters) {
         fields.clear();
         getChildren().clear();
-        for (String section : parameters.stream().map(Parameter::section).distinct().sorted(Comparator.comparing(name -> SECTION_ORDER.getOrDefault(name, 0))).toList()) {
+        for (String section : parameters.stream().map(Parameter::section).distinct()
+                .sorted(Comparator.comparing(name -> SECTION_ORDER.getOrDefault(name, 0))).toList()) {
             List<HBox> rows = parameters.stream().filter(parameter -> parameter.section().equals(section)).map(this::row).toList();
             if (section.equals(ADVANCED)) {
                 advanced.getChildren().setAll(rows);

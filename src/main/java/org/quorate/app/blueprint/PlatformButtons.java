@@ -23,7 +23,8 @@ final class PlatformButtons extends VBox {
         super(6);
         this.choice = choice;
         for (Blueprint platform : choice.blueprints().all(Blueprint.Kind.PLATFORM)) {
-            ToggleButton button = new ToggleButton(platform.title(), Icons.of(platform.content().cloud().isPresent() ? "mdi2c-cloud-outline" : "mdi2s-server"));
+            ToggleButton button = new ToggleButton(platform.title(),
+                    Icons.of(platform.content().cloud().isPresent() ? "mdi2c-cloud-outline" : "mdi2s-server"));
             button.setId("platform-" + platform.name());
             button.setMnemonicParsing(false);
             button.getStyleClass().setAll("blueprint-platform");
@@ -35,7 +36,8 @@ final class PlatformButtons extends VBox {
             buttons.put(platform, button);
         }
         reason.managedProperty().bind(reason.textProperty().isNotEmpty());
-        getChildren().addAll(Labels.of("Platform", "strong", "blueprint-section"), new FlowPane(6, 6, buttons.values().toArray(ToggleButton[]::new)), reason);
+        getChildren().addAll(Labels.of("Platform", "strong", "blueprint-section"),
+                new FlowPane(6, 6, buttons.values().toArray(ToggleButton[]::new)), reason);
     }
 
     void update() {

@@ -55,7 +55,9 @@ final class PreviewPane extends VBox {
         services.show(preview.services());
         commands.setText(preview.commands());
         lines.getChildren().setAll(preview.lines().stream().map(line -> row(
-                line.severity().<Node>map(severity -> Severities.icon(severity, 15)).orElseGet(() -> Icons.of("mdi2c-check-circle", "ok-icon")), line.text())).toList());
+                line.severity().<Node>map(severity -> Severities.icon(severity, 15))
+                        .orElseGet(() -> Icons.of("mdi2c-check-circle", "ok-icon")),
+                line.text())).toList());
         if (!preview.outside().isEmpty()) {
             HBox head = new HBox(Labels.of("To do outside the cluster", "strong"), new Spacer(), Labels.of("Added to the report", "muted"));
             head.getStyleClass().add("blueprint-section");

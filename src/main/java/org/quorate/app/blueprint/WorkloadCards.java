@@ -99,7 +99,8 @@ final class WorkloadCards extends VBox {
     }
 
     private void mark() {
-        cards.forEach((workload, card) -> card.pseudoClassStateChanged(PseudoClass.getPseudoClass("selected"), workload.equals(choice.workload())));
+        cards.forEach((workload, card) -> card.pseudoClassStateChanged(PseudoClass.getPseudoClass("selected"),
+                workload.equals(choice.workload())));
         search.setAccessibleHelp("Selected workload: " + choice.workload().title());
     }
 }

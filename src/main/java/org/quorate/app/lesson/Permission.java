@@ -15,9 +15,10 @@ import org.quorate.lesson.Step;
 /// would solve it.
 final class Permission {
 
-    private static final Set<Command> HARMLESS = EnumSet.of(Command.NEW, Command.NEW_CLUSTER, Command.PLAN, Command.NEW_FROM_TEMPLATE, Command.OPEN,
-            Command.IMPORT, Command.NEW_WINDOW, Command.CLOSE, Command.QUIT, Command.PREFERENCES, Command.NEXT_PANEL,
-            Command.PREVIOUS_PANEL);
+    private static final Set<Command> HARMLESS =
+            EnumSet.of(Command.NEW, Command.NEW_CLUSTER, Command.PLAN, Command.NEW_FROM_TEMPLATE, Command.OPEN,
+                    Command.IMPORT, Command.NEW_WINDOW, Command.CLOSE, Command.QUIT, Command.PREFERENCES, Command.NEXT_PANEL,
+                    Command.PREVIOUS_PANEL);
 
     /// overlays that say how it would end
     private static final Set<Command> JUDGING = EnumSet.of(Command.OVERLAY_FINDINGS, Command.OVERLAY_QUORUM, Command.OVERLAY_FENCING);

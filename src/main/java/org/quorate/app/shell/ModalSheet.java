@@ -22,7 +22,8 @@ public final class ModalSheet {
     /// @param cancel  runs if the design is replaced, for example by a dropped file
     /// @param refocus runs after Tab has left the dialog
     /// @return removes the dialog
-    public static Subscription show(Region dialog, StackPane layers, DesignSession session, Actions actions, Runnable cancel, Runnable refocus) {
+    public static Subscription show(Region dialog, StackPane layers, DesignSession session, Actions actions, Runnable cancel,
+            Runnable refocus) {
         StackPane backdrop = new StackPane(dialog);
         backdrop.getStyleClass().add("sheet-backdrop");
         backdrop.setAlignment(Pos.TOP_CENTER);
@@ -36,7 +37,8 @@ public final class ModalSheet {
             }
         });
         Subscription focus = scene.focusOwnerProperty().subscribe(() -> Platform.runLater(() -> {
-            if (dialog.getScene() != null && Stream.iterate(scene.getFocusOwner(), Objects::nonNull, Node::getParent).noneMatch(dialog::equals)) {
+            if (dialog.getScene() != null
+                    && Stream.iterate(scene.getFocusOwner(), Objects::nonNull, Node::getParent).noneMatch(dialog::equals)) {
                 refocus.run();
             }
         }));

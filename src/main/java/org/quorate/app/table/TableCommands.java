@@ -19,7 +19,8 @@ final class TableCommands {
     private static final Set<Command> DRAWN = Set.of(Command.EXPORT_PICTURE, Command.COPY_PICTURE, Command.PRINT, Command.DUPLICATE_SEVERAL,
             Command.SELECT_CONNECTED, Command.SELECT_SAME_KIND);
     private static final Set<Command> INSERTING =
-            Set.of(Command.INSERT_WORKLOAD, Command.QUICK_ADD, Command.COLOCATE_SELECTED, Command.ORDER_SELECTED, Command.TAG_SELECTED, Command.GROUP_SELECTED);
+            Set.of(Command.INSERT_WORKLOAD, Command.QUICK_ADD, Command.COLOCATE_SELECTED, Command.ORDER_SELECTED, Command.TAG_SELECTED,
+                    Command.GROUP_SELECTED);
     private static final Set<Command> ARRANGING = Set.of(Command.MEMBER_UP, Command.MEMBER_DOWN);
     private static final double ZOOM_STEP = 0.125;
     private static final double LEAST_ZOOM = 0.75;
