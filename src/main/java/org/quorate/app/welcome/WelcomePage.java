@@ -26,10 +26,12 @@ import org.quorate.app.action.Command;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Copied;
 import org.quorate.app.control.Icons;
+import org.quorate.app.control.LabelledChoice;
 import org.quorate.app.control.Labels;
 import org.quorate.app.control.StartButton;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.theme.Theme;
+import org.quorate.blueprint.Distributions;
 import org.quorate.model.Design;
 import org.quorate.template.Templates;
 
@@ -58,6 +60,7 @@ public final class WelcomePage extends ScrollPane {
     private final HBox footer;
     private final TilePane recentCards = tiles();
     private final TilePane templateCards = tiles();
+    private final LabelledChoice distribution = new LabelledChoice("welcome-distribution", Distributions.titles(), true);
     private final HBox recentHead = recentHead();
 
     /// What the page can start besides commands.
@@ -87,7 +90,8 @@ public final class WelcomePage extends ScrollPane {
         left.setMaxWidth(LEFT);
         right.getStyleClass().add("welcome-column");
         GridPane.setHgrow(right, Priority.ALWAYS);
-        Templates.all().forEach(template -> templateCards.getChildren().add(new TemplateCard(template, theme, tasks, choices.begin())));
+        Templates.all().forEach(template -> templateCards.getChildren().add(new TemplateCard(template, theme, tasks,
+                design -> choices.begin().accept(Distributions.applied(design, distribution.getValue())))));
         GridPane page = new GridPane();
         page.getStyleClass().add("welcome-page");
         page.add(left, 0, 0);
@@ -119,7 +123,10 @@ public final class WelcomePage extends ScrollPane {
             right.getChildren().addAll(recentHead, recentCards);
         }
         Label remark = Labels.of("No template has errors or warnings. Change the numbers to update the preview.", "muted");
-        HBox head = new HBox(24, Labels.of("Start from a template", "welcome-section"), remark);
+        remark.setPrefWidth(0);
+        remark.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(remark, Priority.ALWAYS);
+        HBox head = new HBox(16, Labels.of("Start from a template", "welcome-section"), remark, Labels.of("Distribution"), distribution);
         head.setAlignment(Pos.BASELINE_LEFT);
         right.getChildren().addAll(head, templateCards, footer);
     }
