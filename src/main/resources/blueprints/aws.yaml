@@ -35,7 +35,7 @@ outside:
 newCluster:
   cluster:
     corosync:
-      totem: {token: 30000, consensus: 36000}
+      totem: {token: 30000, consensus: {if: $(pair), do: 36000}}
     properties: {stonith-timeout: $(aws-fencing.timeout)}
     resources:
       - primitive: fence-aws

@@ -18,7 +18,6 @@ values:
   zone-names: [{for: zone in $(zones), do: zone$(zone)}]
   node-attributes: {"#health-azure": 0}
   address-parts: [ip, probe]
-  priority-delay: {if: $(distribution) = rhel*, do: 15s, else: 30s}
 
 outside:
   - {for: address in $(addresses), do: "Create a load balancer rule for $(address.ip), with a health probe on port $(address.probe)."}
@@ -27,7 +26,7 @@ outside:
 newCluster:
   cluster:
     corosync:
-      totem: {token: 30000, consensus: 36000}
+      totem: {token: 30000, consensus: {if: $(pair), do: 36000}}
     properties: {stonith-timeout: 900, node-health-strategy: custom}
     resources:
       - primitive: fence-azure

@@ -39,7 +39,7 @@ public record ExistingCluster(Design design, Facts facts) {
         }
         boolean optIn = design.topology().cluster().property("symmetric-cluster").filter(value -> !CibBoolean.isTrue(value)).isPresent();
         values.put("confine", Boolean.toString(optIn || taken.size() < facts.nodes().all().size()));
-        values.put(Distributions.PARAMETER, Distributions.of(design));
+        values.putIfAbsent(Distributions.PARAMETER, Distributions.of(design));
         Optional.of(design.topology().cluster().name()).filter(Parameter::isName).ifPresent(name -> values.put("name", name));
         subnet().ifPresent(subnet -> values.putIfAbsent("subnet", subnet));
         return values;
@@ -62,7 +62,8 @@ public record ExistingCluster(Design design, Facts facts) {
     }
 
     private Optional<String> subnet() {
-        return Stream.concat(design.topology().all(Network.class).flatMap(network -> network.subnet().stream()),
+        Stream<Network> links = design.topology().cluster().corosync().links().stream().flatMap(link -> design.topology().find(link.network(), Network.class).stream());
+        return Stream.concat(links.flatMap(network -> network.subnet().stream()),
                 design.topology().all(ClusterNode.class).flatMap(node -> node.addresses().stream())
                         .map(address -> address.replaceFirst("\\d+$", "0/24")))
                 .filter(text -> AddressRange.parse(text).isPresent()).findFirst();

@@ -24,6 +24,7 @@ import org.quorate.model.NaturalId;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.PhysicalElement;
+import org.quorate.model.Primitive;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
 import org.quorate.model.Scenario;
@@ -51,6 +52,7 @@ final class WorkloadMerge {
     Addition of(Design expanded, Blueprint blueprint) {
         requireAddable(expanded, blueprint);
         Design workload = renamed(expanded);
+        workload.topology().all(Primitive.class).forEach(this::reportDuplicate);
         List<Resource> top = Facts.of(workload.topology()).resources().topLevel().toList();
         for (Element element : workload.topology().elements()) {
             switch (element) {
@@ -103,6 +105,13 @@ final class WorkloadMerge {
             renamed = Edit.rename(element.id(), name).apply(renamed);
         }
         return renamed;
+    }
+
+    private void reportDuplicate(Primitive added) {
+        facts.topology().all(Primitive.class)
+                .filter(old -> old.agent().equals(added.agent()) && pairs(old.instanceAttributes()).equals(pairs(added.instanceAttributes())))
+                .findFirst().ifPresent(old -> changes.add("%s has the same agent and parameters as %s. If they share a node, change or delete one."
+                        .formatted(added.name(), old.name())));
     }
 
     private String free(String wanted) {

@@ -69,7 +69,7 @@ final class AddCommand implements Callable<Integer> {
         files.write(output == null ? input : output, file.with(addition.design()));
         BlueprintListing.result("Added", file.design(), addition.design(), streams);
         Map<String, String> used = combination.values(values, Optional.of(existing));
-        streams.notes().println(Terminal.line("Values used on " + platform + " (verify the result with 'quorate check'):"));
+        streams.notes().println(Terminal.line("Values used on " + platform + ":"));
         combination.parameters(true)
                 .forEach(each -> streams.notes().println("  " + Terminal.line(each.name() + "=" + used.get(each.name()))));
         return ExitCode.FINE;

@@ -14,7 +14,10 @@ import org.quorate.blueprint.Growth;
 import org.quorate.blueprint.Parameter;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
+import org.quorate.finding.Severity;
 import org.quorate.model.Design;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
 
 /// Prints blueprints, their parameters and their results.
 final class BlueprintListing {
@@ -47,6 +50,9 @@ final class BlueprintListing {
 
     static void result(String verb, Design before, Design after, Streams streams) {
         streams.notes().println(verb + " " + Growth.between(before, after) + ".");
+        Checker checker = new Checker(Rules.standard());
+        checker.check(after).beyond(checker.check(before)).findings().stream().filter(finding -> finding.severity() != Severity.INFO)
+                .forEach(finding -> streams.err().println(Terminal.line("New finding " + finding.rule() + ": " + finding.message())));
         List<String> tasks = after.info().outside().stream().filter(task -> !before.info().outside().contains(task)).toList();
         if (!tasks.isEmpty()) {
             streams.notes().println("To do outside the cluster:");

@@ -126,6 +126,15 @@ class BlueprintCommandsTest {
     }
 
     @Test
+    void aDuplicateUnderAnotherNameNeedsConfirmation() throws Exception {
+        Path own = Files.writeString(folder.resolve("own.yaml"), OWN);
+        create("own");
+        Files.writeString(own, OWN.replace("app,", "twin,"));
+        assertThat(add(own.toString()).code()).isEqualTo(2);
+        assertThat(add(own.toString(), "--set", "text=other").code()).isZero();
+    }
+
+    @Test
     void addingKeepsTheDesignAndAsksAboutClashesAndProperties() throws Exception {
         create("postgresql-paf");
         String text = "# ours\n" + Files.readString(file());
@@ -136,7 +145,7 @@ class BlueprintCommandsTest {
                 .extracting(CommandsTest.Outcome::code).containsOnly(2);
         assertThat(file()).hasContent(text);
 
-        assertThat(add("postgresql-paf", "--yes", "--set", "nodes=pg3,pg2").code()).isZero();
+        assertThat(add("postgresql-paf", "--yes", "--set", "nodes=pg3,pg2").err()).as("the address is taken").containsPattern("RES-\\d+.*10.0.0.100");
         Topology after = design().topology();
         assertThat(file()).content().startsWith("# ours");
         assertThat(after.elements()).containsAll(before.topology().elements());

@@ -15,6 +15,7 @@ import org.quorate.export.pcs.PcsExporter;
 import org.quorate.export.svg.ClusterPicture;
 import org.quorate.export.svg.ServicesPicture;
 import org.quorate.finding.Severity;
+import org.quorate.layout.cluster.ClusterChoices;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
@@ -58,7 +59,8 @@ record BlueprintPreview(DisplayList cluster, DisplayList services, String comman
         }
         List<ElementId> added = after.topology().all(Resource.class).map(Resource::id)
                 .filter(id -> adding && !before.topology().elements().contains(id)).toList();
-        return new BlueprintPreview(ClusterPicture.NORMAL.draw(after, facts, ExportOptions.DEFAULT).list(),
+        ClusterPicture bySite = new ClusterPicture(ClusterChoices.INITIAL.withGroupBy(ClusterChoices.GroupBy.SITE), List.of(), Optional.empty());
+        return new BlueprintPreview(bySite.draw(after, facts, ExportOptions.DEFAULT).list(),
                 ServicesPicture.WHOLE.draw(after, facts, ExportOptions.DEFAULT.withSelect(added)).list(),
                 adding ? ChangeScript.of(before, after, Differences.between(before, after), ExportOptions.DEFAULT).text()
                         : new PcsExporter().export(after, ExportOptions.DEFAULT.withStyle("plain")).text(),
