@@ -74,6 +74,6 @@ design:
       steps: [["crash:pgsqld@$(nodes.1)"]]
       expect: {promoted: {pgsqld: $(nodes.1)}, nobodyFenced: true}
     - scenario: Every standby is down when the primary fails
-      description: A standby that was stopped while the primary ran is not promoted.
+      description: A standby that was stopped while its node stayed online is not promoted.
       steps: [[{for: node in $(nodes.rest), do: "standby:$(node)"}], [$(nodes.1)], ["unstandby:$(nodes.2)"]]
       expect: {promoted: {pgsqld: none}, stopped: [pg-address]}

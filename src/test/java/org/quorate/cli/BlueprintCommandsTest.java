@@ -79,7 +79,7 @@ class BlueprintCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a}, b: [\"c' # d", "$(nodes)", "null", "{n} a1..a3", "007"})
+    @ValueSource(strings = {"a}, b: [\"c\" # d", "$(nodes)", "null", "{n} a1..a3", "007"})
     void aValueStaysText(String text) throws Exception {
         create(Files.writeString(folder.resolve("own.yaml"), OWN).toString(), "text=" + text);
         assertThat(design().topology().named(Primitive.class, "app").orElseThrow().parameter("fake")).contains(text);

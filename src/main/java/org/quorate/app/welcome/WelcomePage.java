@@ -127,7 +127,7 @@ public final class WelcomePage extends ScrollPane {
         remark.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(remark, Priority.ALWAYS);
         HBox head = new HBox(16, Labels.of("Start from a template", "welcome-section"), remark, Labels.of("Distribution"), distribution);
-        head.setAlignment(Pos.BASELINE_LEFT);
+        head.setAlignment(Pos.CENTER_LEFT);
         right.getChildren().addAll(head, templateCards, footer);
     }
 
