@@ -62,7 +62,8 @@ public record ExistingCluster(Design design, Facts facts) {
     }
 
     private Optional<String> subnet() {
-        Stream<Network> links = design.topology().cluster().corosync().links().stream().flatMap(link -> design.topology().find(link.network(), Network.class).stream());
+        Stream<Network> links = design.topology().cluster().corosync().links().stream()
+                .flatMap(link -> design.topology().find(link.network(), Network.class).stream());
         return Stream.concat(links.flatMap(network -> network.subnet().stream()),
                 design.topology().all(ClusterNode.class).flatMap(node -> node.addresses().stream())
                         .map(address -> address.replaceFirst("\\d+$", "0/24")))

@@ -109,8 +109,10 @@ final class WorkloadMerge {
 
     private void reportDuplicate(Primitive added) {
         facts.topology().all(Primitive.class)
-                .filter(old -> old.agent().equals(added.agent()) && pairs(old.instanceAttributes()).equals(pairs(added.instanceAttributes())))
-                .findFirst().ifPresent(old -> changes.add("%s has the same agent and parameters as %s. If they share a node, change or delete one."
+                .filter(old -> old.agent().equals(added.agent())
+                        && pairs(old.instanceAttributes()).equals(pairs(added.instanceAttributes())))
+                .findFirst()
+                .ifPresent(old -> changes.add("%s has the same agent and parameters as %s. If they share a node, change or delete one."
                         .formatted(added.name(), old.name())));
     }
 

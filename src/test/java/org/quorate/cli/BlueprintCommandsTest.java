@@ -145,7 +145,8 @@ class BlueprintCommandsTest {
                 .extracting(CommandsTest.Outcome::code).containsOnly(2);
         assertThat(file()).hasContent(text);
 
-        assertThat(add("postgresql-paf", "--yes", "--set", "nodes=pg3,pg2").err()).as("the address is taken").containsPattern("RES-\\d+.*10.0.0.100");
+        assertThat(add("postgresql-paf", "--yes", "--set", "nodes=pg3,pg2").err()).as("the address is taken")
+                .containsPattern("RES-\\d+.*10.0.0.100");
         Topology after = design().topology();
         assertThat(file()).content().startsWith("# ours");
         assertThat(after.elements()).containsAll(before.topology().elements());

@@ -59,7 +59,8 @@ record BlueprintPreview(DisplayList cluster, DisplayList services, String comman
         }
         List<ElementId> added = after.topology().all(Resource.class).map(Resource::id)
                 .filter(id -> adding && !before.topology().elements().contains(id)).toList();
-        ClusterPicture bySite = new ClusterPicture(ClusterChoices.INITIAL.withGroupBy(ClusterChoices.GroupBy.SITE), List.of(), Optional.empty());
+        ClusterPicture bySite =
+                new ClusterPicture(ClusterChoices.INITIAL.withGroupBy(ClusterChoices.GroupBy.SITE), List.of(), Optional.empty());
         return new BlueprintPreview(bySite.draw(after, facts, ExportOptions.DEFAULT).list(),
                 ServicesPicture.WHOLE.draw(after, facts, ExportOptions.DEFAULT.withSelect(added)).list(),
                 adding ? ChangeScript.of(before, after, Differences.between(before, after), ExportOptions.DEFAULT).text()
