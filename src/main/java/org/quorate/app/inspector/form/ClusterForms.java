@@ -66,7 +66,7 @@ final class ClusterForms {
     }
 
     static List<Form<?>> all() {
-        return List.of(node(), entry(), quorumDevice(), primitive(), wiring(), template(), group(), copies(), replica(), level(), nodeTarget(), patternTarget(),
+        return List.of(times(), node(), entry(), quorumDevice(), primitive(), wiring(), template(), group(), copies(), replica(), level(), nodeTarget(), patternTarget(),
                 attributeTarget(), unmodelled(), SetForms.set(), SetForms.pair(), SetForms.operation(), SetForms.operationSet());
     }
 
