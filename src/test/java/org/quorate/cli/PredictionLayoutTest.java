@@ -19,13 +19,13 @@ class PredictionLayoutTest {
     @Test
     void simulateStartsWithTheServices() {
         assertThat(printed("simulate", SAMPLE, "--fail", "rack-a")).isEqualTo("""
-                If rack-a fails, backup-1 stays stopped and web-2 is down for about 101 s.
+                If rack-a fails, backup-1 stays stopped and web-2 is down for about 171 s.
                 Quorum: kept by node2 and node3 (2 votes, 2 required)
                 Down:   node1, remote1, pdu-a1, pdu-a2
 
                 RESOURCE   BEFORE   AFTER    DOWNTIME    WORST CASE  REASON
                 backup-1   remote1  stopped  indefinite  -           No eligible node is online
-                web-2      guest2   guest2   101 s       362 s       guest2 restarts
+                web-2      guest2   guest2   171 s       516 s       guest2 restarts
                 vm-guest2  node1    node2    64 s        262 s       node1 is down
                 Unaffected services: web-1, db-3, mail-4, backup-2
 
@@ -37,8 +37,8 @@ class PredictionLayoutTest {
                   8 s  Corosync detects the loss of node1
                  59 s  node1 is assumed fenced
                  64 s  vm-guest2 is running on node2
-                101 s  web-2 is running on guest2
-                119 s  remote1 is assumed fenced
+                169 s  remote1 is assumed fenced
+                171 s  web-2 is running on guest2
 
                 Times are estimates. Assumed concurrent-fencing=false, as in Debian (true in RHEL's Pacemaker 2).
                 """);

@@ -335,6 +335,11 @@ public final class SchedulingProblem {
                 || IntStream.range(0, nodes.size()).filter(other -> initial[connection.index].at(other) != Scores.ABSENT).allMatch(isOnline));
     }
 
+    /// Whether an instance belongs to a promotable clone.
+    public boolean isPromotable(String instance) {
+        return item(instance).filter(item -> item.top().promotable).isPresent();
+    }
+
     /// Whether a resource moves between living nodes without being stopped: `allow-migrate`.
     public boolean isMigratable(String instance) {
         return item(instance).filter(item -> item.migratable).isPresent();

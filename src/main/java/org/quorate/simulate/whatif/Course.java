@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Node;
 import org.quorate.simulate.quorum.PartitionVotes;
+import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.Outcome.Fate;
 import org.quorate.simulate.whatif.Outcome.Fencing;
 import org.quorate.simulate.whatif.Outcome.PartitionOutcome;
@@ -41,6 +42,12 @@ record Course(List<Event> events, ClusterCondition before, Set<String> left, Jud
     boolean isContainerAlive(String node) {
         return before.running().problem().container(node).map(container -> !judged.situation().failing().contains(container)
                 && Optional.ofNullable(before.placement().get(container)).map(this::isAlive).orElse(true)).orElse(true);
+    }
+
+    /// Whether a node ran the container of a guest node or of a bundle's node.
+    boolean hostsGuest(String host) {
+        SchedulingProblem problem = before.running().problem();
+        return problem.nodeNames().stream().flatMap(node -> problem.container(node).stream()).map(before.placement()::get).anyMatch(host::equals);
     }
 
     /// Whether some partition had quorum before.

@@ -114,7 +114,8 @@ final class Fates {
             return new Fate(instance, from, Optional.empty(), Turn.LOST, Optional.of(isBlocked.test(instance) ? new FateReason.LeftBlocked() : new FateReason.Unnoticed(remote)));
         }
         if (to.isPresent() && !held) {
-            return new Fate(instance, from, to, turn, interrupted ? placed.restartsAfter().map(FateReason.NeededStartsAnew::new) : moved(instance, from, turn));
+            return new Fate(instance, from, to, turn, placed.restartsAfter().filter(_ -> interrupted || turn == Turn.MOVED)
+                    .<FateReason>map(FateReason.NeededStartsAnew::new).or(() -> moved(instance, from, turn)));
         }
         if (from.isEmpty()) {
             return new Fate(instance, from, Optional.empty(), Turn.IDLE, (held ? Optional.of(Reason.FENCING) : placed.reason()).map(FateReason.Unplaced::new));
@@ -195,6 +196,7 @@ final class Fates {
     private boolean mayMigrate(String instance, Optional<String> from, Optional<String> to) {
         Situation now = judged.situation();
         return problem.isMigratable(instance) && to.isPresent() && !from.equals(to) && !now.failing().contains(instance)
+                && Optional.ofNullable(assignment.place(instance)).flatMap(Placed::restartsAfter).isEmpty()
                 && from.filter(node -> (!now.gone().contains(node) || now.left().contains(node)) && !isOnStuck(node)).isPresent();
     }
 

@@ -3,6 +3,7 @@ package org.quorate.simulate.whatif;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
@@ -13,7 +14,7 @@ import org.quorate.simulate.whatif.TimelineStep.Ending;
 import org.quorate.simulate.whatif.TimelineStep.Kind;
 
 /// Remote nodes that are lost together with cluster nodes: corosync does not know of them, so they are noticed later. Where the node that held the
-/// connection is lost, another one tries to connect, which waits for no fencing, and gives up when that has timed out; else the connection's monitor fails.
+/// connection is lost, another one tries to connect, and gives up when that has timed out; else the connection's monitor fails.
 ///
 /// Source: Pacemaker Remote, "Remote connection resource"; daemons/controld/controld_remote_ra.c
 ///
@@ -40,18 +41,13 @@ record LateRemotes(Course course, List<Late> remotes) {
         return new LateRemotes(course, remotes);
     }
 
-    /// One step for each, until all of them are noticed.
-    ///
-    /// @param planned when a connection can be tried from another node
-    Phase after(When planned) {
-        List<TimelineStep> steps = new ArrayList<>();
-        When end = planned;
-        for (Late late : remotes) {
-            TimelineStep step = isHeldByTheLost(late.name(), course) ? timeout(late, planned) : monitor(late, planned);
-            steps.add(step);
-            end = When.later(end, new When(step.typical(), step.bound()));
-        }
-        return new Phase(steps, end);
+    /// @param connecting when a connection can be tried from another node
+    TimelineStep detection(Late late, When planned, When connecting) {
+        return isHeldByTheLost(late.name(), course) ? timeout(late, connecting) : monitor(late, planned);
+    }
+
+    LateRemotes only(Predicate<Late> which) {
+        return new LateRemotes(course, remotes.stream().filter(which).toList());
     }
 
     /// The names of those to which another node has to connect.

@@ -5,10 +5,19 @@ import org.quorate.simulate.whatif.Outcome.Fate;
 
 /// What the cluster does to one instance so that it runs again.
 ///
-/// @param earliest when it can begin if it has to wait for no other action
+/// @param awaits   what it waits for in its transition, apart from other actions
 /// @param typical  how long it takes in ms when all goes as it mostly does
 /// @param limit    how long it takes in ms at worst
-record RecoveryAction(Deed deed, Primitive primitive, Fate fate, When earliest, long typical, long limit) {
+record RecoveryAction(Deed deed, Primitive primitive, Fate fate, Awaits awaits, long typical, long limit) {
+
+    enum Awaits {
+        /// A guest boots without any action of the DC.
+        NOTHING,
+        PLAN,
+        /// The fencing of remote and guest nodes only.
+        REMOTE_FENCING,
+        FENCING
+    }
 
     /// In the order in which they happen to one instance.
     enum Deed {

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
@@ -23,6 +25,7 @@ import org.quorate.simulate.whatif.RecoveryAction.Deed;
 final class RecoveryOrder {
 
     private final Facts facts;
+    private final List<RecoveryAction> actions;
     private final Map<String, List<RecoveryAction>> byResource;
     private final IdentityHashMap<RecoveryAction, List<RecoveryAction>> before = new IdentityHashMap<>();
     private final IdentityHashMap<RecoveryAction, When> begins = new IdentityHashMap<>();
@@ -30,25 +33,40 @@ final class RecoveryOrder {
 
     RecoveryOrder(Facts facts, List<RecoveryAction> actions) {
         this.facts = facts;
+        this.actions = actions;
         byResource = actions.stream().collect(Collectors.groupingBy(action -> action.fate().resource()));
         actions.forEach(action -> before.put(action, new ArrayList<>()));
         byResource.values().forEach(
                 own -> link(own, own, (first, then) -> first.number().equals(then.number()) && first.deed().compareTo(then.deed()) < 0));
         facts.resources().all().forEach(this::addParts);
         facts.startOrder().orders().forEach(this::addOrder);
-        addNodes(actions);
+        addNodes();
+    }
+
+    List<RecoveryAction> actions() {
+        return actions;
+    }
+
+    /// Calculates when some actions begin. The other actions keep their times.
+    ///
+    /// @param earliest when an action can begin if it waits for no other action
+    void schedule(List<RecoveryAction> pending, Function<RecoveryAction, When> earliest) {
+        pending.forEach(begins::remove);
+        pending.forEach(action -> schedule(action, earliest));
+    }
+
+    private void schedule(RecoveryAction action, Function<RecoveryAction, When> earliest) {
+        if (!begins.containsKey(action)) {
+            // where the configuration has a circle, the action at which it closes does not wait
+            begins.put(action, earliest.apply(action));
+            List<RecoveryAction> firsts = before.getOrDefault(action, List.of());
+            firsts.forEach(first -> schedule(first, earliest));
+            begins.put(action, firsts.stream().map(this::end).reduce(begin(action), When::later));
+        }
     }
 
     When begin(RecoveryAction action) {
-        When known = begins.get(action);
-        if (known != null) {
-            return known;
-        }
-        // where the configuration has a circle, the action at which it closes does not wait
-        begins.put(action, action.earliest());
-        When begin = before.getOrDefault(action, List.of()).stream().map(this::end).reduce(action.earliest(), When::later);
-        begins.put(action, begin);
-        return begin;
+        return Objects.requireNonNull(begins.get(action));
     }
 
     When end(RecoveryAction action) {
@@ -136,7 +154,7 @@ final class RecoveryOrder {
     }
 
     /// what runs on a remote or guest node starts once that is connected, and stops before its machine does
-    private void addNodes(List<RecoveryAction> actions) {
+    private void addNodes() {
         Map<String, List<RecoveryAction>> byPlace = actions.stream().collect(Collectors.groupingBy(RecoveryAction::place));
         for (RecoveryAction bringer : actions) {
             List<RecoveryAction> inside = byPlace.getOrDefault(bringer.name(), List.of());

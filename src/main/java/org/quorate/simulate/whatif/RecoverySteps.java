@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Actions;
@@ -16,6 +15,7 @@ import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.Lane.Subject;
 import org.quorate.simulate.whatif.Outcome.Fate;
 import org.quorate.simulate.whatif.Outcome.Turn;
+import org.quorate.simulate.whatif.RecoveryAction.Awaits;
 import org.quorate.simulate.whatif.RecoveryAction.Deed;
 import org.quorate.simulate.whatif.TimelineStep.Ending;
 import org.quorate.simulate.whatif.TimelineStep.Kind;
@@ -48,17 +48,17 @@ final class RecoverySteps {
     private record Bar(Deed deed, long begin, long end) {
     }
 
-    /// @param planned when stops can begin and connections can move, which wait for no fencing
-    /// @param fenced  when everything else can begin
-    Timeline.Result after(Function<Fate, When> planned, Function<Fate, When> fenced, Course course) {
-        List<Fate> fates = course.fates();
-        List<RecoveryAction> actions = fates.stream()
-                .flatMap(fate -> primitive(fate).stream().flatMap(primitive -> actions(primitive, fate, planned.apply(fate), fenced.apply(fate), course))).toList();
-        RecoveryOrder order = new RecoveryOrder(facts, actions);
+    /// Returns the actions with their order, before they are scheduled.
+    RecoveryOrder actions(Course course) {
+        return new RecoveryOrder(facts, course.fates().stream()
+                .flatMap(fate -> primitive(fate).stream().flatMap(primitive -> actions(primitive, fate, course))).toList());
+    }
+
+    List<TimelineStep> steps(RecoveryOrder order, Course course) {
         List<TimelineStep> steps = new ArrayList<>();
         Map<Fate, List<RecoveryAction>> byFate = new IdentityHashMap<>();
-        actions.forEach(action -> byFate.computeIfAbsent(action.fate(), _ -> new ArrayList<>()).add(action));
-        Map<Row, List<List<RecoveryAction>>> rows = fates.stream().filter(byFate::containsKey).map(byFate::get)
+        order.actions().forEach(action -> byFate.computeIfAbsent(action.fate(), _ -> new ArrayList<>()).add(action));
+        Map<Row, List<List<RecoveryAction>>> rows = course.fates().stream().filter(byFate::containsKey).map(byFate::get)
                 .collect(Collectors.groupingBy(own -> row(own, order), LinkedHashMap::new, Collectors.toList()));
         rows.forEach((row, all) -> {
             Lane lane = Lane.of(row.subject(), names(all.stream().map(List::getFirst).toList()));
@@ -69,7 +69,7 @@ final class RecoverySteps {
                 }
             }
         });
-        return new Timeline.Result(steps, Downtimes.of(actions, order, course));
+        return steps;
     }
 
     private static Row row(List<RecoveryAction> own, RecoveryOrder order) {
@@ -82,37 +82,37 @@ final class RecoverySteps {
     }
 
     /// what happens to an instance, in its order
-    private Stream<RecoveryAction> actions(Primitive primitive, Fate fate, When planned, When fenced, Course course) {
+    private Stream<RecoveryAction> actions(Primitive primitive, Fate fate, Course course) {
         boolean starts = fate.turn() == Turn.MOVED || fate.turn() == Turn.RESTARTED || fate.turn() == Turn.STARTED;
         if (primitive.isRemoteConnection() && fate.turn() == Turn.RESTARTED && course.judged().situation().gone().contains(fate.instance())) {
-            return Stream.of(new RecoveryAction(Deed.BOOT, primitive, fate, fenced, BOOT, 60 * SECOND));
+            return Stream.of(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.FENCING, BOOT, 60 * SECOND));
         }
         if (primitive.isRemoteConnection()) {
-            return starts || fate.turn() == Turn.MIGRATED ? Stream.of(new RecoveryAction(Deed.START, primitive, fate, planned, typical(primitive, "start", START), 60 * SECOND)) : Stream.empty();
+            return starts || fate.turn() == Turn.MIGRATED ? Stream.of(new RecoveryAction(Deed.START, primitive, fate, Awaits.REMOTE_FENCING, typical(primitive, "start", START), 60 * SECOND)) : Stream.empty();
         }
         List<RecoveryAction> actions = new ArrayList<>();
         if (fate.role().before() && (!fate.role().after() || fate.turn() != Turn.KEPT) && fate.from().isPresent()) {
             actions.add(course.isAlive(fate.from().get())
-                    ? new RecoveryAction(Deed.DEMOTE, primitive, fate, planned, STOP, limit(primitive, "demote"))
-                    : new RecoveryAction(Deed.DEMOTE, primitive, fate, fenced, 0, 0));
+                    ? new RecoveryAction(Deed.DEMOTE, primitive, fate, Awaits.PLAN, STOP, limit(primitive, "demote"))
+                    : new RecoveryAction(Deed.DEMOTE, primitive, fate, Awaits.FENCING, 0, 0));
         }
         boolean machine = primitive.machine().isPresent();
         if (fate.turn() == Turn.MIGRATED) {
-            actions.add(new RecoveryAction(Deed.MIGRATE, primitive, fate, planned, MIGRATION,
+            actions.add(new RecoveryAction(Deed.MIGRATE, primitive, fate, Awaits.PLAN, MIGRATION,
                     limit(primitive, "migrate_to") + limit(primitive, "migrate_from")));
         }
         if (starts && !primitive.isFenceDevice()) {
             if (fate.turn() != Turn.STARTED && fate.from().isPresent()) {
-                actions.add(stop(primitive, fate, planned, fenced, course));
+                actions.add(stop(primitive, fate, course));
             }
-            actions.add(new RecoveryAction(Deed.START, primitive, fate, fenced, typical(primitive, "start", machine ? MACHINE_START : START),
+            actions.add(new RecoveryAction(Deed.START, primitive, fate, Awaits.FENCING, typical(primitive, "start", machine ? MACHINE_START : START),
                     limit(primitive, "start")));
             if (RecoveryAction.isGuest(primitive)) {
-                actions.add(new RecoveryAction(Deed.BOOT, primitive, fate, fenced, BOOT, primitive.meta("remote-connect-timeout").flatMap(Durations::millis).orElse(60 * SECOND)));
+                actions.add(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.NOTHING, BOOT, primitive.meta("remote-connect-timeout").flatMap(Durations::millis).orElse(60 * SECOND)));
             }
         }
         if (fate.isPromotedAnew()) {
-            actions.add(new RecoveryAction(Deed.PROMOTE, primitive, fate, fenced, typical(primitive, "promote", START), limit(primitive, "promote")));
+            actions.add(new RecoveryAction(Deed.PROMOTE, primitive, fate, Awaits.FENCING, typical(primitive, "promote", START), limit(primitive, "promote")));
         }
         return actions.stream();
     }
@@ -131,7 +131,7 @@ final class RecoverySteps {
         String worst = Durations.seconds(limit(all));
         if (one.primitive().isRemoteConnection() && one.deed() != Deed.BOOT) {
             return step(Kind.CONNECTION, lane, begin, end, "connect from " + targets, "%s.".formatted(Prose.places(places, "is connected from", "are connected from")), all,
-                    typically + ", without waiting for fencing; %s at worst".formatted(worst));
+                    typically + ", after any fencing of remote and guest nodes; %s at worst".formatted(worst));
         }
         return switch (one.deed()) {
             case DEMOTE -> step(Kind.STOP, lane, begin, end, "demote on " + targets, "%s.".formatted(Prose.places(places, "is demoted on", "are demoted on")), all,
@@ -154,12 +154,12 @@ final class RecoverySteps {
     }
 
     /// What went with its node counts as stopped once that is fenced, and a machine that has crashed is off already. Others may have to stop before.
-    private RecoveryAction stop(Primitive primitive, Fate fate, When planned, When fenced, Course course) {
+    private RecoveryAction stop(Primitive primitive, Fate fate, Course course) {
         boolean machine = primitive.machine().isPresent();
         boolean runs = !(machine && isFailed(fate.instance(), course)) && course.isAlive(fate.from().orElseThrow());
-        return runs ? new RecoveryAction(Deed.STOP, primitive, fate, planned,
+        return runs ? new RecoveryAction(Deed.STOP, primitive, fate, Awaits.PLAN,
                 typical(primitive, "stop", (machine ? MACHINE_STOP : STOP) + Actions.waitAtStop(primitive)), limit(primitive, "stop"))
-                : new RecoveryAction(Deed.STOP, primitive, fate, fenced, 0, 0);
+                : new RecoveryAction(Deed.STOP, primitive, fate, Awaits.FENCING, 0, 0);
     }
 
     /// Returns the time that the design specifies, or else the estimate. The result is never 0, which marks an implied action.

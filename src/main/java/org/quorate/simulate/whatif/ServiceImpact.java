@@ -195,7 +195,7 @@ public final class ServiceImpact {
         return new LostRedundancy(facts, whatIf.running(), outcome).sentences();
     }
 
-    /// Returns the answer in one sentence: `If rack-a fails, backup-1 stays stopped and web-2 is down for about 101 s.`
+    /// Returns the answer in one sentence: `If rack-a fails, backup-1 stays stopped and web-2 is down for about 171 s.`
     public String verdict() {
         List<String> events = outcome.events().stream().map(whatIf.words()::phrase).toList();
         return "If %s, %s.".formatted(events.isEmpty() ? "nothing fails" : Names.listed(events, Prose.MOST), result());

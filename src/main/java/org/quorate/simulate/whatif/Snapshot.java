@@ -34,7 +34,7 @@ public final class Snapshot {
         this.millis = millis;
         noticed = first(Kind.DETECTION, Kind.QUORUM);
         counted = first(Kind.QUORUM, Kind.DETECTION);
-        planned = steps(Kind.PLAN).mapToLong(TimelineStep::typical).max().orElse(counted);
+        planned = steps(Kind.PLAN).mapToLong(TimelineStep::typical).min().orElse(counted);
         targets = now.fenced().stream().map(this::target).toList();
     }
 

@@ -3,6 +3,7 @@ package org.quorate.simulate.whatif;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -32,27 +33,23 @@ final class Timeline {
 
     /// @param steps     in the order of the typical times
     /// @param downtimes by instance
-    record Result(List<TimelineStep> steps, Map<String, Downtime> downtimes) {
+    /// @param postponed see [Transitions.Result#postponed()]
+    record Result(List<TimelineStep> steps, Map<String, Downtime> downtimes, Set<String> postponed) {
     }
 
     static Result of(Facts facts, FencingOrder order, EventWords words, Course course, Outage outage) {
         Phase noticing = new NoticingSteps(facts).after(When.EVENTS, course);
         LateRemotes late = LateRemotes.of(facts, course);
         Phase planning = new PlanningSteps(facts).after(noticing.end(), course, late);
-        Phase lateNoticing = late.after(planning.end());
-        Phase fencing = new FencingSteps(facts, order).after(planning.end(), course, course.judged().duties().stream().filter(duty -> !late.isAbout(duty)).toList());
-        Phase loss = new LossSteps(facts).at(planning.end(), course, course.fates().stream().filter(fate -> !late.isAbout(fate)).toList());
-        Phase lateFencing = new FencingSteps(facts, order).after(When.later(lateNoticing.end(), fencing.end()), course, course.judged().duties().stream().filter(late::isAbout).toList());
-        List<Outcome.Fate> lateFates = course.fates().stream().filter(late::isAbout).toList();
-        Result recovery = new RecoverySteps(facts).after(fate -> late.isAbout(fate) ? lateNoticing.end() : planning.end(),
-                fate -> late.isAbout(fate) ? lateFencing.end() : fencing.end(), course);
-        Phase lateLoss = new LossSteps(facts).at(lateNoticing.end(), course, lateFates);
-        List<TimelineStep> following = Stream.of(noticing.steps(), planning.steps(), lateNoticing.steps(), loss.steps(), fencing.steps(), lateFencing.steps(), recovery.steps(),
-                lateLoss.steps()).flatMap(List::stream)
+        RecoverySteps recovery = new RecoverySteps(facts);
+        RecoveryOrder actions = recovery.actions(course);
+        Transitions.Result transitions = new Transitions(facts, course, new FencingSteps(facts, order), actions, late).run(planning.end());
+        List<TimelineStep> following = Stream.of(noticing.steps(), planning.steps(), transitions.steps(), recovery.steps(actions, course)).flatMap(List::stream)
                 .sorted(Comparator.comparingLong(TimelineStep::typical)).toList();
         String end = course.events().isEmpty() ? "No event has occurred yet." : end(course, following.isEmpty(),
                 PredictionCaveats.ofStorage(facts, part -> !outage.works(part)).isPresent());
-        return new Result(Stream.concat(Stream.of(new Timeline(facts, words).event(course.events(), end)), following.stream()).toList(), recovery.downtimes());
+        return new Result(Stream.concat(Stream.of(new Timeline(facts, words).event(course.events(), end)), following.stream()).toList(),
+                Downtimes.of(actions.actions(), actions, course), transitions.postponed());
     }
 
     private static String end(Course course, boolean isAll, boolean isStorageUnknown) {

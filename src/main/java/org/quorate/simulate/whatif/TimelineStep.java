@@ -26,6 +26,10 @@ public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long
         this(kind, lane, ending, begin, typical, bound, label, text, elements, origin, Optional.empty());
     }
 
+    When end() {
+        return new When(typical, bound);
+    }
+
     TimelineStep asMilestone(String line) {
         return new TimelineStep(kind, lane, ending, begin, typical, bound, label, text, elements, origin, Optional.of(line));
     }

@@ -270,16 +270,19 @@ public final class WhatIf {
         unstoppable.putAll(FailedOperations.fenced(facts, before, events, crashed));
         crashed.addAll(upkeep.machinesOf(unstoppable.keySet()));
         Judged judged = judge.judge(changed, outage, new Judge.Changes(left, crashed, FailedOperations.stopped(before, events), unstoppable.keySet()));
-        Decision decision = decide(changed, judged.situation());
-        Assignment assignment = decision.assignment();
         List<Outcome.Fencing> fenced = judged.duties().stream().map(this::fencing).toList();
-        Fates turns = new Fates(facts, problem, before.placement(), changed::isBlocked, judged, assignment, judge.policy());
-        List<Outcome.Fate> fates = withLostReplicas(new Promotions(problem, changed.running(), judged, assignment, turns.places())
-                .in(turns.all()).stream().map(fate -> FormerPrimary.told(changed.former(), fate)).toList());
         List<PartitionOutcome> partitions = partitions(judged);
-        Timeline.Result timeline = Timeline.of(facts, order, words, new Course(events, changed, left, judged, partitions, judge.apart(judged), fenced,
-                fates.stream().filter(fate -> !fate.isUnnoticed()).toList(),
-                changed.equals(before) && left.isEmpty() && crashed.isEmpty()), outage);
+        Function<Decision, Recovery> recover = decision -> {
+            List<Outcome.Fate> fates = fates(before, changed, judged, decision.assignment());
+            Course course = new Course(events, changed, left, judged, partitions, judge.apart(judged), fenced,
+                    fates.stream().filter(fate -> !fate.isUnnoticed()).toList(), changed.equals(before) && left.isEmpty() && crashed.isEmpty());
+            return new Recovery(decision, fates, course, Timeline.of(facts, order, words, course, outage));
+        };
+        Recovery first = recover.apply(decide(changed, judged.situation()));
+        Recovery recovery = SecondPlacement.of(engine, first.course(), first.decision(), first.timeline().postponed()).map(recover).orElse(first);
+        Assignment assignment = recovery.decision().assignment();
+        List<Outcome.Fate> fates = recovery.fates();
+        Timeline.Result timeline = recovery.timeline();
         List<Warning> warnings = new ArrayList<>(judged.warnings());
         List<String> forgotten = crashed.stream().filter(before.running()::forgets).map(Assignment::resource).distinct().sorted().toList();
         if (!forgotten.isEmpty()) {
@@ -292,7 +295,16 @@ public final class WhatIf {
         ClusterCondition after = after(changed, judged, left, assignment, fates, unstoppable);
         warnings.addAll(ReplicaCaveats.warnings(running, changed, judged.situation(), after));
         return new Outcome(events, dead(judged.outage()), partitions, fenced, fates, warnings, timeline.steps(), timeline.downtimes(), assignment.engine(),
-                assignment.loopsEstimated(), after, decision);
+                assignment.loopsEstimated(), after, recovery.decision());
+    }
+
+    private record Recovery(Decision decision, List<Outcome.Fate> fates, Course course, Timeline.Result timeline) {
+    }
+
+    private List<Outcome.Fate> fates(ClusterCondition before, ClusterCondition changed, Judged judged, Assignment assignment) {
+        Fates turns = new Fates(facts, problem, before.placement(), changed::isBlocked, judged, assignment, judge.policy());
+        return withLostReplicas(new Promotions(problem, changed.running(), judged, assignment, turns.places())
+                .in(turns.all()).stream().map(fate -> FormerPrimary.told(changed.former(), fate)).toList());
     }
 
     /// Marks the lost parts of each bundle replica whose container is lost.

@@ -108,8 +108,9 @@ class SnapshotTest {
     void whatCanRunNowhereIsLostFromThePlanOn() throws UnclearEventException {
         List<Outcome> outcomes = play("rack-b");
         String lost = outcomes.getLast().fates(Outcome.Turn.LOST).map(Outcome.Fate::instance).findFirst().orElseThrow();
-        assertThat(run(Snapshot.of(facts, outcomes, time(outcomes, Kind.PLAN) - 1), lost).progress()).isEqualTo(Progress.WAITING);
-        assertThat(run(Snapshot.of(facts, outcomes, time(outcomes, Kind.PLAN)), lost).progress()).isEqualTo(Progress.SETTLED);
+        long planned = outcomes.getLast().timeline().stream().filter(step -> step.kind() == Kind.PLAN).findFirst().orElseThrow().typical();
+        assertThat(run(Snapshot.of(facts, outcomes, planned - 1), lost).progress()).isEqualTo(Progress.WAITING);
+        assertThat(run(Snapshot.of(facts, outcomes, planned), lost).progress()).isEqualTo(Progress.SETTLED);
     }
 
     @Test

@@ -55,14 +55,14 @@ class TimelineTest {
     @Test
     void aRemoteNodeThatIsLostWithTheHolderOfItsConnectionIsNoticedWhenNobodyCanConnect() {
         assertThat(remotes("rack-b")).containsExactly("Membership 0.0-8.0 DONE node2 lost: token + consensus 8.0 s", "Fence node2 8.5-48.5 IN_VAIN levels 1, 2 fail",
-                "Fence node2 48.5-58.5 DONE 3: watchdog", "guest3 58.5-63.5 DONE VM starts on node3", "Fence remote2 8.5-68.5 DONE no connection",
-                "Fence remote2 68.5-108.5 IN_VAIN levels 1, 2 fail", "Fence remote2 108.5-118.5 DONE 3: watchdog");
+                "Fence node2 48.5-58.5 DONE 3: watchdog", "guest3 58.5-63.5 DONE VM starts on node3", "Fence remote2 58.5-118.5 DONE no connection",
+                "Fence remote2 118.5-158.5 IN_VAIN levels 1, 2 fail", "Fence remote2 158.5-168.5 DONE 3: watchdog");
     }
 
     @Test
     void aRemoteNodeWhoseConnectionIsHeldByASurvivorIsNoticedByItsMonitor() {
         assertThat(remotes("host:node1", "host:remote2")).contains("Fence remote2 0.0-60.0 DONE monitor fails").anySatisfy(bar -> assertThat(bar).startsWith("Fence node1 8.5-"))
-                .anySatisfy(bar -> assertThat(bar).startsWith("Fence remote2 60.0-"));
+                .anySatisfy(bar -> assertThat(bar).startsWith("Fence remote2 60.5-"));
     }
 
     @Test

@@ -112,7 +112,7 @@ class ConsequencesTest {
     @Test
     void whatRunsAgainDoesSoWhenItHasStartedAndNotWhenAllIsOver() throws UnclearEventException {
         assertThat(rows(template("three-node-remotes-guests"), END, "rack-a").getFirst()).isInstanceOfSatisfying(Verdict.class,
-                end -> assertThat(end.text()).endsWith("web-2 is down for about 101 s."));
+                end -> assertThat(end.text()).endsWith("web-2 is down for about 171 s."));
     }
 
     @Test

@@ -1,0 +1,75 @@
+package org.quorate.simulate.whatif;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
+import org.quorate.model.Foreign;
+import org.quorate.model.OrderConstraint;
+import org.quorate.simulate.whatif.Outcome.Turn;
+import org.quorate.simulate.whatif.TimelineStep.Kind;
+import org.quorate.template.Templates;
+
+class TransitionsTest {
+
+    private static Play sample() {
+        return Play.on(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()));
+    }
+
+    private static List<Long> begins(Outcome outcome, Kind kind, String name) {
+        return outcome.timeline().stream().filter(step -> step.kind() == kind && step.lane().names().contains(name))
+                .map(TimelineStep::begin).toList();
+    }
+
+    @Test
+    void aServiceWaitsForTheRunningConnectionAttemptAndForTheNextFencing() {
+        Outcome outcome = sample().then("rack-a");
+        assertThat(Play.times(outcome, Kind.PLAN, Kind.CONNECTION, Kind.SERVICES))
+                .isEqualTo("PLAN 8.5 CONNECTION 98.5 PLAN 118.5 SERVICES 170.5");
+    }
+
+    @Test
+    void anAbortWithoutRunningActionsDelaysNothing() {
+        assertThat(Play.times(sample().then("host:node1"), Kind.PLAN, Kind.SERVICES)).isEqualTo("PLAN 8.5 SERVICES 62.5");
+    }
+
+    @Test
+    void aConnectionWaitsForFencingOnlyIfAGuestIsLost() {
+        Designs design = Designs.cluster().hosts(3).remote("remote1").fenceEach().location("remote1", "node1", "100");
+        assertThat(begins(Play.on(design).then("host1"), Kind.CONNECTION, "remote1")).containsExactly(8_530L);
+        Designs withGuest = design.guest("vm", "guest").location("vm", "node1", "100");
+        assertThat(begins(Play.on(withGuest).then("host1"), Kind.CONNECTION, "remote1")).containsExactly(20_530L);
+    }
+
+    /// Only its stickiness keeps the application on node2 when the database's address moves.
+    private static Outcome failOver(Designs design) {
+        Play play = Play.on(design.resource("app").order("ip", "app").location("ip", "node1", "100").location("app", "node3", "20")
+                .location("app", "node2", "10").meta("app", "resource-stickiness", "100"));
+        play.then("standby:node3");
+        play.then("unstandby:node3");
+        return play.then("host1");
+    }
+
+    private static Designs database() {
+        return Designs.cluster().hosts(3).fenceEach().resource("db", "ocf:pacemaker:Stateful").clone("dbs", "db")
+                .meta("dbs", "promotable", "true").location("dbs", "node1", "100").resource("ip");
+    }
+
+    @Test
+    void aResourceThatStartsAfterAPromotionIsPlacedWithoutStickiness() {
+        Outcome outcome = failOver(database().with(new OrderConstraint(Designs.id("after"), "after", "dbs", Optional.of("promote"), "ip",
+                Optional.of("start"), Optional.empty(), Optional.empty(), Foreign.NONE)));
+        assertThat(Play.changes(outcome)).contains("app node2>node3 MOVED");
+        assertThat(outcome.fate("app").orElseThrow().reason()).contains(new FateReason.NeededStartsAnew("ip"));
+        assertThat(outcome.after().placement()).containsEntry("app", "node3");
+    }
+
+    @Test
+    void aRestartWithinOneTransitionKeepsItsNode() {
+        assertThat(failOver(Designs.cluster().hosts(3).fenceEach().resource("ip")).fate("app").orElseThrow().turn())
+                .isEqualTo(Turn.RESTARTED);
+    }
+}
