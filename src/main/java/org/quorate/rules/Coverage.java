@@ -4,8 +4,6 @@ import org.quorate.finding.Severity;
 
 /// Specifies whether predictions show the impact of a rule's findings. A prediction lists the findings that it does not cover as doubts.
 public enum Coverage {
-    /// Every finding is a doubt, including info: an agent behaves differently from Pacemaker's plan.
-    CONTRADICTED,
     /// Errors and warnings are doubts.
     NONE,
     /// Errors are doubts. Predictions show the impact of warnings, or the warnings affect no failure.
@@ -31,7 +29,6 @@ public enum Coverage {
 
     boolean isDoubt(Severity severity) {
         return switch (this) {
-            case CONTRADICTED -> true;
             case NONE -> severity != Severity.INFO;
             case WARNINGS -> severity == Severity.ERROR;
             case FENCING, QUORUM, DANGER, PLACEMENT, NOT_NEEDED -> false;

@@ -63,11 +63,11 @@ class DoubtsTest {
     }
 
     @Test
-    void whatAnAgentDoesOfItsOwnIsOneThoughItIsNoError() {
+    void predictedAgentBehaviourIsNoDoubt() {
         assertThat(SimulateAnswer.typing("""
                 pcs cluster setup shop n1 n2 n3
                 pcs resource create hana ocf:suse:SAPHana SID=HA1 InstanceNumber=10 promotable
-                """).states("doubts", "AUTOMATED_REGISTER").doubts()).containsOnlyOnce("RES-62");
+                """).doubts()).doesNotContain("RES-62");
     }
 
     @Test

@@ -14,7 +14,6 @@ import org.quorate.finding.Severity;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
-import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -24,11 +23,6 @@ final class Res62SapRecovers implements Rule {
     @Override
     public String id() {
         return "RES-62";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.CONTRADICTED;
     }
 
     @Override
