@@ -64,6 +64,8 @@ public final class StandingsReading {
                 .forEach(fate -> disturbed.add(fate.instance()));
         // machines before what runs in them
         snapshot.runs().stream().sorted(Comparator.comparing(run -> !reading.isMachine(run.fate()))).forEach(run -> reading.instance(snapshot, run, disturbed.contains(run.fate().instance())));
+        now.fates().stream().filter(fate -> fate.turn() == Turn.IDLE && disturbed.contains(fate.instance()))
+                .forEach(fate -> reading.instance(snapshot, new Snapshot.Run(fate, Progress.SETTLED, Optional.empty(), List.of()), true));
         Set<BoxId> dark = now.dead().stream().map(Outcome.Death::part).filter(part -> part.aspect() == Part.Aspect.CONTROLLER)
                 .flatMap(part -> arrangement.show(part.element()).stream()).map(Placed::id).collect(Collectors.toSet());
         return new Standings(reading.states, reading.arrivals, reading.moves, dark);

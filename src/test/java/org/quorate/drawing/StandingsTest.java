@@ -90,6 +90,11 @@ class StandingsTest {
     }
 
     @Test
+    void aServiceStaysStoppedAfterALaterEvent() throws UnclearEventException {
+        assertThat(says(at(play("rack-b", "standby:guest1"), 0), "backup-2")).isEqualTo("LOST stopped");
+    }
+
+    @Test
     void timesCountFromTheFirstEvents() throws UnclearEventException {
         List<Outcome> outcomes = play("host:remote1", "host:node3");
         long fenced = time(outcomes.getLast(), TimelineStep.Kind.FENCING);

@@ -10,6 +10,7 @@ import org.quorate.drawing.StandingsReading;
 import org.quorate.simulate.quorum.Margin;
 import org.quorate.simulate.quorum.Reason;
 import org.quorate.simulate.quorum.Tally;
+import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome.PartitionOutcome;
 import org.quorate.simulate.whatif.Snapshot;
 import org.quorate.text.Count;
@@ -27,7 +28,9 @@ final class Ballots {
     static List<Verdict> of(Snapshot snapshot) {
         List<Tally> tallies = Tally.of(snapshot.votes());
         if (!snapshot.isCounted()) {
-            return List.of(new Verdict(Sign.WAITING, snapshot.isNoticed() ? "Quorum is being recalculated" : "The failure is not detected yet", List.of(snapshot.isNoticed()
+            boolean isKnown = snapshot.isNoticed()
+                    || snapshot.outcome().events().stream().allMatch(event -> event instanceof Event.Return || event instanceof Event.Join);
+            return List.of(new Verdict(Sign.WAITING, isKnown ? "Quorum is being recalculated" : "The failure is not detected yet", List.of(isKnown
                     ? "The previous votes still apply." : "The cluster detects the failure at %s. Until then, the previous votes apply.".formatted(StandingsReading.clock(snapshot.since() + snapshot.noticed()))),
                     tallies.stream().findFirst()));
         }
