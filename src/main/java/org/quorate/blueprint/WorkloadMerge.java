@@ -112,7 +112,7 @@ final class WorkloadMerge {
                 .filter(old -> old.agent().equals(added.agent())
                         && pairs(old.instanceAttributes()).equals(pairs(added.instanceAttributes())))
                 .findFirst()
-                .ifPresent(old -> changes.add("%s has the same agent and parameters as %s. If they share a node, change or delete one."
+                .ifPresent(old -> changes.add("%s has the same agent and parameters as %s. Change or delete one."
                         .formatted(added.name(), old.name())));
     }
 

@@ -154,6 +154,7 @@ final class ExportCommand implements Callable<Integer> {
         if (result.text().isEmpty()) {
             throw new Refusal("Nothing was exported, for the reasons above.");
         }
+        design.info().outside().forEach(task -> streams.notes().println("to do: " + Terminal.line(task)));
         exporter.caution(options).ifPresent(caution -> streams.notes().println("info: " + caution));
         String file = output == null ? DesignFiles.STANDARD : output;
         if (runnerFile != null) {

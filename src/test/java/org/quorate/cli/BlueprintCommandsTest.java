@@ -53,6 +53,13 @@ class BlueprintCommandsTest {
     }
 
     @Test
+    void anExportRepeatsThePlaceholders() {
+        create("hana-scale-up", "platform=azure");
+
+        assertThat(CommandsTest.run("export", file().toString(), "--format", "cib").err()).contains("00000000-0000");
+    }
+
+    @Test
     void platformAndDistributionSelectAgents() throws Exception {
         assertThat(create("hana-scale-up", "platform=azure", "distribution=rhel-9.4", "instance=07").code()).isZero();
         assertThat(design().topology().named(Primitive.class, "hana").orElseThrow().agent().provider()).contains("heartbeat");
