@@ -92,6 +92,8 @@ public enum AgentTrait {
     STALE_AFTER_STOP,
     /// lets a cleanly demoted primary rejoin without the manual step
     CLEAN_SWITCHOVER,
+    /// confirms no commit while all synchronous replicas are missing
+    WAITS_FOR_REPLICA,
     /// does not start while fencing is disabled
     NEEDS_FENCING,
     /// fences by SCSI reservations, so the target must unfence itself

@@ -28,6 +28,12 @@ final class ReplicaCaveats {
                 after.replication().known().flatMap(each -> endState(start, each, after.running()).stream())).toList();
     }
 
+    /// Returns the resources whose primary confirms no commits.
+    static Stream<String> hanging(Outcome outcome) {
+        return outcome.warnings().stream().filter(Warning.Replicas.class::isInstance).map(Warning.Replicas.class::cast)
+                .filter(each -> each.risk() == ReplicaRisk.COMMITS_WAIT).map(Warning.Replicas::resource);
+    }
+
     private static Optional<Warning> dataLoss(Replication.Takeover takeover) {
         ReplicaState before = takeover.before();
         String to = takeover.to();
@@ -43,6 +49,9 @@ final class ReplicaCaveats {
         ReplicaScores now = new ReplicaScores(replicas, state);
         if (now.promoted().isEmpty()) {
             return now.refusal().flatMap(risk -> warning(risk, replicas, List.copyOf(now.running())));
+        }
+        if (now.commitsWait()) {
+            return warning(ReplicaRisk.COMMITS_WAIT, replicas, now.promoted().stream().toList());
         }
         if (!now.canFailOver() && start.replication().known(replicas.resource())
                 .filter(first -> new ReplicaScores(first, start.running()).canFailOver()).isPresent()) {

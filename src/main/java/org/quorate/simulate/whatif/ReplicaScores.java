@@ -2,12 +2,15 @@ package org.quorate.simulate.whatif;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.PromotionScores;
 import org.quorate.analysis.ReplicaSet;
 import org.quorate.model.Numbers;
+import org.quorate.model.Replica;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.Role;
 
@@ -103,6 +106,14 @@ final class ReplicaScores {
         Set<String> others = new HashSet<>(running());
         promoted().ifPresent(others::remove);
         return set.hasMajority(others) && others.stream().anyMatch(node -> replicas.current().contains(node) && !refuses(score(node)));
+    }
+
+    /// Whether the primary has synchronous replicas, but reaches none of them.
+    boolean commitsWait() {
+        List<String> synchronous = replicas.members().stream()
+                .filter(node -> set.mode(node) == Replica.Mode.SYNCHRONOUS && roles.get(node) != Role.PROMOTED).toList();
+        return set.agent().is(AgentTrait.WAITS_FOR_REPLICA) && !synchronous.isEmpty()
+                && synchronous.stream().noneMatch(node -> roles.containsKey(node) && replicas.current().contains(node));
     }
 
     /// Returns the agent's reason for promoting no instance; empty if it would promote one.

@@ -67,7 +67,7 @@ public final class ServiceImpact {
         this.whatIf = whatIf;
         this.outcome = outcome;
         facts = whatIf.facts();
-        hanging = SharedLocks.hanging(facts, outcome);
+        hanging = Stream.concat(SharedLocks.hanging(facts, outcome).stream(), ReplicaCaveats.hanging(outcome)).distinct().toList();
         fates = outcome.fates().stream().filter(fate -> fate.isListed() && whatIf.isService(fate))
                 .collect(Collectors.groupingBy(Fate::resource, LinkedHashMap::new, Collectors.toList()));
         changes = fates.values().stream().flatMap(this::entries)
@@ -155,7 +155,7 @@ public final class ServiceImpact {
                 .map(Map.Entry::getKey).toList();
     }
 
-    /// Returns the resources that count as running, but wait for cluster storage.
+    /// Returns the resources that count as running, but wait for cluster storage or a replica.
     public List<String> hanging() {
         return hanging;
     }

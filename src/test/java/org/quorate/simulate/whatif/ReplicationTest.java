@@ -38,6 +38,7 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.LiveClusterState;
+import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.schedule.StatusWriting;
 
 class ReplicationTest {
@@ -113,6 +114,22 @@ class ReplicationTest {
         Design described = unknown.withTopology(unknown.topology().withOwnAgents(Map.of("ocf:shop:mirror", "score stale 1")));
         assertThat(assumed(described, "nfs1")).doesNotContain("the promotion rules of drbd");
         expect(described, "cut:drbd@nfs2 nfs1", "nfs1", "nfs2", "nfsd=nfs2", "stale-replica-promoted,no-failover");
+    }
+
+    @Test
+    void commitsHangWithoutASynchronousReplica() {
+        Design design = Workloads.load("postgresql-paf", new Replica("pg2", false, Optional.of(Mode.SYNCHRONOUS), Optional.empty()));
+
+        assertThat(List.of("pg2", "cut:pgsqld@pg2", "pg3", "pg2 return:pg2"))
+                .map(steps -> ServiceImpact.of(Play.engine(design), play(design, steps)).hanging())
+                .containsExactly(List.of("pgsqld"), List.of("pgsqld"), List.of(), List.of());
+    }
+
+    @Test
+    void aCloneWithoutAvailableNodesIsNotCalledBanned() {
+        assertThat(play(Workloads.load("nfs-drbd"), "standby:nfs2 nfs1").fates())
+                .filteredOn(fate -> fate.resource().equals("drbd") && fate.from().isPresent()).map(Outcome.Fate::reason)
+                .containsExactly(Optional.of(new FateReason.Unplaced(Reason.NO_NODE)));
     }
 
     @Test
