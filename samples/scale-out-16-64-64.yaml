@@ -365,7 +365,11 @@ cluster:
     - {node: node14, nodeId: 14, machine: node14, addresses: [10.0.0.24, 10.0.1.24]}
     - {node: node15, nodeId: 15, machine: node15, addresses: [10.0.0.25, 10.0.1.25]}
     - {node: node16, nodeId: 16, machine: node16, addresses: [10.0.0.26, 10.0.1.26]}
-  properties: {stonith-enabled: "true", stonith-watchdog-timeout: 70s, migration-limit: 2}
+  properties:
+    stonith-enabled: "true"
+    stonith-watchdog-timeout: 70s
+    stonith-timeout: 90s
+    migration-limit: 2
   resourceDefaults: {resource-stickiness: 1}
   resources:
     - primitive: fence-node01

@@ -119,6 +119,11 @@ final class Draft {
     /// @param timeout SBD's, in seconds; peers wait twice as long
     Sbd watchdogs(List<String> nodes, int timeout) {
         property("stonith-watchdog-timeout", 2 * timeout + "s");
+        // Before Pacemaker 2.1.6, the wait must end within the timeout of the previous level, which takes about 20 s to fail.
+        int fencing = 2 * timeout + 20;
+        if (fencing > 60) {
+            property("stonith-timeout", fencing + "s");
+        }
         add(new Primitive(resource("watchdog"), "watchdog", AgentName.stonith("fence_watchdog"), Optional.empty(),
                 set(values("pcmk_host_list", String.join(",", nodes))), List.of(), List.of(), List.of(Operation.of("monitor", "60s", Map.of())),
                 Optional.empty(), Optional.empty(), Foreign.NONE));

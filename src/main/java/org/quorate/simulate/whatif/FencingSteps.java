@@ -111,7 +111,7 @@ final class FencingSteps {
         }
         if (outlook.possible()) {
             List<String> devices = devices(outlook);
-            When end = delay.after(begin).plus(devices.stream().mapToLong(times::typically).max().orElse(0), devices.stream().mapToLong(times::limit).sum());
+            When end = delay.after(begin).plus(devices.stream().mapToLong(times::typically).sum(), devices.stream().mapToLong(times::limit).sum());
             steps.add(step(duty, Ending.DONE, begin, end, number(outlook.level()) + (isByWatchdog(outlook) ? "watchdog" : String.join(" + ", devices)), fenced(duty),
                     devices.stream().map(times::origin).distinct().collect(Collectors.joining("; ")) + delay.origin() + openOrder(node) + queue)
                     .asMilestone(node + (isByWatchdog(outlook) ? " is assumed fenced" : " is fenced")));

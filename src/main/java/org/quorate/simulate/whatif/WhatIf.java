@@ -16,6 +16,7 @@ import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.analysis.PacemakerVersion;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Resources;
 import org.quorate.model.Host;
@@ -48,6 +49,7 @@ public final class WhatIf {
     private final Facts facts;
     private final Info info;
     private final VersionCaveats versions;
+    private final WatchdogCaveat watchdog;
     private final FencingOrder order;
     private final SchedulingProblem problem;
     private final Engine engine;
@@ -60,6 +62,7 @@ public final class WhatIf {
         this.facts = facts;
         this.info = info;
         versions = new VersionCaveats(problem);
+        watchdog = new WatchdogCaveat(facts, PacemakerVersion.of(facts.topology(), info.pacemaker()));
         this.engine = engine;
         this.problem = problem;
         words = new EventWords(facts, Names.of(facts.topology().elements()));
@@ -201,7 +204,7 @@ public final class WhatIf {
         Stream<Gap> machines = facts.nodes().clusterNodes().stream().filter(node -> hasHosts && node.machine().isEmpty())
                 .map(node -> new Gap("the machine of " + node.name(), "none of the hosts of the design",
                         "%s is not linked to a host: assuming that no host in the design runs it".formatted(node.name())));
-        return Stream.of(facts.gaps().stream(), order.gap(outcomes).stream(), machines,
+        return Stream.of(facts.gaps().stream(), order.gap(outcomes).stream(), watchdog.of(outcomes).stream(), machines,
                 versions.of(outcomes.stream().filter(outcome -> outcome.engine().equals(Assignment.BUILT_IN)).map(Outcome::decision).toList()),
                 outcomes.stream().flatMap(outcome -> Stream.concat(machineNames(outcome), PredictionCaveats.in(facts, outcome))).distinct())
                 .flatMap(gaps -> gaps).toList();

@@ -44,6 +44,11 @@ class TransitionsTest {
         assertThat(begins(Play.on(withGuest).then("host1"), Kind.CONNECTION, "remote1")).containsExactly(20_530L);
     }
 
+    @Test
+    void theDevicesOfALevelRunOneAfterTheOther() {
+        assertThat(Play.times(sample().then("host:node3/bmc", "host:node3"), Kind.FENCING)).isEqualTo("FENCING 28.5 FENCING 44.5");
+    }
+
     /// Only its stickiness keeps the application on node2 when the database's address moves.
     private static Outcome failOver(Designs design) {
         Play play = Play.on(design.resource("app").order("ip", "app").location("ip", "node1", "100").location("app", "node3", "20")
