@@ -50,6 +50,12 @@ make_root() {
     touch "$root/ready"
 }
 
+# The lab refuses root. Its tests copy the class path for this user, who downloads pacemaker-remote and so needs apt's lists.
+add_lab_user() {
+    id quorate-lab > /dev/null 2>&1 || useradd --create-home quorate-lab
+    apt-cache show pacemaker-remote > /dev/null 2>&1 || apt-get update -qq
+}
+
 require_tools() {
     local tool
     for tool in "${tools[@]}"; do

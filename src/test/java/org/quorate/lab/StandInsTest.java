@@ -1,0 +1,105 @@
+package org.quorate.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.analysis.Facts;
+import org.quorate.model.Primitive;
+import org.quorate.model.TypicalTimes;
+import org.quorate.simulate.whatif.UnclearEventException;
+import org.quorate.simulate.whatif.WhatIf;
+
+class StandInsTest {
+
+    private long now;
+    private final Facts facts = LabPlanTest.plan("samples/three-node-remotes-guests.yaml").facts();
+    private final Journal journal = new Journal(() -> now);
+    private final Hardware hardware = new Hardware(facts);
+    private final ResourceStandIns resources = new ResourceStandIns(facts, hardware, journal);
+    private final FenceStandIns fencing = new FenceStandIns(facts, hardware, journal);
+    private final LabMachine node1 = hardware.machine("node1").orElseThrow();
+
+    @ParameterizedTest
+    @CsvSource({"host:node1/bmc, fence-node1", "sw-m1, fence-node1", "rack-a, fence-node1", "feed-a, fence-pdu-a1", "sw-m2, fence-pdu-a1"})
+    void aDeviceFailsWithItsHardware(String failure, String device) throws Exception {
+        apply(failure);
+        assertThat(fence("reboot", device)).isEqualTo(Reply.ERROR);
+        apply("return:" + failure);
+        assertThat(fence("reboot", device)).isEqualTo(Reply.SUCCESS);
+    }
+
+    @Test
+    void aHostRunsUntilBothOutletsAreOffAndStaysDownUntilItReturns() throws Exception {
+        fence("off", "fence-pdu-a1");
+        assertThat(hardware.canRun(node1)).isTrue();
+        fence("off", "fence-pdu-a2");
+        fence("on", "fence-pdu-a1");
+        assertThat(hardware.canRun(node1)).isFalse();
+        journal.add(Observation.Kind.FENCED, "node1");
+        assertThat(fencing.fenced().getFirst().level()).contains(2);
+        apply("return:host:node1");
+        assertThat(hardware.canRun(node1)).isTrue();
+    }
+
+    @Test
+    void aSwitchCutsOnlyItsLink() throws Exception {
+        apply("sw-1");
+        assertThat(Stream.of(0, 1).filter(link -> hardware.areLinked(node1, hardware.machine("node2").orElseThrow(), link))).containsExactly(1);
+    }
+
+    @Test
+    void aVmStartsAfterItsTimeAndFailsWithItsStorage() throws Exception {
+        assertThat(resources.answer("node1", new Request.Call(false, "start", "vm-guest1", ""))).isEqualTo(new Reply.Wait(5_000));
+        assertThat(resources.nodes("vm-guest1")).isEmpty();
+        Request.Call start = new Request.Call(true, "start", "vm-guest1", "");
+        assertThat(resources.answer("node1", start)).isEqualTo(Reply.SUCCESS);
+
+        apply("san-1");
+        resources.crashUnsupported();
+
+        assertThat(resources.nodes("vm-guest1")).isEmpty();
+        assertThat(resources.answer("node2", start)).isEqualTo(Reply.ERROR);
+    }
+
+    @Test
+    void aTypicalTimeReplacesTheDefault() {
+        Primitive database = facts.topology().named(Primitive.class, "db-3").orElseThrow()
+                .withTimes(new TypicalTimes(Optional.of(40), Optional.empty(), Optional.empty()));
+        assertThat(StandInTimes.of(facts, database, "start")).isEqualTo(40_000);
+    }
+
+    @Test
+    void theWatchdogResetsOnlyANodeThatHadQuorum() {
+        Watchdogs watchdogs = new Watchdogs(facts, hardware, journal);
+        watchdogs.check(hardware.machines(), node1::equals);
+        now = 4_000;
+        watchdogs.check(hardware.machines(), _ -> false);
+        assertThat(hardware.takeResets()).isEmpty();
+        now = 6_000;
+        watchdogs.check(hardware.machines(), _ -> false);
+        assertThat(hardware.takeResets()).containsExactly(node1);
+    }
+
+    @Test
+    void endlessRetriesBecomeStable() {
+        Stability stability = new Stability(facts, journal);
+        journal.add(Observation.Kind.FENCING_FAILED, "node1");
+        now = 90_000;
+        assertThat(stability.check(true)).isFalse();
+        now = 200_000;
+        journal.add(Observation.Kind.FENCING_FAILED, "node1");
+        assertThat(stability.check(true)).isTrue();
+    }
+
+    private Reply fence(String action, String device) {
+        return fencing.answer("node2", new Request.Call(true, action, device, "node1"));
+    }
+
+    private void apply(String event) throws UnclearEventException {
+        new EventEffects(facts, hardware, resources).apply(WhatIf.of(facts).words().event(event));
+    }
+}

@@ -1,0 +1,57 @@
+package org.quorate.lab.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.analysis.Facts;
+import org.quorate.designfile.DesignText;
+import org.quorate.lab.LabState;
+import org.quorate.model.Info;
+import org.quorate.simulate.whatif.WhatIf;
+
+class LabComparisonTest {
+
+    private static final String DESIGN = """
+            quorate: 3
+            cluster:
+              name: test
+              nodes: [{node: a}, {node: b}, {node: c}, {node: d}]
+              resources:
+                - {primitive: fence, agent: "stonith:fence_virsh", parameters: {ip: 192.0.2.9, pcmk_host_list: "a,b,c,d"}}
+                - {primitive: first, agent: "ocf:pacemaker:Dummy"}
+                - {primitive: second, agent: "ocf:pacemaker:Dummy"}
+                - {group: both, members: [first, second]}
+              constraints:
+                - {location: on-a, resource: both, node: a, score: 100}
+                - {location: on-b, resource: both, node: b, score: 50}
+                - {location: on-c, resource: both, node: c, score: 50}
+              fencingLevels: [{level: level, node: a, index: 1, devices: [fence]}]
+            """;
+
+    /// Level 0 means that the node was not fenced.
+    @ParameterizedTest
+    @CsvSource({"true, 1, b, b, true", "true, 1, c, c, true", "true, 1, d, d, false", "true, 1, b, c, false", "true, 1, c, b, false",
+            "true, 1, b, , false", "false, 1, b, b, false", "true, 2, b, b, false", "true, 0, b, b, false"})
+    void onlyTimesAndEqualScoresMayDiffer(boolean quorate, int level, String first, String second, boolean agrees) throws Exception {
+        Facts facts = Facts.of(DesignText.parse("design", DESIGN).design().topology());
+        LabComparison comparison =
+                new LabComparison(facts, Info.EMPTY, state(facts, List.of("a", "b", "c", "d"), true, 0, "a", "a"), Optional.empty());
+
+        StepComparison step = comparison.next(List.of(WhatIf.of(facts).words().event("fail:a")),
+                state(facts, List.of("b", "c", "d"), quorate, level, first, second));
+
+        assertThat(comparison.start().agrees()).isTrue();
+        assertThat(step.agrees()).as("%s", step.resources()).isEqualTo(agrees);
+    }
+
+    private static LabState state(Facts facts, List<String> members, boolean quorate, int level, String first, String second) {
+        return new LabState(0, true, facts.faultTree().outage(List.of()), List.of(new LabState.Partition(members, members.size(), 3, quorate)),
+                List.of(), Stream.concat(Stream.of(new LabState.Instance("first", first, false)),
+                        Stream.ofNullable(second).map(node -> new LabState.Instance("second", node, false))).toList(),
+                level == 0 ? List.of() : List.of(new LabState.Fenced("a", true, Optional.of(level), List.of("fence"), 999_000)), List.of());
+    }
+}
