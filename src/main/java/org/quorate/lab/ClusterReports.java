@@ -85,7 +85,8 @@ final class ClusterReports {
                 .forEach((event, count) -> {
                     String target = event.target();
                     if (event.status().equals("pending")) {
-                        if (journal.subjects(Observation.Kind.FENCING_FAILED, target).isEmpty()) {
+                        if (Stream.of(Observation.Kind.FENCED, Observation.Kind.FENCING_FAILED)
+.allMatch(kind -> journal.subjects(kind, target).isEmpty())) {
                             journal.expectActivity(0);
                         }
                     } else if (count > fenceCounts.getOrDefault(event, 0L)) {

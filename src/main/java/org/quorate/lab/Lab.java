@@ -28,7 +28,7 @@ import org.quorate.text.Names;
 public final class Lab implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofSeconds(1);
-    private static final Duration STABLE_POLL = Duration.ofSeconds(3);
+    private static final Duration STATUS_POLL = Duration.ofSeconds(2);
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(45);
 
     private interface Task {
@@ -128,7 +128,7 @@ public final class Lab implements AutoCloseable {
             statuses.add(status.get());
         }
         cluster.record(statuses);
-        pause(state().isStable() ? STABLE_POLL : POLL);
+        pause(STATUS_POLL);
     }
 
     /// Returns the release that runs, such as `2.1.5`.

@@ -15,6 +15,8 @@ final class LabCluster {
 
     /// The time within which corosync-qdevice notices by default that qnetd has gone or returned.
     private static final long QDEVICE_MILLIS = 30_000;
+    /// After so many failures in one step, a resource is assumed to be retried forever.
+    private static final int MOST_FAILURES = 20;
 
     private final Facts facts;
     private final Namespaces namespaces;
@@ -72,10 +74,15 @@ final class LabCluster {
         if (request.call().hasWaited()) {
             updateMachines();
         }
-        if (!isStarting && reply instanceof Reply.Wait(long millis) && request.kind().equals("resource")) {
+        if (!isStarting && reply instanceof Reply.Wait(long millis) && request.kind().equals("resource") && !failsRepeatedly(request.call().instance())) {
             journal.expectActivity(millis);
         }
         namespaces.reply(request, isStarting && reply instanceof Reply.Wait ? new Reply.Wait(0) : reply);
+    }
+
+    private boolean failsRepeatedly(String resource) {
+        return journal.observations().stream().filter(each -> each.kind() == Observation.Kind.OPERATION_FAILED && each.subject().equals(resource))
+                .count() > MOST_FAILURES;
     }
 
     private void ended(LabMachine machine, boolean isReset) throws IOException {
@@ -163,11 +170,16 @@ final class LabCluster {
                 .allMatch(partition -> reports.status(machine).isMember() == partition.nodes().stream().anyMatch(peers::contains));
     }
 
+    private boolean isReachable(LabState.Instance connection) {
+        return machines.running().stream()
+                .anyMatch(remote -> remote.name().equals(connection.resource()) && machines.peers(remote).contains(connection.node()));
+    }
+
     private LabState snapshot(boolean isStable) {
         List<LabState.NodeState> nodes = facts.nodes().all().stream().flatMap(node -> hardware.machine(node.name()).stream())
                 .map(each -> new LabState.NodeState(each.name(), machines.running().contains(each), reports.status(each))).toList();
         Stream<LabState.Instance> internal = reports.instances().filter(each -> facts.resources().find(each.resource())
-                .orElse(null) instanceof Primitive primitive && (primitive.isFenceDevice() || primitive.isRemoteConnection()));
+                .orElse(null) instanceof Primitive primitive && (primitive.isFenceDevice() || (primitive.isRemoteConnection() && isReachable(each))));
         return new LabState(journal.elapsed(), isStable, hardware.outage(), reports.partitions(), nodes,
                 Stream.concat(resources.instances().stream(), internal)
                         .sorted(Comparator.comparing(LabState.Instance::resource).thenComparing(LabState.Instance::node)).toList(),

@@ -10,7 +10,7 @@ import org.quorate.analysis.Outage;
 /// @param isStable     whether the cluster has finished reacting
 /// @param outage       the hardware that is down
 /// @param partitions   as corosync reports them
-/// @param instances    the running resources. Fence devices and remote connections are listed as Pacemaker reports them, others as they
+/// @param instances    the running resources. Fence devices are listed as Pacemaker reports them, others as they
 ///                     really run, so a crashed resource is missing before Pacemaker notices
 /// @param fenced       since the last events, in order
 /// @param observations since the last events, in order

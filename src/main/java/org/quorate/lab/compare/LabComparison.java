@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.cib.XmlElement;
 import org.quorate.lab.Lab;
 import org.quorate.lab.LabPlan;
@@ -66,12 +67,18 @@ public final class LabComparison {
         List<LabState.Fenced> predicted = Snapshot.of(facts, List.of(outcome), 0).targets().stream()
                 .map(each -> new LabState.Fenced(each.fencing().node(), each.fencing().possible(), each.fencing().level(),
                         each.fencing().devices(), each.at())).toList();
-        List<StepComparison.FencingRow> fencing = Stream.concat(observed.fenced().stream(), predicted.stream()).map(LabState.Fenced::node)
+        List<StepComparison.FencingRow> fencing = Stream.concat(observed.fenced().stream().filter(each -> !wasDisconnected(each.node())), predicted.stream()).map(LabState.Fenced::node)
                 .distinct().map(node -> new StepComparison.FencingRow(node, find(predicted, node), find(observed.fenced(), node))).toList();
         List<StepComparison.ResourceRow> rows = facts.topology().all(Primitive.class)
                 .filter(each -> !each.isFenceDevice() && !(facts.resources().outermost(each) instanceof Bundle))
                 .map(each -> row(each.name(), outcome, observed)).toList();
         return new StepComparison(outcome, observed, fencing, new Ties(facts, outcome, earlier).mark(rows));
+    }
+
+    /// With `reconnect_interval`, Pacemaker keeps fencing a remote node that was lost in an earlier step.
+    private boolean wasDisconnected(String node) {
+        return facts.nodes().of(Node.Kind.REMOTE).anyMatch(remote -> remote.name().equals(node))
+                && earlier.stream().anyMatch(row -> row.resource().equals(node) && row.observed().nodes().isEmpty());
     }
 
     private static Optional<LabState.Fenced> find(List<LabState.Fenced> all, String node) {

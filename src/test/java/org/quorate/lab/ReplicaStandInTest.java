@@ -1,0 +1,39 @@
+package org.quorate.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.ReplicaSet;
+import org.quorate.designfile.DesignText;
+
+class ReplicaStandInTest {
+
+    private static final String DESIGN = """
+            quorate: 3
+            cluster:
+              name: test
+              nodes: [{node: a}, {node: b}]
+              resources:
+                - {primitive: db, agent: "ocf:heartbeat:pgsqlms"}
+                - {clone: db-clone, of: db, meta: {promotable: "true"}}
+            """;
+
+    @Test
+    void aCutReplicaIsStaleUntilItHasFollowedAPrimary() throws Exception {
+        ReplicaStandIn replicas = new ReplicaStandIn(ReplicaSet.of(Facts.of(DesignText.parse("design", DESIGN).design().topology())).getFirst());
+        LabState.Instance primary = new LabState.Instance("db", "a", true);
+        LabState.Instance standby = new LabState.Instance("db", "b", false);
+
+        replicas.setLink("b", true);
+        replicas.update(List.of(primary, standby));
+        replicas.setLink("b", false);
+        replicas.update(List.of(standby));
+        assertThat(replicas.attributes("b")).containsEntry("master-db", "-1000");
+
+        replicas.update(List.of(primary, standby));
+        assertThat(replicas.attributes("a")).containsEntry("master-db", "1001");
+        assertThat(replicas.attributes("b")).containsEntry("master-db", "1000");
+    }
+}
