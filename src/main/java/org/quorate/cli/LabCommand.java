@@ -37,7 +37,8 @@ final class LabCommand implements Callable<Integer> {
     @Command(name = "do", description = "Apply events at the same time, follow the cluster, and compare it with the prediction.",
             mixinStandardHelpOptions = true)
     int perform(@Mixin LabSocket socket,
-            @Parameters(paramLabel = "EVENT", arity = "1..*", split = ",", description = "An event of simulate.") List<String> events) throws IOException, Refusal {
+            @Parameters(paramLabel = "EVENT", arity = "1..*", split = ",", description = "An event of simulate.") List<String> events)
+            throws IOException, Refusal {
         return socket.ask(Stream.concat(Stream.of("do"), events.stream()).toList(), streams.out()::println, streams.err());
     }
 

@@ -1,5 +1,6 @@
 package org.quorate.lab;
 
+import java.time.LocalDateTime;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,19 +11,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Keeps the latest reports of corosync and Pacemaker, and records their changes in the journal.
 final class ClusterReports {
 
+    private static final int SAME_FENCING_SECONDS = 10;
+    private static final int AWAITED_FAILURES = 2;
     private static final Pattern VOTES =
             Pattern.compile("Quorate: (Yes|No) .*Total votes: (\\d+) Quorum: (\\d+) .*Membership information (.*)");
 
     private final List<LabMachine> machines;
     private final Journal journal;
     private final Map<String, LabState.Partition> votes = new TreeMap<>();
-    private final Map<ClusterStatus.FenceEvent, Long> fenceCounts = new HashMap<>();
+    private final Map<List<String>, LocalDateTime> lastFencing = new HashMap<>();
     private final Set<LabMachine> members = new HashSet<>();
     private List<ClusterStatus> statuses = List.of();
 
@@ -47,9 +49,6 @@ final class ClusterReports {
 
     void retain(List<LabMachine> running) {
         votes.keySet().retainAll(running.stream().map(LabMachine::name).toList());
-        if (votes.isEmpty()) {
-            fenceCounts.clear();
-        }
     }
 
     Optional<LabState.Partition> partition(String node) {
@@ -76,24 +75,22 @@ final class ClusterReports {
                 journal.add(status.isMember() ? Observation.Kind.JOINED : Observation.Kind.LEFT, machine.name());
             }
         }
-        latest.forEach(this::recordFencing);
+        latest.stream().flatMap(ClusterStatus::fencing).forEach(this::recordFencing);
     }
 
-    /// Counts the entries of the history, because they have no ID and each node gives them its own time.
-    private void recordFencing(ClusterStatus status) {
-        status.fencing().collect(Collectors.groupingBy(each -> each, Collectors.counting()))
-                .forEach((event, count) -> {
-                    String target = event.target();
-                    if (event.status().equals("pending")) {
-                        if (Stream.of(Observation.Kind.FENCED, Observation.Kind.FENCING_FAILED)
-.allMatch(kind -> journal.subjects(kind, target).isEmpty())) {
-                            journal.expectActivity(0);
-                        }
-                    } else if (count > fenceCounts.getOrDefault(event, 0L)) {
-                        fenceCounts.put(event, count);
-                        journal.add(event.status().equals("success") ? Observation.Kind.FENCED : Observation.Kind.FENCING_FAILED, target);
-                    }
-                });
+    /// Entries of the history have no ID. Each node gives them its own time, and may list them twice.
+    private void recordFencing(ClusterStatus.FenceEvent event) {
+        String target = event.target();
+        List<String> key = List.of(target, event.status());
+        if (event.completed().isEmpty()) {
+            if (journal.subjects(Observation.Kind.FENCED, target).isEmpty()
+                    && journal.subjects(Observation.Kind.FENCING_FAILED, target).size() < AWAITED_FAILURES) {
+                journal.expectActivity(0);
+            }
+        } else if (event.completed().get().isAfter(lastFencing.getOrDefault(key, LocalDateTime.MIN).plusSeconds(SAME_FENCING_SECONDS))) {
+            lastFencing.put(key, event.completed().get());
+            journal.add(event.status().equals("success") ? Observation.Kind.FENCED : Observation.Kind.FENCING_FAILED, target);
+        }
     }
 
     LabState.NodeStatus status(LabMachine machine) {

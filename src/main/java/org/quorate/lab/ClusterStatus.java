@@ -1,6 +1,8 @@
 package org.quorate.lab;
 
+import java.time.LocalDateTime;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
@@ -11,8 +13,11 @@ import org.quorate.finding.UnusableFileException;
 /// @param isIdle whether the partition has a DC that runs no transition
 record ClusterStatus(boolean isIdle, XmlElement xml) {
 
+    private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:\\d\\d:\\d\\d");
+
     /// @param status `success`, `failed` or `pending`
-    record FenceEvent(String target, String status) {}
+    /// @param completed empty while it is pending
+    record FenceEvent(String target, String status, Optional<LocalDateTime> completed) {}
 
     static Optional<ClusterStatus> parse(String output) {
         int start = output.indexOf("<pacemaker-result");
@@ -47,7 +52,11 @@ record ClusterStatus(boolean isIdle, XmlElement xml) {
 
     Stream<FenceEvent> fencing() {
         return section("fence_history", "fence_event").filter(each -> !text(each, "action").equals("on"))
-                .map(each -> new FenceEvent(text(each, "target"), text(each, "status")));
+                .map(each -> new FenceEvent(text(each, "target"), text(each, "status"), time(text(each, "completed"))));
+    }
+
+    private static Optional<LocalDateTime> time(String text) {
+        return TIME.matcher(text).results().findFirst().map(time -> LocalDateTime.parse(time.group().replace(' ', 'T')));
     }
 
     private static boolean runs(XmlElement resource) {

@@ -74,14 +74,16 @@ final class LabCluster {
         if (request.call().hasWaited()) {
             updateMachines();
         }
-        if (!isStarting && reply instanceof Reply.Wait(long millis) && request.kind().equals("resource") && !failsRepeatedly(request.call().instance())) {
+        if (!isStarting && reply instanceof Reply.Wait(long millis) && request.kind().equals("resource")
+                && !failsRepeatedly(request.call().instance())) {
             journal.expectActivity(millis);
         }
         namespaces.reply(request, isStarting && reply instanceof Reply.Wait ? new Reply.Wait(0) : reply);
     }
 
     private boolean failsRepeatedly(String resource) {
-        return journal.observations().stream().filter(each -> each.kind() == Observation.Kind.OPERATION_FAILED && each.subject().equals(resource))
+        return journal.observations().stream()
+                .filter(each -> each.kind() == Observation.Kind.OPERATION_FAILED && each.subject().equals(resource))
                 .count() > MOST_FAILURES;
     }
 
@@ -179,7 +181,8 @@ final class LabCluster {
         List<LabState.NodeState> nodes = facts.nodes().all().stream().flatMap(node -> hardware.machine(node.name()).stream())
                 .map(each -> new LabState.NodeState(each.name(), machines.running().contains(each), reports.status(each))).toList();
         Stream<LabState.Instance> internal = reports.instances().filter(each -> facts.resources().find(each.resource())
-                .orElse(null) instanceof Primitive primitive && (primitive.isFenceDevice() || (primitive.isRemoteConnection() && isReachable(each))));
+                .orElse(null) instanceof Primitive primitive
+                && (primitive.isFenceDevice() || (primitive.isRemoteConnection() && isReachable(each))));
         return new LabState(journal.elapsed(), isStable, hardware.outage(), reports.partitions(), nodes,
                 Stream.concat(resources.instances().stream(), internal)
                         .sorted(Comparator.comparing(LabState.Instance::resource).thenComparing(LabState.Instance::node)).toList(),

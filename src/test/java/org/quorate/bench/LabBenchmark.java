@@ -46,7 +46,8 @@ public final class LabBenchmark {
             LabPlan plan = LabPlan.of(DesignFile.read(Path.of(SAMPLE)).design());
             List<Scenario> all = plan.design().scenarios();
             System.out.println("Targets: up within 90 s; recovery within 15 % or 10 s of the prediction");
-            for (Scenario each : numbers.length == 0 ? all : Stream.of(numbers).map(number -> all.get(Integer.parseInt(number) - 1)).toList()) {
+            for (Scenario each : numbers.length == 0 ? all
+                    : Stream.of(numbers).map(number -> all.get(Integer.parseInt(number) - 1)).toList()) {
                 measure(plan, each);
             }
         }
@@ -67,7 +68,8 @@ public final class LabBenchmark {
             row.observed().downtime().ifPresent(observed -> {
                 long predicted = row.predicted().downtime().orElse(0L);
                 System.out.printf("  %-10s predicted %3d s, observed %3d s: %s%n", row.resource(), Downtime.toSeconds(predicted),
-                        Downtime.toSeconds(observed), Math.abs(observed - predicted) <= Math.max(10_000, predicted * 0.15) ? "met" : "MISSED");
+                        Downtime.toSeconds(observed),
+                        Math.abs(observed - predicted) <= Math.max(10_000, predicted * 0.15) ? "met" : "MISSED");
             });
         }
     }

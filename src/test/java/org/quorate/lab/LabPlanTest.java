@@ -34,13 +34,15 @@ class LabPlanTest {
         assertThat(cause(new Computer("Linux", false, _ -> true, Optional::empty))).isEmpty();
         assertThat(cause(new Computer("Windows 11", false, _ -> true, Optional::empty))).contains(Unavailable.Cause.NOT_LINUX);
         assertThat(cause(new Computer("Linux", true, _ -> true, Optional::empty))).contains(Unavailable.Cause.ROOT);
-        assertThat(cause(new Computer("Linux", false, _ -> true, () -> Optional.of("denied")))).contains(Unavailable.Cause.NO_USER_NAMESPACES);
+        assertThat(cause(new Computer("Linux", false, _ -> true, () -> Optional.of("denied"))))
+                .contains(Unavailable.Cause.NO_USER_NAMESPACES);
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
     void rootIsRecognised() {
-        assertThat(cause(Computer.local()).equals(Optional.of(Unavailable.Cause.ROOT))).isEqualTo(System.getProperty("user.name").equals("root"));
+        assertThat(cause(Computer.local()).equals(Optional.of(Unavailable.Cause.ROOT)))
+                .isEqualTo(System.getProperty("user.name").equals("root"));
     }
 
     @Test
@@ -85,6 +87,7 @@ class LabPlanTest {
     }
 
     private Unavailable without(String... programs) {
-        return new Computer("Linux", false, name -> !List.of(programs).contains(name), Optional::empty).unavailable(pair.facts()).orElseThrow();
+        return new Computer("Linux", false, name -> !List.of(programs).contains(name), Optional::empty).unavailable(pair.facts())
+                .orElseThrow();
     }
 }

@@ -36,7 +36,8 @@ class LabTest {
         user = new LabUser(folder);
         design = user.copy("src/test/resources/lab/pair.yaml");
         scenario = inBackground("lab", "test", design);
-        CompletableFuture.allOf(inBackground("lab", "up", design, state("first")), inBackground("lab", "up", design, state("second"))).join();
+        CompletableFuture.allOf(inBackground("lab", "up", design, state("first")), inBackground("lab", "up", design, state("second")))
+                .join();
     }
 
     @AfterAll

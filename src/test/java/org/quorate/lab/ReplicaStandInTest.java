@@ -22,7 +22,8 @@ class ReplicaStandInTest {
 
     @Test
     void aCutReplicaIsStaleUntilItHasFollowedAPrimary() throws Exception {
-        ReplicaStandIn replicas = new ReplicaStandIn(ReplicaSet.of(Facts.of(DesignText.parse("design", DESIGN).design().topology())).getFirst());
+        ReplicaStandIn replicas =
+                new ReplicaStandIn(ReplicaSet.of(Facts.of(DesignText.parse("design", DESIGN).design().topology())).getFirst());
         LabState.Instance primary = new LabState.Instance("db", "a", true);
         LabState.Instance standby = new LabState.Instance("db", "b", false);
 

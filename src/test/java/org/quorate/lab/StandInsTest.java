@@ -48,7 +48,8 @@ class StandInsTest {
     @Test
     void aSwitchCutsOnlyItsLink() throws Exception {
         apply("sw-1");
-        assertThat(Stream.of(0, 1).filter(link -> hardware.areLinked(node1, hardware.machine("node2").orElseThrow(), link))).containsExactly(1);
+        assertThat(Stream.of(0, 1).filter(link -> hardware.areLinked(node1, hardware.machine("node2").orElseThrow(), link)))
+                .containsExactly(1);
     }
 
     @Test
@@ -93,6 +94,17 @@ class StandInsTest {
         now = 200_000;
         journal.add(Observation.Kind.FENCING_FAILED, "node1");
         assertThat(stability.check(true)).isTrue();
+    }
+
+    @Test
+    void aFencingThatSeveralNodesReportCountsOnce() {
+        ClusterReports reports = new ClusterReports(hardware.machines(), journal);
+        Stream.of("10:00:00Z", "10:00:01.250000Z", "10:05:00 +00:00").map("""
+                <pacemaker-result><fence_history>
+                <fence_event action="reboot" target="node1" status="success" completed="2026-01-01 %s"/>
+                </fence_history></pacemaker-result>"""::formatted)
+                .forEach(xml -> reports.recordStatuses(ClusterStatus.parse(xml).stream().toList()));
+        assertThat(journal.subjects(Observation.Kind.FENCED, "node1")).hasSize(2);
     }
 
     private Reply fence(String action, String device) {

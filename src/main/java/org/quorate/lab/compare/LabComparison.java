@@ -67,7 +67,9 @@ public final class LabComparison {
         List<LabState.Fenced> predicted = Snapshot.of(facts, List.of(outcome), 0).targets().stream()
                 .map(each -> new LabState.Fenced(each.fencing().node(), each.fencing().possible(), each.fencing().level(),
                         each.fencing().devices(), each.at())).toList();
-        List<StepComparison.FencingRow> fencing = Stream.concat(observed.fenced().stream().filter(each -> !wasDisconnected(each.node())), predicted.stream()).map(LabState.Fenced::node)
+        List<StepComparison.FencingRow> fencing = Stream
+                .concat(observed.fenced().stream().filter(each -> !wasDisconnected(each.node())), predicted.stream())
+                .map(LabState.Fenced::node)
                 .distinct().map(node -> new StepComparison.FencingRow(node, find(predicted, node), find(observed.fenced(), node))).toList();
         List<StepComparison.ResourceRow> rows = facts.topology().all(Primitive.class)
                 .filter(each -> !each.isFenceDevice() && !(facts.resources().outermost(each) instanceof Bundle))

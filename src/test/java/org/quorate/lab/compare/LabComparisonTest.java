@@ -49,7 +49,8 @@ class LabComparisonTest {
     }
 
     private static LabState state(Facts facts, List<String> members, boolean quorate, int level, String first, String second) {
-        return new LabState(0, true, facts.faultTree().outage(List.of()), List.of(new LabState.Partition(members, members.size(), 3, quorate)),
+        return new LabState(0, true, facts.faultTree().outage(List.of()),
+                List.of(new LabState.Partition(members, members.size(), 3, quorate)),
                 List.of(), Stream.concat(Stream.of(new LabState.Instance("first", first, false)),
                         Stream.ofNullable(second).map(node -> new LabState.Instance("second", node, false))).toList(),
                 level == 0 ? List.of() : List.of(new LabState.Fenced("a", true, Optional.of(level), List.of("fence"), 999_000)), List.of());
