@@ -26,6 +26,7 @@ public final class InstanceBoxes {
     private final Map<String, BoxId> named = new HashMap<>();
     private final Map<BoxId, Box> parents = new HashMap<>();
     private final Map<String, Optional<String>> origins = new HashMap<>();
+    private final Map<String, Optional<String>> observedStarts = new HashMap<>();
 
     InstanceBoxes(Arrangement arrangement, Snapshot step) {
         this.facts = step.facts();
@@ -34,8 +35,14 @@ public final class InstanceBoxes {
             named.putIfAbsent(instanceName(box.id()), box.id());
             box.children().forEach(child -> parents.put(child.id(), box));
         });
-        (step.past().isEmpty() ? step.outcome() : step.past().getFirst()).fates()
-                .forEach(fate -> origins.put(fate.instance(), drawnOn(fate)));
+        (step.past().isEmpty() ? step.outcome() : step.past().getFirst()).fates().forEach(fate -> {
+            if (step.isObserved()) {
+                origins.put(fate.instance(), arrangement.placement().nodes().getOrDefault(fate.instance(), fate.from()));
+                observedStarts.put(fate.instance(), fate.from());
+            } else {
+                origins.put(fate.instance(), drawnOn(fate));
+            }
+        });
     }
 
     /// Puts each resource into the machine that it has at a step, and marks the instances that are promoted then. A resource that is
@@ -71,6 +78,11 @@ public final class InstanceBoxes {
     /// The node on which an instance is drawn in normal operation.
     Optional<String> origin(Fate fate) {
         return origins.getOrDefault(fate.instance(), Optional.empty());
+    }
+
+    /// The node from which an instance has moved, if it is elsewhere now. A lab may have started it on another node than its origin.
+    Optional<String> start(Fate fate) {
+        return observedStarts.getOrDefault(fate.instance(), origin(fate));
     }
 
     /// The box of an instance, which may be hidden. Connections and fence devices are not drawn on a node, and have none.

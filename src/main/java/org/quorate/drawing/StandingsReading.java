@@ -178,7 +178,7 @@ public final class StandingsReading {
         Fate fate = run.fate();
         boolean starts = run.progress() == Progress.STARTING;
         Optional<String> at = run.node();
-        Optional<String> first = boxes.origin(fate);
+        Optional<String> first = boxes.start(fate);
         boolean stopped = run.progress() == Progress.SETTLED && at.isEmpty() && fate.turn() != Turn.ENDED;
         if (stopped && box(fate).isEmpty()) {
             boxes.of(fate).flatMap(arrangement::visible).filter(around -> around.kind() == Box.Kind.VM)
@@ -188,7 +188,7 @@ public final class StandingsReading {
         box(fate).ifPresent(box -> {
             if (stopped) {
                 states.put(box.id(), fate.turn() == Turn.BLOCKED ? new Standing(State.BLOCKED, "blocked") : new Standing(State.LOST, "stopped"));
-            } else if (at.isPresent() && !at.equals(first) && !boxes.isOn(box.id(), at.get())) {
+            } else if (at.isPresent() && !at.equals(boxes.origin(fate)) && !boxes.isOn(box.id(), at.get())) {
                 arrive(fate.instance(), box, first, at.get(), starts);
             } else if (at.isPresent() && machine(at.get()).filter(machine -> gone.containsKey(machine.id())).isPresent()) {
                 states.put(box.id(), new Standing(State.MOVED, "with " + at.get()));

@@ -184,6 +184,7 @@ public enum Command {
     ROLLING_UPDATE(WHAT_IF, 2, "", "Simulate rolling upgrade", "mdi2u-update"),
     SAVE_SCENARIO(WHAT_IF, 2, "", "Save as scenario…", "mdi2c-content-save-all-outline"),
     COMPARE_CRM_SIMULATE(WHAT_IF, 2, "", "Compare with crm_simulate", "mdi2c-console-line"),
+    RUN_LAB(WHAT_IF, 2, "", "Run on real Pacemaker…", "mdi2s-server"),
 
     COMMAND_PALETTE(TOOLS, 0, "", "Find or run…", "mdi2m-magnify", "Shortcut+Shift+P"),
     COMPARE(TOOLS, 1, "", "Compare versions", "mdi2c-compare", "Shortcut+Shift+K"),

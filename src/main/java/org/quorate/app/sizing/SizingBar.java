@@ -118,6 +118,9 @@ public final class SizingBar extends HBox {
         AtomicBoolean stop = new AtomicBoolean();
         cancelled = stop;
         simulating.run(() -> {
+            if (at.filter(Snapshot::isObserved).isPresent()) {
+                return new FailoverLoad(List.of());
+            }
             Facts facts = at.map(Snapshot::facts).orElse(meaning.facts());
             WhatIf whatIf = FailoverLoad.simulation(facts, meaning.design().info());
             return FailoverLoad.of(facts, whatIf, at.map(each -> each.outcome().after()).orElse(whatIf.running()), stop::get);

@@ -84,7 +84,8 @@ final class CapacityTab implements TableTab {
     public void probe(Optional<Probe> probe) {
         inputs.size().setDisable(probe.isPresent());
         inputs.situations().setDisable(probe.isPresent());
-        scenario = probe.flatMap(Probe::step).stream().flatMap(step -> Stream.concat(step.past().stream(), Stream.of(step.outcome())))
+        scenario = probe.flatMap(Probe::step).filter(step -> !step.isObserved()).stream()
+                .flatMap(step -> Stream.concat(step.past().stream(), Stream.of(step.outcome())))
                 .map(Outcome::events).toList();
         update();
     }

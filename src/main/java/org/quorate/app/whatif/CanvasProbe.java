@@ -1,13 +1,11 @@
 package org.quorate.app.whatif;
 
 import java.util.Optional;
-import javafx.scene.control.ContextMenu;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Part;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.canvas.state.Picture;
 import org.quorate.app.canvas.state.Probe;
-import org.quorate.app.control.Popups;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.Views;
@@ -95,9 +93,6 @@ final class CanvasProbe implements Probe {
 
     @Override
     public void menu(ElementId element, double screenX, double screenY) {
-        ContextMenu shown = new ContextMenu();
-        shown.getItems().addAll(menu.of(element));
-        Popups.closeAtClickOn(views, shown);
-        shown.show(views, screenX, screenY);
+        menu.show(element, views, screenX, screenY);
     }
 }

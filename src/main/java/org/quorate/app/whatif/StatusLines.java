@@ -17,9 +17,9 @@ import org.quorate.text.Count;
 /// How a playthrough stands at a moment, for the status bar.
 final class StatusLines {
 
-    private final Runnable leads;
+    private final Optional<Runnable> leads;
 
-    private StatusLines(Runnable leads) {
+    private StatusLines(Optional<Runnable> leads) {
         this.leads = leads;
     }
 
@@ -27,14 +27,23 @@ final class StatusLines {
     /// @param leads    shows more of votes and fencing
     /// @return that nothing is changed, votes, fencing
     static List<Line> of(Facts facts, Optional<Snapshot> snapshot, Runnable leads) {
-        StatusLines lines = new StatusLines(leads);
+        StatusLines lines = new StatusLines(Optional.of(leads));
         return List.of(new Line("What-if: the design is not changed", "mdi2f-flask-outline", "warning-icon", Optional.empty()),
                 lines.votes(facts.votes(), snapshot.map(Snapshot::votes).orElseGet(() -> VoteState.running(VoteRules.of(facts)))),
                 lines.fencing(snapshot.map(Snapshot::targets).orElse(List.of())));
     }
 
+    /// @param snapshot of a lab; empty while it boots
+    static List<Line> observed(Optional<Snapshot> snapshot) {
+        StatusLines lines = new StatusLines(Optional.empty());
+        Line none = lines.line("", "", "unknown-icon");
+        return List.of(lines.line(snapshot.isPresent() ? "Observed on real Pacemaker" : "The lab is starting", "mdi2s-server", "warning-icon"),
+                snapshot.map(now -> lines.votes(now.facts().votes(), now.votes())).orElse(none),
+                snapshot.map(Snapshot::targets).filter(targets -> !targets.isEmpty()).map(lines::fencing).orElse(none));
+    }
+
     private Line line(String text, String icon, String style) {
-        return new Line(text, icon, style, Optional.of(leads));
+        return new Line(text, icon, style, leads);
     }
 
     private Line votes(Votes votes, VoteState state) {

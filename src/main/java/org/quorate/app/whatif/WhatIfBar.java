@@ -2,6 +2,7 @@ package org.quorate.app.whatif;
 
 import java.util.ArrayList;
 import java.util.List;
+import javafx.beans.binding.Bindings;
 import javafx.geometry.VPos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
@@ -9,6 +10,7 @@ import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -27,6 +29,7 @@ final class WhatIfBar extends HBox {
     private static final int MOST = 5;
     private static final int MOST_WHERE_NARROW = 2;
     private static final double WIDE = 900;
+    private static final double WIDE_WITH_LAB = 1150;
 
     private final Playthrough playthrough;
     private final FlowPane sentence = new FlowPane();
@@ -49,6 +52,20 @@ final class WhatIfBar extends HBox {
         getChildren().stream().filter(ButtonBase.class::isInstance).map(ButtonBase.class::cast).forEach(button -> button.setMinWidth(USE_PREF_SIZE));
         playthrough.listen(this::show);
         widthProperty().map(width -> width.doubleValue() >= WIDE).subscribe(_ -> show());
+    }
+
+    /// Adds the lab's button, once. A narrow or full bar shows only its icon.
+    void offerLab(Runnable run) {
+        if (lookup("#what-if-lab") == null) {
+            Button lab = Buttons.of("Run on real Pacemaker…", "mdi2s-server", run);
+            lab.setId("what-if-lab");
+            lab.setMinWidth(USE_PREF_SIZE);
+            lab.setTooltip(new Tooltip(lab.getText()));
+            lab.contentDisplayProperty().bind(Bindings.createObjectBinding(
+                    () -> getWidth() >= WIDE_WITH_LAB && tried().size() < 2 ? ContentDisplay.LEFT : ContentDisplay.GRAPHIC_ONLY,
+                    widthProperty(), sentence.getChildren()));
+            getChildren().add(getChildren().size() - 1, lab);
+        }
     }
 
     /// An event that is tried.

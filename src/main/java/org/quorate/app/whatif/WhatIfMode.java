@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.beans.property.BooleanProperty;
@@ -17,6 +18,7 @@ import org.quorate.app.action.Handler;
 import org.quorate.app.action.MenuName;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.canvas.state.CanvasModel;
+import org.quorate.app.canvas.state.Probe;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
@@ -34,6 +36,9 @@ import org.quorate.app.whatif.consequences.Advisor;
 import org.quorate.app.whatif.consequences.ConsequencesPanel;
 import org.quorate.app.whatif.consequences.SecondOpinion;
 import org.quorate.app.whatif.events.EventMenu;
+import org.quorate.app.whatif.lab.LabOffer;
+import org.quorate.app.whatif.lab.LabSource;
+import org.quorate.app.whatif.lab.Rehearsal;
 import org.quorate.app.whatif.play.DoubtNote;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.app.whatif.scenarios.ScenarioEdits;
@@ -43,10 +48,12 @@ import org.quorate.app.whatif.weakpoints.SweepTask;
 import org.quorate.app.whatif.weakpoints.WeakPointsPanel;
 import org.quorate.drawing.StandingsReading;
 import org.quorate.finding.Finding;
+import org.quorate.lab.LabPlan;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Scenario;
+import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.MomentStatus;
 
 /// The window in what-if: puts its parts together, enters and leaves, and says what is allowed meanwhile.
@@ -72,12 +79,16 @@ public final class WhatIfMode implements Mode {
     private final WhatIfKeys keys;
     private final StatusPanel status;
     private final WhyPanel why;
+    private final Tasks tasks;
+    private final Dialogs dialogs;
+    private final EventMenu events;
     private final ObjectProperty<List<Finding>> doubts = new SimpleObjectProperty<>(List.of());
     private final BooleanProperty seeks = new SimpleBooleanProperty();
     private final Derived<Meaning, List<Finding>> sought;
     private Map<String, String> ownAgents = Map.of();
     private Consumer<Panel> open = _ -> { };
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private Optional<Rehearsal> lab = Optional.empty();
     private boolean on;
     /// the design and its revision when the mode began
     private Design entered = Design.EMPTY;
@@ -94,9 +105,11 @@ public final class WhatIfMode implements Mode {
         this.canvas = canvas;
         this.views = views;
         this.frame = frame;
+        this.tasks = tasks;
+        this.dialogs = dialogs;
         playthrough = new Playthrough(session, tasks);
         timeline = new TimelineBar(playthrough);
-        EventMenu events = new EventMenu(session, playthrough, dialogs);
+        events = new EventMenu(session, playthrough, dialogs);
         probe = new CanvasProbe(session, playthrough, canvas, views, tasks, events);
         sweep = new SweepTask(session, tasks, playthrough, dialogs);
         weakPoints = new WeakPointsPanel(playthrough, sweep, new DoubtNote(doubts));
@@ -131,7 +144,7 @@ public final class WhatIfMode implements Mode {
         }, () -> session.status().isPresent(), Optional::empty, Optional.of(playthrough::isFromNow)));
         actions.bind(Command.FAIL_SELECTION, Handler.when(() -> !selection.isEmpty(), () -> {
             set(true);
-            selection.primary().ifPresent(id -> probe.click(id, false));
+            selection.primary().ifPresent(id -> lab.map(Probe.class::cast).orElse(probe).click(id, false));
             selection.clear();
         }));
         actions.bind(Command.WHAT_IF_PLAY, Handler.when(() -> on, timeline::playOrPause));
@@ -141,6 +154,7 @@ public final class WhatIfMode implements Mode {
         actions.bind(Command.WHAT_IF_END, Handler.when(() -> on, timeline::end));
         actions.bind(Command.SAVE_SCENARIO, Handler.when(() -> on && saving.isPossible(), saving::ask));
         actions.bind(Command.COMPARE_CRM_SIMULATE, Handler.when(() -> on && !playthrough.outcomes().isEmpty(), opinion::ask));
+        actions.bind(Command.RUN_LAB, this::offerLab);
         actions.bind(Command.WEAK_POINTS, () -> open(weakPoints));
         actions.bind(Command.SCENARIOS, () -> open(scenarios));
         actions.bind(Command.ROLLING_UPDATE, () -> {
@@ -153,8 +167,44 @@ public final class WhatIfMode implements Mode {
         });
     }
 
+    private void offerLab() {
+        set(true);
+        LabPlan plan = new LabPlan(session.design(), session.facts());
+        List<List<Event>> simulated = playthrough.instants();
+        tasks.run("Checking the lab's requirements", _ -> LabOffer.of(plan, plan.unavailable(), simulated),
+                offer -> startLab(offer, LabSource::real), failure -> dialogs.tell("The lab is unavailable.", failure.toString()));
+    }
+
+    /// Asks the user, then shows a lab in place of the prediction.
+    public void startLab(LabOffer offer, LabSource.Starter starter) {
+        BooleanSupplier isCurrent = () -> on && lab.isEmpty() && offer.plan().design().topology() == session.design().topology();
+        // The file can be reloaded while the dialog is open.
+        if (isCurrent.getAsBoolean() && offer.confirm(dialogs) && isCurrent.getAsBoolean()) {
+            timeline.stop();
+            sweep.cancel();
+            probe.leave();
+            lab = Optional.of(new Rehearsal(new Rehearsal.Host(frame, dialogs, tasks, events, playthrough.engine().words(), this::show,
+                    this::stopLab, this::leave), offer, starter));
+            lab.get().start();
+            show();
+        }
+    }
+
+    private void stopLab() {
+        lab.ifPresent(running -> {
+            running.stop();
+            lab = Optional.empty();
+            if (on) {
+                lend();
+                sweep.refresh();
+                show();
+            }
+        });
+    }
+
     /// Plays a scenario, from its first moment.
     public void play(Scenario scenario) {
+        stopLab();
         set(true);
         scenarios.play(scenario);
         actions.refresh();
@@ -178,6 +228,9 @@ public final class WhatIfMode implements Mode {
     /// How things stand at the moment that is looked at; empty outside of the mode.
     @Override
     public List<StatusItems.Line> status() {
+        if (lab.isPresent()) {
+            return StatusLines.observed(lab.get().step());
+        }
         return on ? StatusLines.of(playthrough.facts(), playthrough.snapshot(), () -> open.accept(consequences)) : List.of();
     }
 
@@ -227,6 +280,7 @@ public final class WhatIfMode implements Mode {
         timeline.stop();
         keys.listen(on);
         if (on) {
+            bar.offerLab(this::offerLab);
             entered = session.design();
             enteredAt = session.revision();
             lend();
@@ -235,6 +289,7 @@ public final class WhatIfMode implements Mode {
             sweep.refresh();
             scenarios.run();
         } else {
+            stopLab();
             frame.takeBack();
             probe.leave();
             scenarios.forget();
@@ -270,7 +325,9 @@ public final class WhatIfMode implements Mode {
             case CUT, PASTE, DUPLICATE, DUPLICATE_SEVERAL, FILL_DOWN, FILL_SERIES, RENAME, DELETE, APPLY_FIX, FENCE_ALL, NUMBER_ADDRESSES -> false;
             case UNDO -> session.design() != entered;
             case REDO -> session.revision() != enteredAt;
-            default -> true;
+            case WHAT_IF_MODE, FAIL_SELECTION -> true;
+            case PANEL_STATUS -> lab.isEmpty();
+            default -> lab.isEmpty() || command.menu() != MenuName.WHAT_IF;
         };
     }
 
@@ -285,6 +342,7 @@ public final class WhatIfMode implements Mode {
             } else {
                 playthrough.play(List.of());
             }
+            stopLab();
             sweep.refresh();
         }
         if (on && (meaning || before.scenarios() != after.scenarios())) {
@@ -294,7 +352,7 @@ public final class WhatIfMode implements Mode {
 
     private void show() {
         if (on) {
-            probe.show();
+            lab.ifPresentOrElse(running -> views.probe(Optional.of(running)), probe::show);
             status.refresh();
             actions.refresh();
             listeners.forEach(Runnable::run);

@@ -163,7 +163,7 @@ public final class StepCells {
     /// The longest outage among the instances.
     private static Cell outage(Snapshot now, List<Run> runs) {
         if (runs.stream().anyMatch(run -> run.fate().turn() == Turn.LOST || run.fate().turn() == Turn.BLOCKED)) {
-            return Cell.readOnly("Indefinite", State.PLAIN);
+            return now.isObserved() && !now.isSettled() ? NONE : Cell.readOnly("Indefinite", State.PLAIN);
         }
         return runs.stream().flatMap(run -> Stream.ofNullable(now.outcome().downtimes().get(run.fate().instance()))).map(Downtime::seconds)
                 .max(Long::compare).map(seconds -> Cell.readOnly(seconds + " s", State.PLAIN)).orElse(NONE);

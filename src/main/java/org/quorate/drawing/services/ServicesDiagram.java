@@ -132,7 +132,7 @@ public final class ServicesDiagram implements LaidOut {
         frames = normal.frames;
         labels = normal.labels;
         notes = normal.notes;
-        BoxStates states = new BoxStates(facts, Instance.at(step), RootCauses.after(step.facts(), step.outcome()), placement.unmanaged());
+        BoxStates states = new BoxStates(facts, Instance.at(step), RootCauses.at(step), placement.unmanaged());
         normal.boxes.forEach(
                 (key, box) -> boxes.put(key, new BoxLook(box.vertex(), box.bounds(), box.content(), states.of(box.vertex()), List.of())));
         normal.callouts.stream().filter(callout -> outline.graph().showing(callout.cause().resource().id()).flatMap(this::state)

@@ -57,13 +57,18 @@ public final class LabComparison {
 
     /// @param observed the stable state after the events
     public StepComparison next(List<Event> events, LabState observed) {
-        StepComparison step = compare(whatIf.next(condition, events), observed);
+        StepComparison step = compare(predict(events), observed);
         condition = step.predicted().after();
         earlier = step.resources();
         return step;
     }
 
-    private StepComparison compare(Outcome outcome, LabState observed) {
+    /// Predicts the next step without advancing to it.
+    public Outcome predict(List<Event> events) {
+        return whatIf.next(condition, events);
+    }
+
+    public StepComparison compare(Outcome outcome, LabState observed) {
         List<LabState.Fenced> predicted = Snapshot.of(facts, List.of(outcome), 0).targets().stream()
                 .map(each -> new LabState.Fenced(each.fencing().node(), each.fencing().possible(), each.fencing().level(),
                         each.fencing().devices(), each.at())).toList();
@@ -108,7 +113,7 @@ public final class LabComparison {
     }
 
     /// As in predictions, a failure counts from the events, and an orderly stop from its beginning.
-    private static Optional<Long> downtime(String resource, LabState state) {
+    static Optional<Long> downtime(String resource, LabState state) {
         Optional<Long> since = Optional.empty();
         Optional<Long> downtime = Optional.empty();
         for (Observation each : state.observations().stream().filter(one -> one.subject().equals(resource)).toList()) {

@@ -19,6 +19,7 @@ import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.whatif.FateReason;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Snapshot;
 
 /// Groups the stopped resources by root cause. A resource with several stopped prerequisites belongs to the one that the scheduler
 /// meets first. A resource that could not start anyway, for example a disabled one, is a root cause itself.
@@ -55,6 +56,11 @@ public final class RootCauses {
 
     public static RootCauses of(Facts facts, Placement placement) {
         return new RootCauses(facts.resources(), placement.idle(), Map.of());
+    }
+
+    /// Returns those of a what-if step. A real cluster does not report causes.
+    public static RootCauses at(Snapshot step) {
+        return step.isObserved() ? new RootCauses(step.facts().resources(), List.of(), Map.of()) : after(step.facts(), step.outcome());
     }
 
     /// Returns those that remain when the cluster is stable after the events.

@@ -26,7 +26,7 @@ public final class VoteState {
     private final Set<String> deviceVotes;
     /// what nodes have on disk, by index
     private final Map<Integer, Integer> mostExpected;
-    private final Lazy<List<PartitionVotes>> counted = new Lazy<>(this::count);
+    private final Lazy<List<PartitionVotes>> counted;
 
     private VoteState(VoteRules rules, Ring.Maker rings, Map<Integer, NodeQuorum> nodes, List<Partition> partitions, Qnetd.Decision decision,
                       Map<Integer, Integer> mostExpected) {
@@ -37,6 +37,23 @@ public final class VoteState {
         this.qnetd = decision.next();
         this.deviceVotes = decision.votes();
         this.mostExpected = mostExpected;
+        counted = new Lazy<>(this::count);
+    }
+
+    private VoteState(VoteRules rules, List<PartitionVotes> reported) {
+        this.rules = rules;
+        rings = Ring::new;
+        nodes = Map.of();
+        partitions = List.of();
+        qnetd = Qnetd.of(rules);
+        deviceVotes = Set.of();
+        mostExpected = Map.of();
+        counted = new Lazy<>(() -> reported);
+    }
+
+    /// Returns the votes that a real corosync reports. They have no history, so they are for display and not for [#next].
+    public static VoteState reported(VoteRules rules, List<PartitionVotes> partitions) {
+        return new VoteState(rules, List.copyOf(partitions));
     }
 
     /// No node is up.

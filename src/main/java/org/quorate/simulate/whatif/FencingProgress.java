@@ -11,6 +11,10 @@ import org.quorate.analysis.FenceAvailability;
 public record FencingProgress(List<List<String>> failed, Optional<List<String>> current) {
 
     public static FencingProgress of(Snapshot step, Snapshot.Target target) {
+        return step.observedAttempts(target).orElseGet(() -> predicted(step, target));
+    }
+
+    private static FencingProgress predicted(Snapshot step, Snapshot.Target target) {
         Outcome.Fencing fencing = target.fencing();
         FencingTimes times = new FencingTimes(step.facts());
         long time = step.outcome().timeline().stream()

@@ -1,6 +1,7 @@
 package org.quorate.simulate.whatif;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -26,8 +27,10 @@ public final class Snapshot {
     private final long counted;
     private final long planned;
     private final List<Target> targets;
+    private final Optional<Observed> observed;
 
-    private Snapshot(Facts facts, List<Outcome> past, Outcome now, long millis) {
+    private Snapshot(Facts facts, List<Outcome> past, Outcome now, long millis, Optional<Observed> observed) {
+        this.observed = observed;
         this.facts = facts;
         this.past = past;
         this.now = now;
@@ -35,13 +38,35 @@ public final class Snapshot {
         noticed = first(Kind.DETECTION, Kind.QUORUM);
         counted = first(Kind.QUORUM, Kind.DETECTION);
         planned = steps(Kind.PLAN).mapToLong(TimelineStep::typical).min().orElse(counted);
-        targets = now.fenced().stream().map(this::target).toList();
+        targets = observed.map(Observed::targets).orElseGet(() -> now.fenced().stream().map(this::target).toList());
     }
 
     /// @param outcomes one after the other, at least one
     /// @param millis   since the events of the last one
     public static Snapshot of(Facts facts, List<Outcome> outcomes, long millis) {
-        return new Snapshot(facts, List.copyOf(outcomes.subList(0, outcomes.size() - 1)), outcomes.getLast(), millis);
+        return new Snapshot(facts, List.copyOf(outcomes.subList(0, outcomes.size() - 1)), outcomes.getLast(), millis, Optional.empty());
+    }
+
+    /// The progress of a real cluster, which replaces the reading of a timeline.
+    ///
+    /// @param attempts by target node
+    public record Observed(boolean isStable, List<Target> targets, List<Run> runs, Map<String, FencingProgress> attempts) {
+    }
+
+    /// Returns the present state of a real cluster.
+    ///
+    /// @param now the result so far, without a timeline
+    public static Snapshot observed(Facts facts, List<Outcome> past, Outcome now, long millis, Observed observed) {
+        return new Snapshot(facts, List.copyOf(past), now, millis, Optional.of(observed));
+    }
+
+    /// Whether it shows a real cluster. The scheduler's state and decision in the outcome then describe only the configuration.
+    public boolean isObserved() {
+        return observed.isPresent();
+    }
+
+    Optional<FencingProgress> observedAttempts(Target target) {
+        return observed.map(seen -> seen.attempts().get(target.fencing().node()));
     }
 
     /// How far something has come.
@@ -111,7 +136,7 @@ public final class Snapshot {
 
     /// Whether nothing more will happen.
     public boolean isSettled() {
-        return now.timeline().stream().allMatch(step -> step.typical() <= millis);
+        return observed.map(Observed::isStable).orElseGet(() -> now.timeline().stream().allMatch(step -> step.typical() <= millis));
     }
 
     /// Whether the cluster knows what it has lost.
@@ -146,7 +171,8 @@ public final class Snapshot {
 
     /// Each instance that runs or ran, in the order of the configuration.
     public List<Run> runs() {
-        return now.fates().stream().filter(fate -> fate.turn() != Turn.IDLE).map(this::run).toList();
+        return observed.map(Observed::runs)
+                .orElseGet(() -> now.fates().stream().filter(fate -> fate.turn() != Turn.IDLE).map(this::run).toList());
     }
 
     private Target target(Fencing fencing) {

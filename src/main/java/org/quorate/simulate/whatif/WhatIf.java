@@ -368,7 +368,7 @@ public final class WhatIf {
                 duty.outlook().possible(), reason);
     }
 
-    private static List<Death> dead(Outage outage) {
+    public static List<Death> dead(Outage outage) {
         List<Part> failed = outage.failed();
         return Stream.concat(failed.stream(), outage.deadParts().stream().filter(part -> !failed.contains(part)))
                 .map(part -> new Death(part, failed.contains(part) ? Optional.empty() : outage.cause(part))).toList();

@@ -1,14 +1,22 @@
 package org.quorate.app.whatif.events;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.layout.Region;
+import org.quorate.app.control.Popups;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.model.ElementId;
+import org.quorate.simulate.whatif.ClusterCondition;
+import org.quorate.simulate.whatif.Event;
 
 /// Menus of the events that make sense after all that was tried.
 public final class EventMenu {
@@ -16,11 +24,33 @@ public final class EventMenu {
     private final DesignSession session;
     private final Playthrough playthrough;
     private final Dialogs dialogs;
+    private final Supplier<Optional<ClusterCondition>> condition;
+    private final Consumer<Event> chosen;
 
     public EventMenu(DesignSession session, Playthrough playthrough, Dialogs dialogs) {
+        this(session, playthrough, dialogs, playthrough::condition, event -> playthrough.add(event, false));
+    }
+
+    private EventMenu(DesignSession session, Playthrough playthrough, Dialogs dialogs, Supplier<Optional<ClusterCondition>> condition,
+            Consumer<Event> chosen) {
+        this.condition = condition;
+        this.chosen = chosen;
         this.session = session;
         this.playthrough = playthrough;
         this.dialogs = dialogs;
+    }
+
+    /// Returns the same menus for another cluster than the predicted one.
+    public EventMenu redirected(Supplier<Optional<ClusterCondition>> state, Consumer<Event> apply) {
+        return new EventMenu(session, playthrough, dialogs, state, apply);
+    }
+
+    /// Shows the context menu of an object.
+    public void show(ElementId element, Region owner, double screenX, double screenY) {
+        ContextMenu shown = new ContextMenu();
+        shown.getItems().addAll(of(element));
+        Popups.closeAtClickOn(owner, shown);
+        shown.show(owner, screenX, screenY);
     }
 
     /// Opens the menu of what can be done in the whole cluster.
@@ -37,7 +67,7 @@ public final class EventMenu {
     }
 
     private List<EventChoice> choices(Function<PlannedEvents, List<EventChoice>> of) {
-        return playthrough.condition().map(now -> of.apply(new PlannedEvents(session.facts(), playthrough.engine().words(), now))).orElse(List.of(new EventChoice.Pending()));
+        return condition.get().map(now -> of.apply(new PlannedEvents(session.facts(), playthrough.engine().words(), now))).orElse(List.of(new EventChoice.Pending()));
     }
 
     private List<MenuItem> items(List<EventChoice> choices) {
@@ -48,7 +78,7 @@ public final class EventMenu {
         MenuItem item = switch (choice) {
             case EventChoice.Play play -> {
                 MenuItem one = new MenuItem(play.text());
-                one.setOnAction(_ -> playthrough.add(play.event(), false));
+                one.setOnAction(_ -> chosen.accept(play.event()));
                 yield one;
             }
             case EventChoice.Pending computing -> {
@@ -74,7 +104,7 @@ public final class EventMenu {
     private void split() {
         SplitGroups groups = new SplitGroups(session.facts());
         if (dialogs.choose("Split the cluster network", new SplitForm(groups), List.of("Split", "Cancel")).equals("Split") && groups.isSplit()) {
-            playthrough.add(groups.event(), false);
+            chosen.accept(groups.event());
         }
     }
 }
