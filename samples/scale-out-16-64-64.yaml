@@ -368,7 +368,7 @@ cluster:
   properties:
     stonith-enabled: "true"
     stonith-watchdog-timeout: 70s
-    stonith-timeout: 90s
+    stonith-timeout: 120s
     migration-limit: 2
   resourceDefaults: {resource-stickiness: 1}
   resources:

@@ -173,7 +173,7 @@ cluster:
     - {node: node2, nodeId: 2, machine: node2, addresses: [10.0.0.12, 10.0.1.12]}
     - {node: node3, nodeId: 3, machine: node3, addresses: [10.0.0.13, 10.0.1.13]}
     - {node: node4, nodeId: 4, machine: node4, addresses: [10.0.0.14, 10.0.1.14]}
-  properties: {stonith-enabled: "true", stonith-watchdog-timeout: 70s, stonith-timeout: 90s}
+  properties: {stonith-enabled: "true", stonith-watchdog-timeout: 70s, stonith-timeout: 120s}
   resourceDefaults: {resource-stickiness: 1}
   resources:
     - primitive: fence-node1

@@ -101,7 +101,7 @@ cluster:
   nodes:
     - {node: node1, nodeId: 1, machine: node1, addresses: [10.0.0.11, 10.0.1.11]}
     - {node: node2, nodeId: 2, machine: node2, addresses: [10.0.0.12, 10.0.1.12]}
-  properties: {stonith-enabled: "true", stonith-watchdog-timeout: 70s, stonith-timeout: 90s}
+  properties: {stonith-enabled: "true", stonith-watchdog-timeout: 70s, stonith-timeout: 120s}
   resourceDefaults: {resource-stickiness: 1}
   resources:
     - primitive: fence-node1

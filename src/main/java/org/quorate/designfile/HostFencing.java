@@ -109,7 +109,7 @@ record HostFencing(List<Way> by, String user, String secret, String community) {
                 .allMatch(Optional::isEmpty)) {
             unmet.add("Watchdog fencing needs SBD and a stonith-watchdog-timeout of twice the SBD timeout. In `cluster`, add for example "
                     + "`sbd: {options: {SBD_WATCHDOG_TIMEOUT: 35}}` and "
-                    + "`properties: {stonith-watchdog-timeout: 70s, stonith-timeout: 90s}`.");
+                    + "`properties: {stonith-watchdog-timeout: 70s, stonith-timeout: 120s}`.");
         }
         return unmet;
     }

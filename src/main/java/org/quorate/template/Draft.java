@@ -119,8 +119,8 @@ final class Draft {
     /// @param timeout SBD's, in seconds; peers wait twice as long
     Sbd watchdogs(List<String> nodes, int timeout) {
         property("stonith-watchdog-timeout", 2 * timeout + "s");
-        // Before Pacemaker 2.1.6, the wait must end within the timeout of the previous level, which takes about 20 s to fail.
-        int fencing = 2 * timeout + 20;
+        // Before Pacemaker 2.1.6, the wait must end within the timeout of the previous level, which takes 20 s or more to fail.
+        int fencing = 2 * timeout + 50;
         if (fencing > 60) {
             property("stonith-timeout", fencing + "s");
         }

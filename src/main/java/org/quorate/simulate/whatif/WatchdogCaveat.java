@@ -27,7 +27,7 @@ record WatchdogCaveat(Facts facts, PacemakerVersion version) {
                 .filter(failure -> needed(failure) >= failure.bound()).map(this::needed).max(Long::compare)
                 .map(millis -> new Gap(OPTION, "yes, as since Pacemaker 2.1.6",
                         ("Assumed Pacemaker 2.1.6 or later. In earlier versions, this watchdog fencing times out and recovery is blocked. "
-                                + "Raise the fencing timeout (stonith-timeout) to %s").formatted(Durations.seconds(millis))));
+                                + "Raise the fencing timeout (stonith-timeout) to at least %s").formatted(Durations.seconds(millis))));
     }
 
     private long needed(FencingTimes.Failure failure) {
