@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class ClusterReports {
 
     private static final int SAME_FENCING_SECONDS = 10;
-    private static final int AWAITED_FAILURES = 2;
+    private static final int AWAITED_ATTEMPTS = 3;
     private static final Pattern VOTES =
             Pattern.compile("Quorate: (Yes|No) .*Total votes: (\\d+) Quorum: (\\d+) .*Membership information (.*)");
 
@@ -83,8 +83,8 @@ final class ClusterReports {
         String target = event.target();
         List<String> key = List.of(target, event.status());
         if (event.completed().isEmpty()) {
-            if (journal.subjects(Observation.Kind.FENCED, target).isEmpty()
-                    && journal.subjects(Observation.Kind.FENCING_FAILED, target).size() < AWAITED_FAILURES) {
+            if (journal.subjects(Observation.Kind.FENCED, target).size()
+                    + journal.subjects(Observation.Kind.FENCING_FAILED, target).size() < AWAITED_ATTEMPTS) {
                 journal.expectActivity(0);
             }
         } else if (event.completed().get().isAfter(lastFencing.getOrDefault(key, LocalDateTime.MIN).plusSeconds(SAME_FENCING_SECONDS))) {

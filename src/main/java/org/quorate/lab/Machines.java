@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,9 +62,7 @@ final class Machines {
         resources.crashUnsupported();
         powerOff(resets);
         resources.replicate();
-        for (Map.Entry<LabMachine, Running> each : running.entrySet()) {
-            connect(each.getKey(), each.getValue());
-        }
+        connect();
         for (LabMachine machine : hardware.machines()) {
             if (!running.containsKey(machine) && shouldRun(machine)) {
                 powerOn(machine, machine.vm().isPresent() || resets.contains(machine) ? bootMillis : 0);
@@ -111,15 +110,26 @@ final class Machines {
         journal.add(Observation.Kind.POWERED_ON, machine.name());
     }
 
-    private void connect(LabMachine machine, Running state) throws IOException {
-        Set<String> wanted = unreachable(machine);
-        String commands = Stream.concat(wanted.stream().filter(ip -> !state.blocked().contains(ip)).map(Machines::block),
-                state.blocked().stream().filter(ip -> !wanted.contains(ip)).map("neighbour delete %s dev eth0"::formatted))
-                .collect(Collectors.joining("\n"));
-        if (!commands.isEmpty() && namespaces.run(state.boot(), "sh", "-c", "echo \"$0\" | ip -force -batch -", commands).succeeded()) {
-            state.blocked().clear();
-            state.blocked().addAll(wanted);
+    /// Changes all machines at the same time. A change that fails is repeated by the next call.
+    private void connect() throws IOException {
+        List<CompletableFuture<Void>> changes = new ArrayList<>();
+        for (Map.Entry<LabMachine, Running> each : running.entrySet()) {
+            Set<String> wanted = unreachable(each.getKey());
+            Set<String> blocked = each.getValue().blocked();
+            if (!wanted.equals(blocked)) {
+                List<String> commands = new ArrayList<>();
+                wanted.forEach(ip -> commands.add(block(ip)));
+                blocked.stream().filter(ip -> !wanted.contains(ip)).forEach(ip -> commands.add("neighbour delete " + ip + " dev eth0"));
+                List<String> command = namespaces.command(Stream.of("ip", each.getValue().boot(), String.join("\n", commands)));
+                changes.add(Programs.builder(command).start().onExit().thenAccept(process -> {
+                    if (process.exitValue() == 0) {
+                        blocked.clear();
+                        blocked.addAll(wanted);
+                    }
+                }));
+            }
         }
+        changes.forEach(CompletableFuture::join);
     }
 
     private static String block(String ip) {
