@@ -45,7 +45,7 @@ public final class LabBenchmark {
         public static void main(String[] numbers) throws Exception {
             LabPlan plan = LabPlan.of(DesignFile.read(Path.of(SAMPLE)).design());
             List<Scenario> all = plan.design().scenarios();
-            System.out.println("Targets: up within 90 s; recovery within 15 % or 10 s of the prediction");
+            System.out.printf("Targets: up within 90 s; recovery within 15 %% or 10 s of the prediction%n");
             for (Scenario each : numbers.length == 0 ? all
                     : Stream.of(numbers).map(number -> all.get(Integer.parseInt(number) - 1)).toList()) {
                 measure(plan, each);
@@ -54,7 +54,7 @@ public final class LabBenchmark {
 
         private static void measure(LabPlan plan, Scenario scenario) throws Exception {
             long start = System.nanoTime();
-            try (Lab lab = Lab.start(plan, LabPlan.Size.LIMIT, System.err::println)) {
+            try (Lab lab = Lab.start(plan, LabPlan.Size.LIMIT, Measurement::progress)) {
                 System.out.printf("%s: up after %.0f s%n", scenario.name(), (System.nanoTime() - start) / 1e9);
                 LabComparison comparison = LabComparison.of(plan, lab);
                 for (List<Event> events : WhatIf.of(plan.facts()).words().instants(scenario.steps())) {
@@ -62,6 +62,10 @@ public final class LabBenchmark {
                     comparison.next(events, lab.awaitStable(_ -> {})).resources().forEach(Measurement::print);
                 }
             }
+        }
+
+        private static void progress(String line) {
+            System.err.println(line);
         }
 
         private static void print(StepComparison.ResourceRow row) {
