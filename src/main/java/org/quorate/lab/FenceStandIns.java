@@ -16,6 +16,7 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceWiring;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.OperationTimes;
 import org.quorate.analysis.Part;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
@@ -38,7 +39,7 @@ record FenceStandIns(Facts facts, Hardware hardware, Journal journal) {
                 .filter(node -> node.kind() != Node.Kind.GUEST && device.reach(node.name()) != FenceDevice.Reach.NO).toList();
         if (device.agent() != FenceAgent.KDUMP && !targets.isEmpty()
                 && targets.stream().noneMatch(node -> responds(device, caller, node))) {
-            return call.hasWaited() ? Reply.ERROR : new Reply.Wait(StandInTimes.NO_RESPONSE);
+            return call.hasWaited() ? Reply.ERROR : new Reply.Wait(OperationTimes.NO_RESPONSE);
         }
         if (call.action().equals("on")) {
             target.ifPresent(node -> hardware.powerOn(switched(device, node)));
@@ -52,7 +53,7 @@ record FenceStandIns(Facts facts, Hardware hardware, Journal journal) {
         boolean responds = responds(device, caller, target);
         if (!call.hasWaited()) {
             return new Reply.Wait(device.primitive().parameter("delay").flatMap(Durations::millis).orElse(0L)
-                    + (responds || device.agent() == FenceAgent.KDUMP ? StandInTimes.ofFencing(facts, device) : StandInTimes.NO_RESPONSE));
+                    + (responds || device.agent() == FenceAgent.KDUMP ? OperationTimes.ofFencing(facts, device) : OperationTimes.NO_RESPONSE));
         }
         journal.add(responds ? Observation.Kind.DEVICE_SUCCEEDED : Observation.Kind.DEVICE_FAILED, target.name(), device.name());
         if (!responds) {
@@ -116,5 +117,11 @@ record FenceStandIns(Facts facts, Hardware hardware, Journal journal) {
         long millis = journal.observations().stream().filter(each -> each.kind() == Observation.Kind.DEVICE_SUCCEEDED
                 && each.node().equals(node) && each.subject().equals(devices.getLast())).findFirst().orElse(end).millis();
         return new LabState.Fenced(node, true, level.map(FencingLevel::index).flatMap(Numbers::integer), devices, millis);
+    }
+
+    /// Halts the cluster nodes that were already without power when they were fenced, so that they too wait for their own return.
+    void keepFencedNodesDown() {
+        hardware.machines().stream().filter(each -> each.isClusterNode() && !hardware.canRun(each))
+                .filter(each -> !journal.subjects(Observation.Kind.FENCED, each.name()).isEmpty()).forEach(hardware::halt);
     }
 }

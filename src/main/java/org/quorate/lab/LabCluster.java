@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.OperationTimes;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.Event;
 
@@ -102,6 +103,7 @@ final class LabCluster {
 
     /// Returns the commands that complete the events.
     synchronized List<EventEffects.NodeCommand> apply(List<Event> events) throws IOException {
+        fencing.keepFencedNodesDown();
         journal.restart();
         List<String> voters = qnetdClients();
         EventEffects effects = new EventEffects(facts, hardware, resources);
@@ -155,7 +157,7 @@ final class LabCluster {
     }
 
     private void updateMachines() throws IOException {
-        machines.update(isStarting ? 0 : StandInTimes.BOOT);
+        machines.update(isStarting ? 0 : OperationTimes.BOOT);
         reports.retain(machines.running());
     }
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.OperationTimes;
 import org.quorate.analysis.ReplicaSet;
 import org.quorate.model.Primitive;
 
@@ -58,7 +59,7 @@ final class ResourceStandIns {
             if (action.equals("start") || action.equals("stop")) {
                 journal.add(action.equals("start") ? Observation.Kind.STARTING : Observation.Kind.STOPPING, node, slot.resource());
             }
-            return new Reply.Wait(primitive(slot.resource()).map(each -> StandInTimes.of(facts, each, action)).orElse(0L));
+            return new Reply.Wait(primitive(slot.resource()).map(each -> OperationTimes.of(each, action)).orElse(0L));
         }
         if (fails(action, slot)) {
             journal.add(Observation.Kind.OPERATION_FAILED, node, slot.resource());

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.OperationTimes;
 import org.quorate.model.Primitive;
 import org.quorate.model.TypicalTimes;
 import org.quorate.simulate.whatif.UnclearEventException;
@@ -46,6 +47,18 @@ class StandInsTest {
     }
 
     @Test
+    void aFencedNodeDoesNotReturnWithItsRack() throws Exception {
+        apply("rack-a");
+        journal.add(Observation.Kind.FENCED, "node1");
+        fencing.keepFencedNodesDown();
+
+        apply("return:rack-a");
+        assertThat(hardware.canRun(node1)).isFalse();
+        apply("return:host:node1");
+        assertThat(hardware.canRun(node1)).isTrue();
+    }
+
+    @Test
     void aSwitchCutsOnlyItsLink() throws Exception {
         apply("sw-1");
         assertThat(Stream.of(0, 1).filter(link -> hardware.areLinked(node1, hardware.machine("node2").orElseThrow(), link)))
@@ -70,7 +83,7 @@ class StandInsTest {
     void aTypicalTimeReplacesTheDefault() {
         Primitive database = facts.topology().named(Primitive.class, "db-3").orElseThrow()
                 .withTimes(new TypicalTimes(Optional.of(40), Optional.empty(), Optional.empty()));
-        assertThat(StandInTimes.of(facts, database, "start")).isEqualTo(40_000);
+        assertThat(OperationTimes.of(database, "start")).isEqualTo(40_000);
     }
 
     @Test

@@ -7,8 +7,8 @@ import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceTimeouts.Limit;
+import org.quorate.analysis.OperationTimes;
 import org.quorate.analysis.Platform;
-import org.quorate.analysis.SbdFacts;
 import org.quorate.model.Numbers;
 import org.quorate.text.Count;
 
@@ -22,17 +22,11 @@ final class FencingTimes {
 
     private static final long SECOND = 1000;
 
-    /// until a try at a device that cannot be reached is given up, by experience
-    private static final long UNREACHABLE = 10 * SECOND;
-
     /// what `pcmk_reboot_retries` is by default
     private static final int TRIES = 2;
 
     /// until fence_kdump no longer waits for a message
     private static final long KDUMP = 60 * SECOND;
-
-    /// until a cloud has switched a machine off, by experience
-    private static final long CLOUD = 60 * SECOND;
 
     private final Facts facts;
 
@@ -44,12 +38,10 @@ final class FencingTimes {
     long typically(String device) {
         Optional<FenceDevice> found = facts.fencing().device(device);
         return found.map(FenceDevice::agent).map(agent -> switch (agent) {
-            case CONTROLLER, CHASSIS -> 12 * SECOND;
-            case OUTLET -> 8 * SECOND;
-            case HYPERVISOR -> isCloud(found.get()) ? CLOUD : 2 * SECOND;
             case WATCHDOG -> watchdog();
-            case SBD -> facts.sbd().messageWait().orElse(SbdFacts.MESSAGE_WAIT);
-            case FABRIC, KDUMP, SOFTWARE, PRETENCE, OTHER -> 5 * SECOND;
+            // the crash kernel's message ends the wait early
+            case KDUMP -> 5 * SECOND;
+            default -> OperationTimes.ofFencing(facts, found.get());
         }).orElseGet(() -> isWatchdog(device) ? watchdog() : 5 * SECOND);
     }
 
@@ -96,7 +88,7 @@ final class FencingTimes {
             return new Failure(first.millis(), bound, "%s waits %s for a message (%s)".formatted(failed.get().name(), Durations.seconds(first.millis()), first.option()));
         }
         int tries = tries(failed, limit.millis());
-        return new Failure(tries * UNREACHABLE, bound, "typically %s of 10s without a response; 1.2 × %s at worst".formatted(Count.of(tries, "attempt"), limit.option()));
+        return new Failure(tries * OperationTimes.NO_RESPONSE, bound, "typically %s of 10s without a response; 1.2 × %s at worst".formatted(Count.of(tries, "attempt"), limit.option()));
     }
 
     /// A device is tried again while 30 % of its time are left.
@@ -104,7 +96,7 @@ final class FencingTimes {
     /// Source: Pacemaker, lib/fencing/st_actions.c (`update_remaining_timeout`); seen on a real cluster
     private static int tries(Optional<FenceDevice> device, long limit) {
         int most = device.flatMap(found -> found.primitive().parameter("pcmk_reboot_retries")).flatMap(Numbers::integer).orElse(TRIES);
-        return (int) Math.clamp(Math.ceilDiv(limit * 7 / 10, UNREACHABLE), 1, Math.max(1, most));
+        return (int) Math.clamp(Math.ceilDiv(limit * 7 / 10, OperationTimes.NO_RESPONSE), 1, Math.max(1, most));
     }
 
     boolean isWatchdog(String device) {

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.OperationTimes;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.Lane.Subject;
 import org.quorate.simulate.whatif.Outcome.Fate;
@@ -28,12 +29,6 @@ import org.quorate.text.Names;
 final class RecoverySteps {
 
     private static final long SECOND = Timeline.SECOND;
-    private static final long BOOT = 35 * SECOND;
-    private static final long START = 2 * SECOND;
-    private static final long STOP = 2 * SECOND;
-    private static final long MACHINE_START = 5 * SECOND;
-    private static final long MACHINE_STOP = 10 * SECOND;
-    private static final long MIGRATION = 10 * SECOND;
 
     private final Facts facts;
 
@@ -85,34 +80,33 @@ final class RecoverySteps {
     private Stream<RecoveryAction> actions(Primitive primitive, Fate fate, Course course) {
         boolean starts = fate.turn() == Turn.MOVED || fate.turn() == Turn.RESTARTED || fate.turn() == Turn.STARTED;
         if (primitive.isRemoteConnection() && fate.turn() == Turn.RESTARTED && course.judged().situation().gone().contains(fate.instance())) {
-            return Stream.of(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.FENCING, BOOT, 60 * SECOND));
+            return Stream.of(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.FENCING, OperationTimes.BOOT, 60 * SECOND));
         }
         if (primitive.isRemoteConnection()) {
-            return starts || fate.turn() == Turn.MIGRATED ? Stream.of(new RecoveryAction(Deed.START, primitive, fate, Awaits.REMOTE_FENCING, typical(primitive, "start", START), 60 * SECOND)) : Stream.empty();
+            return starts || fate.turn() == Turn.MIGRATED ? Stream.of(new RecoveryAction(Deed.START, primitive, fate, Awaits.REMOTE_FENCING, OperationTimes.of(primitive, "start"), 60 * SECOND)) : Stream.empty();
         }
         List<RecoveryAction> actions = new ArrayList<>();
         if (fate.role().before() && (!fate.role().after() || fate.turn() != Turn.KEPT) && fate.from().isPresent()) {
             actions.add(course.isAlive(fate.from().get())
-                    ? new RecoveryAction(Deed.DEMOTE, primitive, fate, Awaits.PLAN, STOP, limit(primitive, "demote"))
+                    ? new RecoveryAction(Deed.DEMOTE, primitive, fate, Awaits.PLAN, OperationTimes.of(primitive, "demote"), limit(primitive, "demote"))
                     : new RecoveryAction(Deed.DEMOTE, primitive, fate, Awaits.FENCING, 0, 0));
         }
-        boolean machine = primitive.machine().isPresent();
         if (fate.turn() == Turn.MIGRATED) {
-            actions.add(new RecoveryAction(Deed.MIGRATE, primitive, fate, Awaits.PLAN, MIGRATION,
+            actions.add(new RecoveryAction(Deed.MIGRATE, primitive, fate, Awaits.PLAN, OperationTimes.of(primitive, "migrate_to"),
                     limit(primitive, "migrate_to") + limit(primitive, "migrate_from")));
         }
         if (starts && !primitive.isFenceDevice()) {
             if (fate.turn() != Turn.STARTED && fate.from().isPresent()) {
                 actions.add(stop(primitive, fate, course));
             }
-            actions.add(new RecoveryAction(Deed.START, primitive, fate, Awaits.FENCING, typical(primitive, "start", machine ? MACHINE_START : START),
+            actions.add(new RecoveryAction(Deed.START, primitive, fate, Awaits.FENCING, OperationTimes.of(primitive, "start"),
                     limit(primitive, "start")));
             if (RecoveryAction.isGuest(primitive)) {
-                actions.add(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.NOTHING, BOOT, primitive.meta("remote-connect-timeout").flatMap(Durations::millis).orElse(60 * SECOND)));
+                actions.add(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.NOTHING, OperationTimes.BOOT, primitive.meta("remote-connect-timeout").flatMap(Durations::millis).orElse(60 * SECOND)));
             }
         }
         if (fate.isPromotedAnew()) {
-            actions.add(new RecoveryAction(Deed.PROMOTE, primitive, fate, Awaits.FENCING, typical(primitive, "promote", START), limit(primitive, "promote")));
+            actions.add(new RecoveryAction(Deed.PROMOTE, primitive, fate, Awaits.FENCING, OperationTimes.of(primitive, "promote"), limit(primitive, "promote")));
         }
         return actions.stream();
     }
@@ -158,13 +152,8 @@ final class RecoverySteps {
         boolean machine = primitive.machine().isPresent();
         boolean runs = !(machine && isFailed(fate.instance(), course)) && course.isAlive(fate.from().orElseThrow());
         return runs ? new RecoveryAction(Deed.STOP, primitive, fate, Awaits.PLAN,
-                typical(primitive, "stop", (machine ? MACHINE_STOP : STOP) + Actions.waitAtStop(primitive)), limit(primitive, "stop"))
+                OperationTimes.of(primitive, "stop"), limit(primitive, "stop"))
                 : new RecoveryAction(Deed.STOP, primitive, fate, Awaits.FENCING, 0, 0);
-    }
-
-    /// Returns the time that the design specifies, or else the estimate. The result is never 0, which marks an implied action.
-    private static long typical(Primitive primitive, String action, long estimate) {
-        return primitive.times().of(action).map(seconds -> Math.max(1, seconds * SECOND)).orElse(estimate);
     }
 
     /// As the operation or the operation defaults say; Pacemaker's own 20 s where that hangs on a date.
