@@ -53,7 +53,8 @@ record FenceStandIns(Facts facts, Hardware hardware, Journal journal) {
         boolean responds = responds(device, caller, target);
         if (!call.hasWaited()) {
             return new Reply.Wait(device.primitive().parameter("delay").flatMap(Durations::millis).orElse(0L)
-                    + (responds || device.agent() == FenceAgent.KDUMP ? OperationTimes.ofFencing(facts, device) : OperationTimes.NO_RESPONSE));
+                    + (responds || device.agent() == FenceAgent.KDUMP ? OperationTimes.ofFencing(facts, device)
+                            : OperationTimes.NO_RESPONSE));
         }
         journal.add(responds ? Observation.Kind.DEVICE_SUCCEEDED : Observation.Kind.DEVICE_FAILED, target.name(), device.name());
         if (!responds) {

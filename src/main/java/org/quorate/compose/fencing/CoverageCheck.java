@@ -90,7 +90,8 @@ final class CoverageCheck {
             if (!facts.fencing().isEnabled()) {
                 return Cell.of(Status.NOT_FENCED, "Fencing is disabled for the whole cluster.");
             }
-            if (facts.fencing().isKnown() && facts.fencingMatrix().row(node.name()).filter(row -> !row.verdict().isPossible()).isPresent()) {
+            if (facts.fencing().isKnown()
+                    && facts.fencingMatrix().row(node.name()).filter(row -> !row.verdict().isPossible()).isPresent()) {
                 return Cell.of(Status.NOT_FENCED, "No fence device can fence " + node.name() + ".");
             }
             return prediction.clusterActs() ? Cell.of(Status.UNKNOWN, "The simulated cluster has no reason to fence " + node.name() + ".")

@@ -52,7 +52,8 @@ public final class Connections {
 
     private static Connections of(Facts facts, Startup start, Map<String, Optional<String>> recorded, Source source) {
         return new Connections(facts, start.state().problem(), source,
-                instance -> recorded.getOrDefault(instance, Optional.ofNullable(start.assignment().place(instance)).flatMap(Placed::runsOn)));
+                instance -> recorded.getOrDefault(instance,
+                        Optional.ofNullable(start.assignment().place(instance)).flatMap(Placed::runsOn)));
     }
 
     /// Returns the connections at a what-if step. A connection that is starting belongs to its new holder.
