@@ -3,6 +3,8 @@ package org.quorate.analysis;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.Rack;
 import org.quorate.model.VirtualMachine;
 
 /// Identifies the sites that are availability zones, and states what predictions assume about their loss.
@@ -13,6 +15,12 @@ public final class CloudZones {
 
     public static boolean isZone(Facts facts, ElementId site) {
         return facts.topology().all(VirtualMachine.class).anyMatch(vm -> vm.isInZone() && vm.zone().equals(Optional.of(site)));
+    }
+
+    /// Returns whether a VM can be dropped on a site. In a site with racks or hosts, such a drop has missed its host.
+    public static boolean acceptsVms(Facts facts, ElementId site) {
+        return isZone(facts, site) || (facts.topology().all(Rack.class).map(Rack::site).noneMatch(Optional.of(site)::equals)
+                && facts.topology().all(Host.class).map(Host::place).noneMatch(Optional.of(site)::equals));
     }
 
     /// Returns the assumption under which a device fences a node whose zone is down.

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.analysis.CloudZones;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
 import org.quorate.model.AgentName;
@@ -32,7 +33,7 @@ final class NewVirtualMachine {
         if (onto.isEmpty()) {
             return Verdict.of(guest(Optional.empty()), opaque(Optional.empty()));
         }
-        if (onto.get() instanceof Site zone) {
+        if (onto.get() instanceof Site zone && CloudZones.acceptsVms(draft.facts(), zone.id())) {
             return Verdict.of(member(zone), remote(zone), unmanaged(zone));
         }
         if (!(onto.get() instanceof Host host)) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.CloudZones;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
@@ -118,13 +119,13 @@ public final class Relocation {
     }
 
     private Verdict ontoHost(VirtualMachine vm, Optional<Element> onto) {
-        if (onto.orElse(null) instanceof Site zone) {
+        if (onto.orElse(null) instanceof Site zone && CloudZones.acceptsVms(draft.facts(), zone.id())) {
             return Verdict.of(Offer.changing("Move " + vm.name() + " to " + zone.name(), vm.name() + " runs in cloud zone " + zone.name(),
                     vm.withHost(Optional.empty()).withZone(Optional.of(zone.id()))));
         }
         return onto.filter(Host.class::isInstance).map(host -> Verdict.of(Offer.changing("Move " + vm.name() + " to " + host.name(),
                         vm.name() + " runs on " + host.name(), vm.withHost(Optional.of(host.id())).withZone(Optional.empty()))))
-                .orElseGet(() -> Verdict.refused("A virtual machine must run on a host or in a site"));
+                .orElseGet(() -> Verdict.refused("A virtual machine must run on a host"));
     }
 
     private static Verdict placed(Element moved, Function<Optional<ElementId>, Element> into, Optional<Element> place) {

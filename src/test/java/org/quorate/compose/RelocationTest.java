@@ -164,7 +164,7 @@ class RelocationTest {
         ElementId vm = unmanaged.topology().all(VirtualMachine.class).reduce((_, last) -> last).orElseThrow().id();
         Design moved = best(unmanaged, move(unmanaged, vm.value(), "spare"));
         assertThat(moved.topology().find(vm, VirtualMachine.class).orElseThrow().host()).contains(id("spare"));
-        assertThat(move(unmanaged, vm.value(), "rack-a").sentence()).isEqualTo("A virtual machine must run on a host or in a site");
+        assertThat(move(unmanaged, vm.value(), "rack-a").sentence()).isEqualTo("A virtual machine must run on a host");
     }
 
     @Test
