@@ -4,18 +4,14 @@
 say() { printf 'quorate: %s\n' "$1" >&2; }
 fail() { say "$1"; exit 2; }
 
-# Prints the folder of a JDK 25 or newer. The release file has the version, so no JDK is started.
-find_jdk() {
-    local candidate on_path='' version='(^|[[:space:]])JAVA_VERSION="([0-9]+)'
-    ! hash java 2> /dev/null || on_path=$(readlink -f -- "${BASH_CMDS[java]}")
-    for candidate in "${JAVA_HOME:-}" "${on_path%/bin/java}" /usr/lib/jvm/* "$HOME"/.sdkman/candidates/java/* "$HOME"/.jdks/* \
-            /Library/Java/JavaVirtualMachines/*/Contents/Home; do
-        if [[ -x $candidate/bin/java && -r $candidate/release && $(< "$candidate/release") =~ $version && ${BASH_REMATCH[2]} -ge 25 ]]; then
-            printf '%s' "$candidate"
-            return
-        fi
-    done
-    fail "a JDK 25 or newer is missing: install one (for instance Eclipse Temurin 25) or point JAVA_HOME to it."
+# shellcheck source=packaging/find-jdk.bash
+. "${BASH_SOURCE[0]%/*}/find-jdk.bash"
+
+# False only if the linker's cache is readable and lacks the window's libraries. macOS needs neither.
+has_gtk() {
+    local libraries
+    libraries=$(PATH=$PATH:/sbin:/usr/sbin ldconfig -p 2> /dev/null) || return 0
+    [[ $libraries =~ libgtk-3\.so\.0 && $libraries =~ libXtst\.so\.6 ]]
 }
 
 # is_stale FILE INPUT...: whether the file is missing, or older than anything in the inputs
@@ -23,13 +19,33 @@ is_stale() {
     [[ ! -f $1 || -n $(find "${@:2}" -newer "$1" -print -quit) ]]
 }
 
+needs_build() {
+    [[ ! -d $root/target/lib ]] || is_stale "$root/target/quorate.jar" "$root/pom.xml" "$root/src/main"
+}
+
+# prepare MODE: offers to install missing tools, sets jdk, and builds.
+prepare() {
+    local gtk=''
+    [[ $1 != window ]] || has_gtk || gtk=gtk
+    if needs_build || ! jdk=$(find_jdk 2> /dev/null); then
+        # GTK may be outside the linker's cache, so only the build tools are required.
+        "$root/packaging/setup" jdk maven $gtk || { locate_jdk javac && command -v mvn; } > /dev/null || exit 2
+        jdk=$(find_jdk)
+        build_if_stale
+    elif [[ -n $gtk ]]; then
+        "$root/packaging/setup" gtk || true
+    fi
+}
+
 build_if_stale() {
-    [[ ! -d $root/target/lib ]] || is_stale "$root/target/quorate.jar" "$root/pom.xml" "$root/src/main" || return 0
-    command -v mvn > /dev/null || fail "Maven is missing, and the program has to be built first: install it (Debian: apt install maven)."
+    needs_build || return 0
     say "building (the sources are newer than the build; the first time this needs a network) ..."
     # Maven runs on the Java that it finds itself, if there is any
-    command -v java > /dev/null || export JAVA_HOME=$jdk
-    (cd "$root" && mvn -B -q -Dmaven.test.skip=true package) >&2 || fail "the build failed; Maven's messages are above."
+    java -version > /dev/null 2>&1 || export JAVA_HOME=$jdk
+    # Maven's own libraries cause warnings on Java 24 and later.
+    local quiet='-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED'
+    (cd "$root" && MAVEN_OPTS="$quiet ${MAVEN_OPTS:-}" mvn -B -q -Dmaven.test.skip=true package) < /dev/null >&2 ||
+        fail "the build failed; Maven's messages are above."
     touch "$root/target/quorate.jar"
     # JavaFX would prefer native libraries beside its jar, which earlier builds put there
     find "$root/target/lib" -type f \( -name '*.so' -o -name '*.dylib' -o -name without-rules \) -delete
