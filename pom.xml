@@ -27,10 +27,13 @@
     <!-- the largest designs, a real cluster, a real display: .ci/run and .ci/full ask for these -->
     <quorate.excludedGroups>full,realcluster,xvfb,corpus</quorate.excludedGroups>
     <quorate.forks>1</quorate.forks>
+    <test.options>${glass} -Xmx2g -XX:+UseSerialGC -Dquorate.tools=${quorate.tools} -Djqwik.database=target/jqwik-database-${surefire.forkNumber} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.options>
     <!-- "mvn test" runs the quick tier; "mvn verify" then runs all tests. See also the profiles. -->
     <quick.skipTools>true</quick.skipTools>
     <quick.excludedGroups>slow,${quorate.excludedGroups}</quick.excludedGroups>
     <quick.excludes>org/quorate/app/**</quick.excludes>
+    <!-- in a run this short, the optimising compiler costs more than it saves -->
+    <quick.options>-XX:TieredStopAtLevel=1</quick.options>
     <quick.skip>${skipTests}</quick.skip>
     <skipTests>false</skipTests>
   </properties>
@@ -138,7 +141,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <argLine>${glass} -Xmx2g -XX:+UseSerialGC -Dquorate.tools=${quorate.tools} -Djqwik.database=target/jqwik-database-${surefire.forkNumber} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+          <argLine>${test.options}</argLine>
           <forkCount>${quorate.forks}</forkCount>
           <runOrder>alphabetical</runOrder>
         </configuration>
@@ -146,6 +149,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
+              <argLine>${test.options} ${quick.options}</argLine>
               <skipTests>${quick.skip}</skipTests>
               <excludedGroups>${quick.excludedGroups}</excludedGroups>
               <excludes><exclude>**/*$*</exclude><exclude>${quick.excludes}</exclude></excludes>
@@ -214,6 +218,7 @@
         <quick.skipTools>false</quick.skipTools>
         <quick.excludedGroups>${quorate.excludedGroups}</quick.excludedGroups>
         <quick.excludes/>
+        <quick.options/>
         <quorate.forks>1</quorate.forks>
       </properties>
     </profile>
@@ -224,6 +229,7 @@
         <quick.skipTools>false</quick.skipTools>
         <quick.excludedGroups>${quorate.excludedGroups}</quick.excludedGroups>
         <quick.excludes/>
+        <quick.options/>
         <quorate.forks>1</quorate.forks>
       </properties>
     </profile>

@@ -170,7 +170,7 @@ class PartOfAClusterTest {
                 .containsPattern("^Check failed: 1 error, .* if the cluster has nothing else; otherwise at least 0 errors, ");
         for (String format : List.of("github", "sarif")) {
             assertThat(Answer.typing(NODES + DEVICE, "check", "-", "--format", format).out())
-                    .containsSubsequence("FEN-35", "(Applies if the cluster has nothing else.)");
+                    .containsPattern("(?s)FEN-35.*\\(Applies if the cluster has nothing else\\.\\)");
         }
     }
 }
