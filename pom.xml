@@ -5,12 +5,13 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <name>Quorate</name>
   <description>A topology designer for Pacemaker clusters</description>
 
   <properties>
-    <maven.compiler.release>25</maven.compiler.release>
+    <!-- The Windows package is tested with Java 24. -->
+    <maven.compiler.release>24</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <javafx.version>26.0.2</javafx.version>
