@@ -6,6 +6,8 @@ import java.util.List;
 import org.quorate.cli.Commands;
 import org.quorate.cli.UncaughtDefects;
 import org.quorate.cli.WindowFailure;
+import org.quorate.platform.OperatingSystem;
+import org.quorate.platform.Wildcards;
 
 /// The entry of the program: a subcommand or option goes to the command line, everything else to the window.
 ///
@@ -17,7 +19,8 @@ public final class Quorate {
     private Quorate() {
     }
 
-    public static void main(String[] arguments) throws ReflectiveOperationException {
+    public static void main(String[] typed) throws ReflectiveOperationException {
+        String[] arguments = Wildcards.expand(OperatingSystem.current(), typed);
         if (Commands.isCommand(List.of(arguments))) {
             UncaughtDefects.haltProgram();
             // pictures and PDF files use Java 2D, which must not look for a display

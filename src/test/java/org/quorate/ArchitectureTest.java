@@ -4,8 +4,8 @@ import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,7 +14,9 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +29,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule LAYERS = layeredArchitecture().consideringOnlyDependenciesInLayers().withOptionalLayers(true)
-            .layer("text").definedBy("org.quorate.text..")
+            .layer("text").definedBy("org.quorate.text..", "org.quorate.platform..")
             .layer("model").definedBy("org.quorate.model..")
             .layer("finding").definedBy("org.quorate.finding..")
             .layer("agents").definedBy("org.quorate.agents..")
@@ -110,6 +112,22 @@ class ArchitectureTest {
             .should().accessField(System.class, "out").orShould().accessField(System.class, "err");
 
     @ArchTest
+    static final ArchRule IMPORTS_NAME_FILES_WITH_SLASHES = noClasses().that().resideInAPackage("org.quorate.importing..")
+            .should().accessTargetWhere(target(owner(assignableTo(Path.class))).and(target(name("toString"))))
+            .because("patterns expect the slashes of FileNames.of");
+
+    @ArchTest
+    static final ArchRule NAMES_OF_INPUTS_ARE_NO_PATHS = noClasses().that()
+            .resideInAnyPackage("org.quorate.importing..", "org.quorate.spreadsheet..", "org.quorate.report..", "org.quorate.cli.output")
+            .and().doNotHaveSimpleName("Source").should().accessTargetWhere(target(owner(assignableTo(Path.class))).and(target(name("of"))))
+            .because("Windows refuses ssh:node1 and many names in archives; use FileNames.path");
+
+    @ArchTest
+    static final ArchRule LINES_END_WITH_LF = noClasses().that().haveNameNotMatching(".*[.](LfPrintStream|LabSocket|LabServer)")
+            .should().callMethod(System.class, "lineSeparator").orShould().callMethod(BufferedWriter.class, "newLine")
+            .orShould().callConstructorWhere(target(owner(name(PrintStream.class.getName()))));
+
+    @ArchTest
     static final ArchRule NO_MUTABLE_STATICS = fields().that().areStatic().should().beFinal()
             .because("state belongs to objects");
 
@@ -125,6 +143,15 @@ class ArchitectureTest {
     static final ArchRule NO_DRAWERS_FOR_LEFTOVERS = noClasses().should().resideInAnyPackage("..util..", "..common..", "..helper..", "..misc..")
             .orShould().haveSimpleNameEndingWith("Util").orShould().haveSimpleNameEndingWith("Utils").orShould().haveSimpleNameEndingWith("Helper")
             .orShould().haveSimpleNameEndingWith("Manager").allowEmptyShould(true);
+
+    @Test
+    void onlyHelpTextsHaveTheLineEndsOfTheSystem() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).filter(each -> !each.endsWith("cli/Commands.java")).toList()) {
+                assertThat(Files.readString(file).contains("%n")).as(file.toString()).isFalse();
+            }
+        }
+    }
 
     @Test
     void everyPackageSaysWhatItIsFor() throws IOException {

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.quorate.app.dialog.Dialogs;
+import org.quorate.platform.OperatingSystem;
 
 /// Shows the manual in the user's browser, or says where it is.
 ///
@@ -16,9 +17,12 @@ import org.quorate.app.dialog.Dialogs;
 record ManualOpener(Optional<Path> page, List<String> opener, Dialogs dialogs, Executor foreground) {
 
     static List<String> ofDesktop() {
-        String system = System.getProperty("os.name");
-        return system.startsWith("Mac") ? List.of("open") : system.startsWith("Windows") ? List.of("cmd", "/c", "start", "")
-                : List.of("xdg-open");
+        return switch (OperatingSystem.current()) {
+            case LINUX -> List.of("xdg-open");
+            // Unlike cmd's start, this does not interpret & or % in the path.
+            case WINDOWS -> List.of("rundll32", "url.dll,FileProtocolHandler");
+            case MACOS -> List.of("open");
+        };
     }
 
     /// @return ends when the opener has ended, which may be when the browser is closed

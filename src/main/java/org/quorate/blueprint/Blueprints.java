@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.designfile.DesignFile;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.platform.FileNames;
 
 /// Holds the bundled blueprints and a team's own. A later file replaces an earlier one of the same name.
 public final class Blueprints {
@@ -127,7 +128,7 @@ public final class Blueprints {
     private void read(Path file) {
         String name = nameOf(file);
         try {
-            usable.put(name, BlueprintText.parse(name, file.toString(), DesignFile.readText(file)));
+            usable.put(name, BlueprintText.parse(name, FileNames.of(file), DesignFile.readText(file)));
             unusable.remove(name);
         } catch (UnusableFileException wrong) {
             usable.remove(name);

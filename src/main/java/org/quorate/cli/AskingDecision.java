@@ -30,7 +30,7 @@ final class AskingDecision implements Fixer.Decision {
     public Optional<Fix> on(Finding finding) {
         streams.err().println(Terminal.line(finding.rule() + " " + finding.message()));
         for (int i = 0; i < finding.fixes().size(); i++) {
-            streams.err().printf("  %d  %s%n", i + 1, Terminal.line(finding.fixes().get(i).label()));
+            streams.err().printf("  %d  %s\n", i + 1, Terminal.line(finding.fixes().get(i).label()));
         }
         streams.err().println("  a  Accept the finding");
         streams.err().printf("Your choice (%s, a, or Enter to skip): ",

@@ -30,7 +30,7 @@ final class AssumeOption {
     }
 
     static String help() {
-        return Arrays.stream(Assumption.values()).map(each -> "  %-26s %s%n".formatted(each.option(), each.text()))
+        return Arrays.stream(Assumption.values()).map(each -> "  %-26s %s\n".formatted(each.option(), each.text()))
                 .collect(Collectors.joining("", "--assume OPTION=VALUE supplies a value that the files do not specify:\n", ""));
     }
 

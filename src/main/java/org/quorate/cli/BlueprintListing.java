@@ -31,7 +31,7 @@ final class BlueprintListing {
                     "    --set platform=" + blueprints.platforms(workload).stream().map(Blueprint::name).collect(Collectors.joining("|")))
                     .map(Terminal::line).forEach(streams.out()::println);
         }
-        streams.out().printf("%nAll take --set distribution=NAME. To list all parameters, use --template NAME --parameters.%n");
+        streams.out().printf("\nAll take --set distribution=NAME. To list all parameters, use --template NAME --parameters.\n");
         blueprints.unusable().values().stream().flatMap(String::lines).map(Terminal::line).forEach(streams.err()::println);
     }
 

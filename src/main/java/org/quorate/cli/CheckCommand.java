@@ -1,7 +1,6 @@
 package org.quorate.cli;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
@@ -29,6 +28,7 @@ import org.quorate.model.ClusterPart;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.AssumeNothingElse;
+import org.quorate.platform.FileNames;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
@@ -89,7 +89,7 @@ final class CheckCommand implements Callable<Integer> {
         if (inputs.contains("-")) {
             throw new Refusal("--watch cannot watch standard input. Specify a file.");
         }
-        new Watch(inputs.stream().map(Path::of).toList()).run(() -> {
+        new Watch(inputs.stream().flatMap(input -> FileNames.path(input).stream()).toList()).run(() -> {
             streams.out().println("-- " + LocalTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.SECONDS));
             try {
                 check();

@@ -26,6 +26,7 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.Similar;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.lesson.Progress;
+import org.quorate.platform.OperatingSystem;
 import org.quorate.profile.Manual;
 import org.quorate.profile.Places;
 import org.quorate.rules.UnusableRulesException;
@@ -192,7 +193,8 @@ public final class Commands {
                     .forEach(problem -> streams.err().println(line(file.file(), problem)));
             case IOException trouble -> streams.err().println("quorate: " + Terminal.line(Objects.toString(trouble.getMessage(), "A file could not be read or written.")));
             case InvalidPathException unfit -> streams.err().println("quorate: " + Terminal.line(
-                    "The file name %s cannot be used: %s. If the name has non-ASCII letters, set LC_ALL=C.UTF-8.".formatted(unfit.getInput(), unfit.getReason())));
+                    "The file name %s cannot be used: %s. %s".formatted(unfit.getInput(), unfit.getReason(),
+                            OperatingSystem.current().fileNameAdvice())));
             case Refusal refusal -> streams.err().println("quorate: " + Terminal.line(refusal.getMessage()));
             case BlueprintException wrong -> wrong.reason().lines().forEach(line -> streams.err().println("quorate: " + Terminal.line(line)));
             case CostlyPatternException costly -> streams.err().println("quorate: " + Terminal.line(costly.getMessage()));

@@ -33,6 +33,7 @@ import org.quorate.importing.RuntimeValues;
 import org.quorate.importing.source.Source;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
+import org.quorate.platform.FileNames;
 
 /// Designs by the names that are given to a command: a design file, a CIB, a CIB and its corosync.conf, a folder with both,
 /// `-` for a standard stream. What has to be known about a file goes to standard error.
@@ -324,7 +325,7 @@ final class DesignFiles {
 
     /// @throws Refusal if somebody else has changed the file since it was read
     private static void requireUnchanged(String name, Named design) throws Refusal, IOException {
-        Optional<NamedText> read = design.files().stream().filter(file -> file.name().equals(name)).findFirst();
+        Optional<NamedText> read = design.files().stream().filter(file -> file.name().equals(FileNames.of(Path.of(name)))).findFirst();
         if (read.isPresent() && !isStill(Path.of(name), read.get().text())) {
             throw new Refusal(name + " was changed by another program, so nothing was written. Run the command again.");
         }

@@ -34,6 +34,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Names;
+import org.quorate.platform.FileNames;
 import org.quorate.report.ReportText;
 import org.quorate.report.Review;
 import org.quorate.rules.Checker;
@@ -227,7 +228,8 @@ final class ExportCommand implements Callable<Integer> {
     }
 
     private static String fileName(String input) {
-        return input.equals(DesignFiles.STANDARD) ? "standard input" : String.valueOf(Path.of(input).toAbsolutePath().normalize().getFileName());
+        return input.equals(DesignFiles.STANDARD) ? "standard input"
+                : FileNames.path(input).map(path -> String.valueOf(path.toAbsolutePath().normalize().getFileName())).orElse(input);
     }
 
     private static ExportResult export(Exporter exporter, Design design, ExportOptions options) throws Refusal {

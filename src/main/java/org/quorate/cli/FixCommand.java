@@ -1,8 +1,6 @@
 package org.quorate.cli;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +17,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.edit.AssumeNothingElse;
 import org.quorate.model.edit.Assumed;
+import org.quorate.platform.FileNames;
 import org.quorate.rules.ActivatingFixes;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
@@ -79,7 +78,7 @@ final class FixCommand implements Callable<Integer> {
         if (ask && input.equals("-")) {
             throw new Refusal("--ask reads your answers from standard input. Specify the design as a file.");
         }
-        List<String> more = only.stream().filter(name -> Files.isRegularFile(Path.of(name))).toList();
+        List<String> more = only.stream().filter(FileNames::isFile).toList();
         only = only.stream().filter(name -> !more.contains(name)).toList();
         DesignFiles.Named design = files.readOne(Stream.concat(Stream.of(input), more.stream()).toList());
         Checker checker = profiling.checker(Rules.standard(), design.design(), input);
@@ -154,7 +153,7 @@ final class FixCommand implements Callable<Integer> {
         long errors = result.count(Severity.ERROR);
         long warnings = result.count(Severity.WARNING);
         if (errors + warnings > 0) {
-            streams.notes().printf("%s and %s %s.%n", Count.of(errors, "error"), Count.of(warnings, "warning"),
+            streams.notes().printf("%s and %s %s.\n", Count.of(errors, "error"), Count.of(warnings, "warning"),
                     dryRun ? "would remain" : "remain. Use 'quorate check' to list them");
         }
     }
@@ -176,6 +175,6 @@ final class FixCommand implements Callable<Integer> {
     }
 
     private void tell(String what, Finding finding) {
-        streams.notes().printf("  %s %s %s%n", what, finding.rule(), Terminal.line(finding.message()));
+        streams.notes().printf("  %s %s %s\n", what, finding.rule(), Terminal.line(finding.message()));
     }
 }

@@ -9,6 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.cli.output.Checked;
 import org.quorate.export.pcs.command.ShellQuoting;
+import org.quorate.platform.FileNames;
+import org.quorate.platform.OperatingSystem;
 
 /// Builds the `fix` command that `check` suggests.
 final class FixHint {
@@ -20,7 +22,7 @@ final class FixHint {
     ///
     /// @param options the options of `check` that `fix` needs too
     static Optional<String> command(List<String> inputs, List<String> options, List<Checked> designs) {
-        boolean areFiles = !inputs.contains(DesignFiles.STANDARD) && inputs.stream().skip(1).map(Path::of).allMatch(Files::isRegularFile);
+        boolean areFiles = !inputs.contains(DesignFiles.STANDARD) && inputs.stream().skip(1).allMatch(FileNames::isFile);
         if (designs.size() != 1 || !areFiles) {
             return Optional.empty();
         }
@@ -30,7 +32,15 @@ final class FixHint {
         if (designs.getFirst().isImported()) {
             words.addAll(List.of("-o", unusedFile(designs.getFirst().design().topology().cluster().name())));
         }
-        return Optional.of(words.stream().map(ShellQuoting::word).collect(Collectors.joining(" ")));
+        return Optional.of(words.stream().map(word -> quoted(word, OperatingSystem.current())).collect(Collectors.joining(" ")));
+    }
+
+    /// The Windows command prompt knows only double quotes.
+    static String quoted(String word, OperatingSystem system) {
+        if (system != OperatingSystem.WINDOWS) {
+            return ShellQuoting.word(word);
+        }
+        return word.matches("[\\w.:/\\\\=+-]+") ? word : '"' + word.replaceFirst("\\\\+$", "$0$0") + '"';
     }
 
     /// `fix -o` overwrites an existing design.

@@ -28,6 +28,7 @@ import org.quorate.lesson.Progress;
 import org.quorate.lesson.Proof;
 import org.quorate.lesson.Score;
 import org.quorate.model.Design;
+import org.quorate.platform.FileNames;
 import org.quorate.text.Count;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -192,8 +193,8 @@ final class LearnCommand implements Callable<Integer> {
     private List<String> handedIn() throws IOException {
         List<String> all = new ArrayList<>();
         for (String given : designs) {
-            try (Stream<Path> inside = Files.isDirectory(Path.of(given)) ? Files.list(Path.of(given)) : Stream.empty()) {
-                Map<Boolean, List<String>> found = inside.filter(file -> !file.getFileName().toString().startsWith(".")).map(Path::toString)
+            try (Stream<Path> inside = FileNames.path(given).filter(Files::isDirectory).isPresent() ? Files.list(Path.of(given)) : Stream.empty()) {
+                Map<Boolean, List<String>> found = inside.filter(file -> !file.getFileName().toString().startsWith(".")).map(FileNames::of)
                         .sorted().collect(Collectors.partitioningBy(file -> file.matches("(?i).*[.](ya?ml|quorate)")));
                 List<String> answers = found.getOrDefault(true, List.of());
                 all.addAll(answers.isEmpty() ? List.of(given) : answers);

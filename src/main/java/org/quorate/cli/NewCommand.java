@@ -113,8 +113,8 @@ final class NewCommand implements Callable<Integer> {
     }
 
     private void describe(Template template) {
-        streams.out().printf("%s%n    %s%n", template.name(), template.summary());
-        template.parameters().forEach(parameter -> streams.out().printf("    --set %s=%d   %s (%d to %d)%n", parameter.name(),
+        streams.out().printf("%s\n    %s\n", template.name(), template.summary());
+        template.parameters().forEach(parameter -> streams.out().printf("    --set %s=%d   %s (%d to %d)\n", parameter.name(),
                 parameter.byDefault(), parameter.description(), parameter.least(), parameter.most()));
     }
 }

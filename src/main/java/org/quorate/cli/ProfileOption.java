@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.platform.FileNames;
 import org.quorate.profile.Places;
 import org.quorate.profile.Profiles;
 import org.quorate.rules.Checker;
@@ -30,13 +31,13 @@ final class ProfileOption {
     ///
     /// @param file of the design
     Checker checker(Rules standard, Design design, String file) throws IOException, UnusableFileException {
-        return new Profiles(standard, Optional.ofNullable(profile), Places.ofUser().profile()).checker(design, Optional.of(Path.of(file)));
+        return new Profiles(standard, Optional.ofNullable(profile), Places.ofUser().profile()).checker(design, FileNames.path(file));
     }
 
     /// The same, but a prediction continues without a broken profile that was not given with the option. `check` reports that profile.
     Checker checkerForPrediction(Design design, String file) throws IOException, UnusableFileException {
         return profile != null ? checker(Rules.standard(), design, file)
-                : new Profiles(Rules.standard(), Optional.empty(), Places.ofUser().profile()).usable(design, Optional.of(Path.of(file)));
+                : new Profiles(Rules.standard(), Optional.empty(), Places.ofUser().profile()).usable(design, FileNames.path(file));
     }
 
     /// The rules that count for every design.

@@ -20,6 +20,7 @@ import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
+import org.quorate.platform.OperatingSystem;
 
 /// What Pacemaker's and corosync's own tools say of what a design exports.
 ///
@@ -103,7 +104,8 @@ final class RealTools {
         try {
             process = builder.start();
         } catch (IOException missing) {
-            throw new Refusal(command.getFirst() + " is not installed, but --tools needs it. On Debian, run: apt install pacemaker-cli-utils corosync");
+            throw new Refusal(command.getFirst() + " is not installed, but --tools needs it. "
+                    + OperatingSystem.current().clusterToolAdvice("pacemaker-cli-utils corosync") + ".");
         }
         try {
             process.getOutputStream().close();

@@ -34,7 +34,7 @@ final class RulesCommand implements Callable<Integer> {
     public Integer call() throws IOException, UnusableFileException {
         Rules rules = profiling.rules();
         switch (format) {
-            case text -> rules.pages().forEach(page -> streams.out().printf("%-7s %-8s %s%n", page.id(), page.severity().word(), page.title()));
+            case text -> rules.pages().forEach(page -> streams.out().printf("%-7s %-8s %s\n", page.id(), page.severity().word(), page.title()));
             case md -> rules.pages().forEach(page -> streams.out().print(page.markdown() + "\n"));
             case json -> Json.write(streams.out(), json -> {
                 json.writeStartArray();

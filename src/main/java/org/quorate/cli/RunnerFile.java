@@ -1,5 +1,6 @@
 package org.quorate.cli;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.quorate.designfile.DesignFile;
 import org.quorate.export.pcs.Runner;
+import org.quorate.platform.FileNames;
 
 /// The file that `export --runner FILE` writes in addition to the script.
 final class RunnerFile {
@@ -19,7 +21,7 @@ final class RunnerFile {
     RunnerFile(String name) throws Refusal {
         this.name = name;
         path = Path.of(name);
-        if (name.isBlank() || name.equals(DesignFiles.STANDARD) || name.endsWith("/") || Files.isDirectory(path)) {
+        if (name.isBlank() || name.equals(DesignFiles.STANDARD) || name.endsWith("/") || name.endsWith(File.separator) || Files.isDirectory(path)) {
             throw new Refusal("--runner needs the name of a file, such as quorate-runner.bash.");
         }
     }
@@ -35,7 +37,7 @@ final class RunnerFile {
     /// @param inputs the files that the design was read from
     void write(DesignFiles files, String script, List<String> inputs) throws Refusal, IOException {
         for (String input : inputs) {
-            if (Files.exists(path) && Files.exists(Path.of(input)) && Files.isSameFile(path, Path.of(input))) {
+            if (Files.exists(path) && FileNames.isFile(input) && Files.isSameFile(path, Path.of(input))) {
                 throw new Refusal(name + " is an input of this export. Choose another name for --runner.");
             }
         }

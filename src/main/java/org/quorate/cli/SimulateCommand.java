@@ -22,6 +22,7 @@ import org.quorate.finding.Similar;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Scenario;
+import org.quorate.platform.OperatingSystem;
 import org.quorate.rules.Checker;
 import org.quorate.simulate.explain.Explainer;
 import org.quorate.simulate.explain.Explanation;
@@ -165,7 +166,8 @@ final class SimulateCommand implements Callable<Integer> {
 
     private Engine engine() throws Refusal {
         return placer == Placer.builtin ? Engine.BUILT_IN : Engine.crmSimulate(CrmSimulate.find(PATIENCE_SECONDS).orElseThrow(() ->
-                new Refusal("crm_simulate is not installed. Install it (Debian: apt install pacemaker-cli-utils), or use --engine builtin.")));
+                new Refusal("crm_simulate is not installed. %s, or use --engine builtin."
+                        .formatted(OperatingSystem.current().clusterToolAdvice("pacemaker-cli-utils")))));
     }
 
     private static Scenario named(Design design, String name) throws Refusal {

@@ -3,6 +3,7 @@ package org.quorate.cli;
 import java.io.PrintStream;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
+import org.quorate.cli.output.Streams;
 
 /// Handles what any thread throws and nothing catches: one line instead of a stack trace, and exit code 70. Only the first defect is
 /// reported, because one in the window's painting would repeat with each frame.
@@ -29,7 +30,7 @@ public final class UncaughtDefects implements Thread.UncaughtExceptionHandler {
     }
 
     private static UncaughtDefects install(IntConsumer onDefect) {
-        UncaughtDefects handler = new UncaughtDefects(System.err, onDefect);
+        UncaughtDefects handler = new UncaughtDefects(Streams.standardError(), onDefect);
         Thread.setDefaultUncaughtExceptionHandler(handler);
         return handler;
     }

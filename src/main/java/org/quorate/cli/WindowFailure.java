@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.quorate.cli.output.Streams;
+import org.quorate.platform.OperatingSystem;
 import org.quorate.rules.UnusableRulesException;
 
 /// Tells the shell why no window has opened.
@@ -19,7 +20,8 @@ public final class WindowFailure {
         USABLE_DISPLAY("The display in DISPLAY cannot be opened. Use a desktop session, ssh -X,"
                 + " or a subcommand (see quorate --help)."),
         LIBRARY("GTK 3 or another library that the window needs is missing. Install it"
-                + " (Debian: apt install libgtk-3-0 libxtst6; RHEL: dnf install gtk3 libXtst).");
+                + " (Debian: apt install libgtk-3-0 libxtst6; RHEL: dnf install gtk3 libXtst)."),
+        BUNDLED_LIBRARY("A library that the window needs cannot be loaded. Install Quorate again, with the package for this processor.");
 
         private final String advice;
 
@@ -38,7 +40,7 @@ public final class WindowFailure {
                 return Commands.ended(jar, Streams.standard());
             }
         }
-        Optional<Lack> lack = lack(failure, !System.getenv().getOrDefault("DISPLAY", "").isEmpty(), WindowFailure::hasGtk);
+        Optional<Lack> lack = lack(failure, OperatingSystem.current(), !System.getenv().getOrDefault("DISPLAY", "").isEmpty(), WindowFailure::hasGtk);
         Streams.standard().err().println(lack.map(each -> "quorate: " + each.advice).orElseGet(() -> Defect.report(failure)));
         return lack.isPresent() ? ExitCode.UNUSABLE : ExitCode.DEFECT;
     }
@@ -46,10 +48,10 @@ public final class WindowFailure {
     /// JavaFX throws the same exception for a missing display and for missing GTK, so the environment decides.
     ///
     /// @return empty: the failure is a defect
-    static Optional<Lack> lack(Throwable failure, boolean namesDisplay, BooleanSupplier hasGtk) {
+    static Optional<Lack> lack(Throwable failure, OperatingSystem system, boolean namesDisplay, BooleanSupplier hasGtk) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof UnsatisfiedLinkError) {
-                return Optional.of(Lack.LIBRARY);
+                return Optional.of(system == OperatingSystem.LINUX ? Lack.LIBRARY : Lack.BUNDLED_LIBRARY);
             }
             if (cause instanceof UnsupportedOperationException
                     && Stream.of(cause.getStackTrace()).limit(1).anyMatch(frame -> frame.getClassName().startsWith(GTK_TOOLKIT))) {

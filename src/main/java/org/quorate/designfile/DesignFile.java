@@ -18,6 +18,7 @@ import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.platform.FileNames;
 
 /// Designs in files.
 public final class DesignFile {
@@ -34,7 +35,7 @@ public final class DesignFile {
     /// @throws UnusableFileException if the file is there and holds no usable design
     /// @throws IOException           if it cannot be read; the message is a sentence for users
     public static DesignText.Parsed read(Path file) throws IOException, UnusableFileException {
-        return DesignText.parse(file.toString(), readText(file));
+        return DesignText.parse(FileNames.of(file), readText(file));
     }
 
     /// Writes a design in one step: the file has the old content or the new one, at any moment. The content before it
@@ -118,7 +119,7 @@ public final class DesignFile {
                 throw new IOException(file + " cannot be read: it is a directory.");
             }
             if (Files.size(file) > MAX_BYTES) {
-                throw unusable(file, 0, "The file is larger than the limit of %d million bytes.".formatted(MAX_BYTES / 1_000_000));
+                throw unusable(FileNames.of(file), 0, "The file is larger than the limit of %d million bytes.".formatted(MAX_BYTES / 1_000_000));
             }
             return decoded(file, Files.readAllBytes(file));
         } catch (FileSystemException wrong) {
@@ -135,21 +136,21 @@ public final class DesignFile {
     ///
     /// @throws UnusableFileException if they are no text
     public static String decoded(Path file, byte[] bytes) throws UnusableFileException {
-        return decode(file, bytes).text();
+        return decode(FileNames.of(file), bytes).text();
     }
 
     /// The same, with what has to be known about the encoding.
-    public static TextEncoding.Decoded decode(Path file, byte[] bytes) throws UnusableFileException {
+    public static TextEncoding.Decoded decode(String file, byte[] bytes) throws UnusableFileException {
         Optional<String> other = otherThanText(bytes);
         if (other.isPresent()) {
             throw unusable(file, 0, other.get());
         }
-        TextEncoding.Decoded decoded = TextEncoding.decode(file.toString(), bytes);
+        TextEncoding.Decoded decoded = TextEncoding.decode(file, bytes);
         refuseConflict(file, decoded.text());
         return decoded;
     }
 
-    private static void refuseConflict(Path file, String text) throws UnusableFileException {
+    private static void refuseConflict(String file, String text) throws UnusableFileException {
         Matcher mark = text.contains("<<<<<<< ") ? CONFLICT.matcher(text) : null;
         if (mark != null && mark.find()) {
             throw unusable(file, 1 + (int) text.substring(0, mark.start()).chars().filter(c -> c == '\n').count(),
@@ -168,8 +169,8 @@ public final class DesignFile {
         };
     }
 
-    private static UnusableFileException unusable(Path file, int line, String message) {
-        return new UnusableFileException(file.toString(), List.of(new FileProblem(Severity.ERROR, line, 0, message)));
+    private static UnusableFileException unusable(String file, int line, String message) {
+        return new UnusableFileException(file, List.of(new FileProblem(Severity.ERROR, line, 0, message)));
     }
 
     /// Whether a design is there, which no export may replace.

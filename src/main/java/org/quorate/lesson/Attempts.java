@@ -47,7 +47,7 @@ public record Attempts(Path folder, Progress progress) {
     /// @throws IOException if it cannot be kept; the message is a sentence for users
     public void keep(LessonFolder lesson, Attempt attempt) throws IOException {
         Files.createDirectories(folder);
-        DesignFile.replaceText(state(lesson), "%d%n%s%n%d%n".formatted(attempt.step(),
+        DesignFile.replaceText(state(lesson), "%d\n%s\n%d\n".formatted(attempt.step(),
                 attempt.predictions().stream().map(right -> right ? "right" : "wrong").collect(Collectors.joining(" ")), attempt.hints()));
     }
 

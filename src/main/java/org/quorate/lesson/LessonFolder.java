@@ -13,6 +13,7 @@ import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.platform.FileNames;
 import org.quorate.template.Template;
 import org.quorate.template.Templates;
 
@@ -45,7 +46,7 @@ public record LessonFolder(String name, String place, Map<String, String> texts)
                 texts.put(file.getFileName().toString(), DesignFile.readText(file));
             }
         }
-        return new LessonFolder(folder.toAbsolutePath().normalize().getFileName().toString(), folder.toString(), texts);
+        return new LessonFolder(folder.toAbsolutePath().normalize().getFileName().toString(), FileNames.of(folder), texts);
     }
 
     /// What names it on the command line.

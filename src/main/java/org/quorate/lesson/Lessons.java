@@ -2,6 +2,7 @@ package org.quorate.lesson;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.JarURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystem;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.platform.FileNames;
 
 /// The lessons that come with the program, in their order.
 public final class Lessons {
@@ -44,8 +46,8 @@ public final class Lessons {
             if (!"jar".equals(place.getScheme())) {
                 return read(Path.of(place));
             }
-            String jar = place.getSchemeSpecificPart();
-            try (FileSystem files = FileSystems.newFileSystem(Path.of(URI.create(jar.substring(0, jar.indexOf("!/")))))) {
+            URI jar = ((JarURLConnection) place.toURL().openConnection()).getJarFileURL().toURI();
+            try (FileSystem files = FileSystems.newFileSystem(Path.of(jar))) {
                 return read(files.getPath(RESOURCE));
             }
         } catch (IOException failed) {
@@ -76,9 +78,9 @@ public final class Lessons {
     /// @throws IOException           if the folder cannot be read; the message is a sentence for users
     /// @throws UnusableFileException if a file in the folder is no text
     public static Optional<LessonFolder> named(String name) throws IOException, UnusableFileException {
-        Path folder = Path.of(name);
-        if (LessonFolder.isLesson(folder)) {
-            return Optional.of(LessonFolder.read(folder));
+        Optional<Path> folder = FileNames.path(name).filter(LessonFolder::isLesson);
+        if (folder.isPresent()) {
+            return Optional.of(LessonFolder.read(folder.get()));
         }
         String number = name.matches("[0-9]") ? "0" + name : FORMER_TITLES.getOrDefault(name.toLowerCase(Locale.ROOT), name);
         return all().stream()

@@ -1,8 +1,11 @@
 package org.quorate.profile;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.platform.FileNames;
+import org.quorate.platform.OperatingSystem;
 
 /// The folders where the program keeps what is its own.
 ///
@@ -12,16 +15,28 @@ import java.util.Optional;
 /// @param state  recovery files, and which window has which design open
 public record Places(Path config, Path state) {
 
-    /// @param environment of the process
-    /// @param home        the user's
-    public static Places of(Map<String, String> environment, Path home) {
-        return new Places(base(environment, "XDG_CONFIG_HOME", home.resolve(".config")).resolve("quorate"),
-                base(environment, "XDG_STATE_HOME", home.resolve(".local/state")).resolve("quorate"));
+    private static final String MACOS_FOLDER = "Library/Application Support/Quorate";
+
+    /// The XDG variables apply on every system. So do the Linux folders if they exist, because earlier releases used them everywhere.
+    public static Places of(OperatingSystem system, Map<String, String> environment, Path home) {
+        Places linux = new Places(home.resolve(".config/quorate"), home.resolve(".local/state/quorate"));
+        Places usual = switch (system) {
+            case LINUX -> linux;
+            case WINDOWS -> new Places(base(environment, "APPDATA").orElse(home.resolve("AppData/Roaming")).resolve("Quorate"),
+                    base(environment, "LOCALAPPDATA").orElse(home.resolve("AppData/Local")).resolve("Quorate"));
+            case MACOS -> new Places(home.resolve(MACOS_FOLDER), home.resolve(MACOS_FOLDER));
+        };
+        return new Places(choose(base(environment, "XDG_CONFIG_HOME"), linux.config, usual.config),
+                choose(base(environment, "XDG_STATE_HOME"), linux.state, usual.state));
+    }
+
+    private static Path choose(Optional<Path> base, Path earlier, Path usual) {
+        return base.map(folder -> folder.resolve("quorate")).orElseGet(() -> Files.isDirectory(earlier) ? earlier : usual);
     }
 
     /// Those of whoever runs the program.
     public static Places ofUser() {
-        return of(System.getenv(), Path.of(System.getProperty("user.home")));
+        return of(OperatingSystem.current(), System.getenv(), Path.of(System.getProperty("user.home")));
     }
 
     public Path profile() {
@@ -64,8 +79,7 @@ public record Places(Path config, Path state) {
     }
 
     /// the specification says that a path which is not absolute counts for nothing
-    private static Path base(Map<String, String> environment, String name, Path otherwise) {
-        return Optional.ofNullable(environment.get(name)).filter(text -> !text.isBlank()).map(Path::of).filter(Path::isAbsolute)
-                .orElse(otherwise);
+    private static Optional<Path> base(Map<String, String> environment, String name) {
+        return Optional.ofNullable(environment.get(name)).flatMap(FileNames::path).filter(Path::isAbsolute);
     }
 }

@@ -16,6 +16,7 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Topology;
+import org.quorate.platform.FileNames;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
@@ -77,7 +78,7 @@ public record Profiles(Rules standard, Optional<Path> given, Path own) {
         if (named.isEmpty()) {
             return new Checker(standard);
         }
-        Profile profile = ProfileText.parse(named.get().toString(), DesignFile.readText(named.get()), standard);
+        Profile profile = ProfileText.parse(FileNames.of(named.get()), DesignFile.readText(named.get()), standard);
         return new Checker(standard.with(profile.rules()), profile.severities(), LocalDate::now).withAgents(profile.agents());
     }
 

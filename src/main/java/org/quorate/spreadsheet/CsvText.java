@@ -15,7 +15,7 @@ import org.quorate.compose.hosts.MachineTable;
 import org.quorate.compose.table.Table;
 import org.quorate.model.Design;
 
-/// Writes tables as CSV (RFC 4180) in which no cell is a formula.
+/// Writes tables as CSV (RFC 4180, but with LF) in which no cell is a formula.
 public final class CsvText {
 
     /// A spreadsheet that expects another separator also starts a cell after a semicolon or tab.
@@ -47,7 +47,7 @@ public final class CsvText {
     /// Text beyond ASCII gets a byte order mark, without which Excel does not read UTF-8.
     public static String of(List<List<String>> rows) {
         StringBuilder text = new StringBuilder();
-        try (CSVPrinter printer = new CSVPrinter(text, CSVFormat.RFC4180)) {
+        try (CSVPrinter printer = new CSVPrinter(text, CSVFormat.RFC4180.builder().setRecordSeparator('\n').get())) {
             for (List<String> row : rows) {
                 printer.printRecord(row.stream().map(cell -> UNPROTECTED.matcher(cell).replaceAll("$1'")).toList());
             }

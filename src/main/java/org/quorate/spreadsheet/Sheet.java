@@ -14,6 +14,7 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Form;
 import org.quorate.importing.NamedText;
+import org.quorate.platform.FileNames;
 
 /// The header and rows of a CSV file.
 ///
@@ -83,7 +84,7 @@ public record Sheet(String file, Line header, List<Line> rows, List<FileProblem>
             throw unusable(file.toString(), 0, "Workbooks are not supported. Save the sheet as CSV, and import that file.");
         }
         try (InputStream in = Files.newInputStream(file)) {
-            return read(file.toString(), in, ownHeaders);
+            return read(FileNames.of(file), in, ownHeaders);
         } catch (FileSystemException unreadable) {
             throw DesignFile.unreadable(file, unreadable);
         }
@@ -95,7 +96,7 @@ public record Sheet(String file, Line header, List<Line> rows, List<FileProblem>
             throw unusable(name, 0, "The table is larger than the limit of %d MB. Remove the columns and rows that are not needed."
                     .formatted(MOST_BYTES / 1_000_000));
         }
-        TextEncoding.Decoded decoded = DesignFile.decode(Path.of(name), bytes);
+        TextEncoding.Decoded decoded = DesignFile.decode(name, bytes);
         return SheetReader.read(name, decoded.text(), ownHeaders, decoded.notes());
     }
 

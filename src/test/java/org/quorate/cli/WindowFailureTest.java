@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.cli.WindowFailure.Lack;
+import org.quorate.platform.OperatingSystem;
 
 class WindowFailureTest {
 
@@ -17,15 +18,20 @@ class WindowFailureTest {
     void theEnvironmentDecidesWhyTheToolkitFailed() {
         Exception failure = thrownBy("com.sun.glass.ui.gtk.GtkApplication");
 
-        assertThat(WindowFailure.lack(failure, false, () -> true)).contains(Lack.DISPLAY);
-        assertThat(WindowFailure.lack(failure, true, () -> true)).contains(Lack.USABLE_DISPLAY);
-        assertThat(WindowFailure.lack(failure, true, () -> false)).contains(Lack.LIBRARY);
-        assertThat(WindowFailure.lack(new RuntimeException(new UnsatisfiedLinkError()), true, () -> true)).contains(Lack.LIBRARY);
+        assertThat(WindowFailure.lack(failure, OperatingSystem.LINUX, false, () -> true)).contains(Lack.DISPLAY);
+        assertThat(WindowFailure.lack(failure, OperatingSystem.LINUX, true, () -> true)).contains(Lack.USABLE_DISPLAY);
+        assertThat(WindowFailure.lack(failure, OperatingSystem.LINUX, true, () -> false)).contains(Lack.LIBRARY);
+        assertThat(WindowFailure.lack(new RuntimeException(new UnsatisfiedLinkError()), OperatingSystem.LINUX, true, () -> true)).contains(Lack.LIBRARY);
+    }
+
+    @Test
+    void onlyLinuxNeedsGtk() {
+        assertThat(WindowFailure.lack(new UnsatisfiedLinkError(), OperatingSystem.WINDOWS, false, () -> false)).contains(Lack.BUNDLED_LIBRARY);
     }
 
     @Test
     void anyOtherFailureIsADefectWhateverItsMessage() {
-        assertThat(WindowFailure.lack(thrownBy("java.util.AbstractList"), false, () -> false)).isEmpty();
-        assertThat(WindowFailure.lack(new IllegalStateException("DISPLAY, GTK"), false, () -> false)).isEmpty();
+        assertThat(WindowFailure.lack(thrownBy("java.util.AbstractList"), OperatingSystem.LINUX, false, () -> false)).isEmpty();
+        assertThat(WindowFailure.lack(new IllegalStateException("DISPLAY, GTK"), OperatingSystem.LINUX, false, () -> false)).isEmpty();
     }
 }

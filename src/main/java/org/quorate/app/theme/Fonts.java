@@ -33,8 +33,18 @@ public final class Fonts {
 
     /// A font that JavaFX cannot read is replaced by the system's.
     public static Font load(URL resource) {
-        Font font = Font.loadFont(file(resource, Places.ofUser().fonts()).toString(), 12);
-        return font == null ? Font.getDefault() : font;
+        URI file = file(resource, Places.ofUser().fonts());
+        // JavaFX does not decode %20 in a file's URL, and cannot read a path with # at all.
+        Font font = file.getScheme().equals("file") ? Font.loadFont("file:" + Path.of(file), 12) : null;
+        return font == null ? loadCopy(resource) : font;
+    }
+
+    private static Font loadCopy(URL resource) {
+        try (InputStream in = resource.openStream()) {
+            return Objects.requireNonNullElseGet(Font.loadFont(in, 12), Font::getDefault);
+        } catch (IOException unreadable) {
+            return Font.getDefault();
+        }
     }
 
     /// The file that holds a font; where there is none and none can be written, what there is.

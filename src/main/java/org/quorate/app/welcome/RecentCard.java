@@ -1,6 +1,7 @@
 package org.quorate.app.welcome;
 
 import atlantafx.base.controls.Spacer;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +85,7 @@ final class RecentCard extends StackPane {
     private static String folder(Path file) {
         String folder = String.valueOf(file.getParent());
         String home = System.getProperty("user.home");
-        return folder.equals(home) || folder.startsWith(home + "/") ? "~" + folder.substring(home.length()) : folder;
+        return folder.equals(home) || folder.startsWith(home + File.separator) ? "~" + folder.substring(home.length()) : folder;
     }
 
     private static String when(Path file) {

@@ -3,7 +3,6 @@ package org.quorate.cli.output;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +36,7 @@ public final class DiffReport {
     /// Returns the text for a file, which never has colour.
     public String text(Display display) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
-        print(new TextOutput(new PrintStream(text, true, StandardCharsets.UTF_8), display.withoutColour()));
+        print(new TextOutput(new LfPrintStream(text), display.withoutColour()));
         return text.toString(StandardCharsets.UTF_8);
     }
 
@@ -56,7 +55,7 @@ public final class DiffReport {
 
     public String json() throws IOException {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
-        Json.write(new PrintStream(text, true, StandardCharsets.UTF_8), json -> {
+        Json.write(new LfPrintStream(text), json -> {
             json.writeStartObject();
             json.writeBooleanField("same", comparison.isSame());
             json.writeNumberField("elsewhere", comparison.elsewhere());

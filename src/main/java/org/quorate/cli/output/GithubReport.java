@@ -47,7 +47,7 @@ public final class GithubReport implements CheckReport {
             case WARNING -> "warning";
             case INFO -> "notice";
         };
-        out.printf("::%s %s,title=%s::%s%n", command, place, property(title), data(Terminal.safe(message)));
+        out.printf("::%s %s,title=%s::%s\n", command, place, property(title), data(Terminal.safe(message)));
     }
 
     /// a workflow takes a line break for the end of the command, and in properties also colon and comma for separators

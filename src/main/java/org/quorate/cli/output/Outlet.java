@@ -42,7 +42,7 @@ public final class Outlet extends FilterOutputStream {
     }
 
     private void forgive(IOException failed) throws IOException {
-        if (!Objects.toString(failed.getMessage(), "").contains("Broken pipe")) {
+        if (!Objects.toString(failed.getMessage(), "").matches("(?s).*(Broken pipe|pipe is being closed|pipe has been ended).*")) {
             throw failed;
         }
         unwanted = true;

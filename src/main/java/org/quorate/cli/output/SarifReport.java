@@ -3,8 +3,9 @@ package org.quorate.cli.output;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.ElementId;
+import org.quorate.platform.FileNames;
 import org.quorate.rules.RulePage;
 
 /// Findings in SARIF 2.1.0, which code review tools read.
@@ -161,9 +163,16 @@ public final class SarifReport implements CheckReport {
 
     /// relative to where the command runs, as long as the name is
     private static String uri(String file) {
-        Path path = Path.of(file);
-        String uri = path.toUri().getRawPath();
-        return path.isAbsolute() ? path.toUri().toString() : uri.substring(Path.of("").toUri().getRawPath().length());
+        return FileNames.path(file).filter(path -> path.getRoot() != null).map(path -> path.toUri().toString())
+                .orElseGet(() -> relativeUri(file));
+    }
+
+    private static String relativeUri(String name) {
+        try {
+            return new URI(null, null, "/" + name, null).toASCIIString().substring(1);
+        } catch (URISyntaxException impossible) {
+            throw new IllegalStateException(impossible);
+        }
     }
 
     private static void text(JsonGenerator json, String field, String text) throws IOException {

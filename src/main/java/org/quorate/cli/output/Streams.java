@@ -6,7 +6,7 @@ import java.io.FileOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import org.quorate.platform.OperatingSystem;
 
 /// Where a command reads and writes.
 ///
@@ -22,9 +22,28 @@ public record Streams(InputStream in, PrintStream out, PrintStream err, PrintStr
     public static Streams standard() {
         // System.out itself would keep a failure to itself
         OutputStream out = new Outlet(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
-        PrintStream err = utf8(System.err);
-        return new Streams(System.in, new PrintStream(out, true, StandardCharsets.UTF_8), err, err, isTerminal("quorate.terminal"),
+        if (OperatingSystem.current() == OperatingSystem.WINDOWS) {
+            return onWindows(out);
+        }
+        PrintStream err = standardError();
+        return new Streams(System.in, new LfPrintStream(out), err, err, isTerminal("quorate.terminal"),
                 Display.of(isTerminal("quorate.terminal.out"), System.getenv()));
+    }
+
+    private static Streams onWindows(OutputStream redirected) {
+        WindowsHandle out = WindowsHandle.output();
+        PrintStream err = standardError();
+        return new Streams(System.in, new LfPrintStream(out.isConsole() ? out.console() : redirected), err, err,
+                WindowsHandle.error().enableEscapes(), Display.of(out.enableEscapes(), System.getenv()));
+    }
+
+    /// Returns standard error, or a message box if Windows has started the program without that stream.
+    public static PrintStream standardError() {
+        if (OperatingSystem.current() != OperatingSystem.WINDOWS) {
+            return new LfPrintStream(System.err);
+        }
+        WindowsHandle err = WindowsHandle.error();
+        return new LfPrintStream(err.isConsole() ? err.console() : err.exists() ? System.err : new ErrorBox());
     }
 
     /// Java can ask only about standard input and output together, so the launcher sets a property for each output stream.
@@ -49,14 +68,10 @@ public record Streams(InputStream in, PrintStream out, PrintStream err, PrintStr
     }
 
     public Streams quiet() {
-        return new Streams(in, out, err, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8), false, display);
+        return new Streams(in, out, err, new LfPrintStream(OutputStream.nullOutputStream()), false, display);
     }
 
     public Streams with(Display changed) {
         return new Streams(in, out, err, notes, terminal, changed);
-    }
-
-    private static PrintStream utf8(PrintStream stream) {
-        return new PrintStream(stream, true, StandardCharsets.UTF_8);
     }
 }

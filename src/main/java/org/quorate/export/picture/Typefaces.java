@@ -43,6 +43,7 @@ final class Typefaces {
 
     private static Font read(String file) {
         try (InputStream stream = BundledFonts.class.getResourceAsStream(file)) {
+            FallbackFonts.ensure();
             return Font.createFont(Font.TRUETYPE_FONT, stream);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);

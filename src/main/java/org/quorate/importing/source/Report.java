@@ -31,6 +31,7 @@ import org.quorate.importing.Clusters;
 import org.quorate.importing.Form;
 import org.quorate.importing.NamedText;
 import org.quorate.importing.survey.MachineText;
+import org.quorate.platform.FileNames;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
@@ -131,7 +132,7 @@ final class Report {
 
     /// @param depth how deep to look; links are not followed
     static Source ofFolder(Path folder, int depth) throws IOException, UnusableFileException {
-        Report report = new Report(folder.toString());
+        Report report = new Report(FileNames.of(folder));
         List<Path> files = new ArrayList<>();
         List<String> unreadable = new ArrayList<>();
         Files.walkFileTree(folder, Set.of(), depth, new SimpleFileVisitor<>() {
@@ -145,15 +146,15 @@ final class Report {
 
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException failure) {
-                unreadable.add(folder.relativize(file).toString());
+                unreadable.add(FileNames.of(folder.relativize(file)));
                 return FileVisitResult.CONTINUE;
             }
         });
-        for (Path file : files.stream().sorted().toList()) {
+        for (Path file : files.stream().sorted(FileNames.ORDER).toList()) {
             try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-                report.file(folder.relativize(file).toString(), in);
+                report.file(FileNames.of(folder.relativize(file)), in);
             } catch (FileSystemException closed) {
-                unreadable.add(folder.relativize(file).toString());
+                unreadable.add(FileNames.of(folder.relativize(file)));
             }
         }
         if (!unreadable.isEmpty()) {
@@ -167,20 +168,20 @@ final class Report {
     ///
     /// @param configuration its text, in which the name of such a folder stands
     static Source ofNodeFolders(Path folder, String configuration) throws IOException {
-        Report report = new Report(folder.toString());
+        Report report = new Report(FileNames.of(folder));
         List<Path> nodes;
         try (Stream<Path> files = Files.list(folder)) {
             nodes = files.filter(file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)).filter(file -> Pattern
-                    .compile("(?<![\\w/-])" + Pattern.quote(file.getFileName().toString()) + "(?![\\w/-])").matcher(configuration).find())
-                    .sorted().toList();
+                    .compile("(?<![\\w/-])" + Pattern.quote(FileNames.of(file.getFileName())) + "(?![\\w/-])").matcher(configuration).find())
+                    .sorted(FileNames.ORDER).toList();
         }
         for (Path node : nodes) {
             try (Stream<Path> files = Files.find(node, DEEPEST_OF_NODE, (file, attributes) -> attributes.isRegularFile()
-                    && (SURVEYS.matcher(file.toString()).find() || SAVED.matcher(file.getFileName().toString()).matches()))) {
-                for (Path file : files.sorted().limit(MOST_OF_NODE).toList()) {
+                    && (SURVEYS.matcher(FileNames.of(file)).find() || SAVED.matcher(FileNames.of(file.getFileName())).matches()))) {
+                for (Path file : files.sorted(FileNames.ORDER).limit(MOST_OF_NODE).toList()) {
                     try (InputStream in = Files.newInputStream(file)) {
-                        report.survey(new NamedText(file.toString(), new String(in.readNBytes(LONGEST_SURVEY), StandardCharsets.UTF_8),
-                                node.getFileName().toString()));
+                        report.survey(new NamedText(FileNames.of(file), new String(in.readNBytes(LONGEST_SURVEY), StandardCharsets.UTF_8),
+                                FileNames.of(node.getFileName())));
                     }
                 }
             } catch (IOException | UncheckedIOException unreadable) {

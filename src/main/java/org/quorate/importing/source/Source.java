@@ -20,6 +20,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Clusters;
 import org.quorate.importing.Form;
 import org.quorate.importing.NamedText;
+import org.quorate.platform.FileNames;
 
 /// What a file, a folder or a stream brings.
 ///
@@ -102,7 +103,7 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
 
     private static Source file(Path path, BiConsumer<Long, Long> progress) throws IOException, UnusableFileException {
         try (InputStream in = Files.newInputStream(path)) {
-            return read(path.toString(), Files.size(path) < LARGE ? in : new Counted(in, Files.size(path), progress));
+            return read(FileNames.of(path), Files.size(path) < LARGE ? in : new Counted(in, Files.size(path), progress));
         }
     }
 
@@ -123,7 +124,7 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
         if (bytes.length > MAX_BYTES) {
             throw unusable(name, "The file is larger than the limit of %d million bytes.".formatted(MAX_BYTES / 1_000_000));
         }
-        TextEncoding.Decoded decoded = DesignFile.decode(Path.of(name), bytes);
+        TextEncoding.Decoded decoded = DesignFile.decode(name, bytes);
         Source copied = PastedTextExtractor.of(new NamedText(name, decoded.text()));
         Source all = new Source(copied.files(),
                 Stream.concat(decoded.notes().stream().map(note -> note.in(name)), copied.told().stream()).toList());
@@ -134,9 +135,9 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
     private static Source folder(Path folder, BiConsumer<Long, Long> progress) throws IOException, UnusableFileException {
         List<Path> paths;
         try (Stream<Path> files = Files.list(folder)) {
-            paths = files.filter(Files::isRegularFile).filter(file -> !file.getFileName().toString().startsWith(".")).sorted().toList();
+            paths = files.filter(Files::isRegularFile).filter(file -> !FileNames.of(file.getFileName()).startsWith(".")).sorted(FileNames.ORDER).toList();
         }
-        if (paths.stream().anyMatch(path -> Report.isOlder(path.getFileName().toString()))) {
+        if (paths.stream().anyMatch(path -> Report.isOlder(FileNames.of(path.getFileName())))) {
             return Report.ofFolder(folder, 1);
         }
         if (Report.isUnpacked(folder)) {
@@ -146,17 +147,17 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
         List<FileProblem> told = new ArrayList<>();
         for (Path path : paths) {
             try {
-                Source file = read(path.toString(), progress);
+                Source file = read(FileNames.of(path), progress);
                 if (Form.of(file.files().getFirst().text()).isOfCluster()) {
                     sources.add(file);
                 }
             } catch (UnusableFileException none) {
                 // a report or a picture beside a cluster's files is nothing to remark on
-                if (!path.toString().matches("(?is).*\\.(pdf|png)")) {
-                    told.add(none.problems().getFirst().in(path.toString()));
+                if (!FileNames.of(path).matches("(?is).*\\.(pdf|png)")) {
+                    told.add(none.problems().getFirst().in(FileNames.of(path)));
                 }
             } catch (IOException unreadable) {
-                told.add(new FileProblem(Severity.WARNING, 0, 0, "This file cannot be read and was skipped.", path.toString()));
+                told.add(new FileProblem(Severity.WARNING, 0, 0, "This file cannot be read and was skipped.", FileNames.of(path)));
             }
         }
         Source all = together(sources);

@@ -1,5 +1,6 @@
 package org.quorate.simulate.schedule;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.platform.FileNames;
 
 /// Pacemaker's own scheduler, asked through its command.
 public final class CrmSimulate {
@@ -42,8 +44,9 @@ public final class CrmSimulate {
     /// @param seconds how long one answer may take
     /// @return empty if the command is not installed
     public static Optional<CrmSimulate> find(long seconds) {
-        String path = System.getenv().getOrDefault("PATH", "") + ":/usr/sbin:/sbin";
-        return Stream.of(path.split(":")).filter(folder -> !folder.isEmpty()).map(folder -> Path.of(folder, "crm_simulate"))
+        String path = System.getenv().getOrDefault("PATH", "");
+        return Stream.concat(Stream.of(path.split(File.pathSeparator)), Stream.of("/usr/sbin", "/sbin")).filter(folder -> !folder.isEmpty())
+                .flatMap(folder -> FileNames.path(folder + "/crm_simulate").stream())
                 .filter(Files::isExecutable).findFirst().map(program -> new CrmSimulate(program, seconds));
     }
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.app.action.Command;
 import org.quorate.app.theme.Theme;
+import org.quorate.platform.OperatingSystem;
 import org.quorate.profile.Places;
 
 class SettingsFileTest {
@@ -57,8 +58,8 @@ class SettingsFileTest {
     @Test
     void foldersFollowTheEnvironment() {
         Path user = Path.of("/home/u");
-        assertThat(Places.of(Map.of(), user).settings()).isEqualTo(Path.of("/home/u/.config/quorate/settings.properties"));
-        assertThat(Places.of(Map.of("XDG_CONFIG_HOME", "/c", "XDG_STATE_HOME", "relative"), user))
+        assertThat(Places.of(OperatingSystem.LINUX, Map.of(), user).settings()).isEqualTo(Path.of("/home/u/.config/quorate/settings.properties"));
+        assertThat(Places.of(OperatingSystem.LINUX, Map.of("XDG_CONFIG_HOME", "/c", "XDG_STATE_HOME", "relative"), user))
                 .isEqualTo(new Places(Path.of("/c/quorate"), Path.of("/home/u/.local/state/quorate")));
     }
 }

@@ -11,6 +11,7 @@ import org.quorate.app.whatif.consequences.Row.Sign;
 import org.quorate.app.whatif.consequences.Row.Verdict;
 import org.quorate.app.whatif.play.DesignEngine;
 import org.quorate.app.whatif.play.Playthrough;
+import org.quorate.platform.OperatingSystem;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.Event;
@@ -77,7 +78,8 @@ public final class SecondOpinion {
     static Verdict of(Function<Engine, WhatIf> whatIf, List<List<Event>> instants, List<Outcome> ours) {
         Optional<CrmSimulate> tool = CrmSimulate.find(PATIENCE_SECONDS);
         if (tool.isEmpty()) {
-            return new Verdict(Sign.INFO, "crm_simulate is not installed", List.of("Debian: apt install pacemaker-cli-utils"));
+            return new Verdict(Sign.INFO, "crm_simulate is not installed",
+                    List.of(OperatingSystem.current().clusterToolAdvice("pacemaker-cli-utils") + "."));
         }
         try {
             return compared(ours.getLast(), whatIf.apply(Engine.crmSimulate(tool.get())).play(instants).getLast());
