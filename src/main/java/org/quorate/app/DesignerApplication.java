@@ -20,6 +20,7 @@ import org.quorate.app.welcome.Portraits;
 import org.quorate.importing.source.RunningCluster;
 import org.quorate.lesson.Attempts;
 import org.quorate.lesson.Progress;
+import org.quorate.platform.OperatingSystem;
 import org.quorate.profile.Places;
 import org.quorate.rules.Rules;
 
@@ -40,6 +41,9 @@ public final class DesignerApplication extends Application {
                 WindowDialogs::new);
         List<Path> files = getParameters().getRaw().stream().map(Path::of).toList();
         DesignerWindow window = new DesignerWindow(stage, program);
+        if (OperatingSystem.current() == OperatingSystem.MACOS) {
+            FinderFiles.install(window, files);
+        }
         if (files.isEmpty()) {
             window.welcome();
             window.show();

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import javafx.scene.Scene;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.TransferMode;
 import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
 import org.quorate.app.grid.EditableGrid;
+import org.quorate.platform.OperatingSystem;
 
 /// What a window takes wherever the focus or the pointer is.
 final class SceneInput {
@@ -19,21 +19,22 @@ final class SceneInput {
     private SceneInput() {
     }
 
-    /// Menus carry the first key of a command; the others are the scene's.
-    static void furtherKeys(Scene scene, Actions actions) {
+    /// Menus carry the first key of a command; the others are the scene's. On macOS the scene has all keys, because the system menu
+    /// gets none from a combo box. A key that the scene consumes does not reach that menu.
+    static void furtherKeys(Scene scene, Actions actions, OperatingSystem system) {
+        int inMenu = system == OperatingSystem.MACOS ? 0 : 1;
         for (Action action : actions.all()) {
-            action.keys().subscribe((before, now) -> {
-                before.stream().skip(1).forEach(scene.getAccelerators()::remove);
-                furtherKeys(scene, action, now);
-            });
-            furtherKeys(scene, action, action.keys().getValue());
+            Runnable run = action::run;
+            action.keys().subscribe((before, _) -> before.forEach(key -> scene.getAccelerators().remove(key, run)));
+            action.keys().subscribe(now -> now.stream().skip(inMenu).forEach(key -> scene.getAccelerators().put(key, run)));
         }
     }
 
     /// Fields would take Insert and Alt+Enter, lists F2, and an exported text Alt with a digit, though they have no use for them.
-    static void keysThatTypeNothing(Scene scene) {
+    /// On macOS, Option with a digit types a character.
+    static void keysThatTypeNothing(Scene scene, OperatingSystem system) {
         scene.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
-            if (event.isAltDown() && (event.getCode().isDigitKey() || event.getCode() == KeyCode.ENTER)
+            if (event.isAltDown() && (event.getCode().isDigitKey() && system != OperatingSystem.MACOS || event.getCode() == KeyCode.ENTER)
                     || event.getCode() == KeyCode.INSERT
                     || event.getCode() == KeyCode.F2 && !(scene.getFocusOwner() instanceof EditableGrid)) {
                 scene.getAccelerators().entrySet().stream().filter(key -> key.getKey().match(event)).findFirst().ifPresent(key -> {
@@ -42,10 +43,6 @@ final class SceneInput {
                 });
             }
         });
-    }
-
-    private static void furtherKeys(Scene scene, Action action, List<KeyCombination> keys) {
-        keys.stream().skip(1).forEach(key -> scene.getAccelerators().put(key, action::run));
     }
 
     static void dropFiles(Scene scene, Consumer<List<Path>> open) {

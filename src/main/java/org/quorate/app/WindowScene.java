@@ -13,6 +13,7 @@ import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
 import org.quorate.app.action.Menus;
 import org.quorate.app.canvas.paint.Colours;
+import org.quorate.app.control.AltGraph;
 import org.quorate.app.lesson.LessonsMenu;
 import org.quorate.app.mode.Mode;
 import org.quorate.app.mode.Modes;
@@ -26,6 +27,7 @@ import org.quorate.app.view.DesignView;
 import org.quorate.app.view.Views;
 import org.quorate.drawing.Link;
 import org.quorate.drawing.Token;
+import org.quorate.platform.OperatingSystem;
 
 /// Builds the scene of a window: menus, toolbar, work area and status bar.
 final class WindowScene {
@@ -40,6 +42,7 @@ final class WindowScene {
     /// @param layers the work area, and what floats above it
     static Scene of(WindowParts parts, WindowFiles files, StackPane layers) {
         Actions actions = parts.work().actions();
+        OperatingSystem system = OperatingSystem.current();
         StatusBar statusBar = statusBar(parts);
         // A comparison has its buttons at the lower right.
         Mode compare = parts.modes().compare();
@@ -47,7 +50,7 @@ final class WindowScene {
         BorderPane root = new BorderPane(layers);
         Enlarged enlarged = new Enlarged(root);
         actions.bind(Command.PRESENTATION_SIZE, Handler.toggle(enlarged::isOn, () -> enlarged.set(!enlarged.isOn())));
-        root.setTop(new VBox(menus(parts, files).bar(), toolbar(parts), parts.notices().bars()));
+        root.setTop(new VBox(menus(parts, files).bar(system), toolbar(parts), parts.notices().bars()));
         root.setBottom(statusBar);
         Scene scene = new Scene(enlarged);
         Themes themes = parts.program().themes();
@@ -55,8 +58,9 @@ final class WindowScene {
         // The scene's fill is painted for each frame, so a background of the root would paint it twice.
         enlarged.setStyle("-fx-background-color: null");
         scene.fillProperty().bind(themes.themeProperty().map(theme -> new Colours(theme.palette()).of(Token.PANEL)));
-        SceneInput.furtherKeys(scene, actions);
-        SceneInput.keysThatTypeNothing(scene);
+        SceneInput.furtherKeys(scene, actions, system);
+        SceneInput.keysThatTypeNothing(scene, system);
+        AltGraph.guard(parts.stage(), system);
         SceneInput.dropFiles(scene, files::open);
         return scene;
     }

@@ -193,7 +193,8 @@ final class LearnCommand implements Callable<Integer> {
     private List<String> handedIn() throws IOException {
         List<String> all = new ArrayList<>();
         for (String given : designs) {
-            try (Stream<Path> inside = FileNames.path(given).filter(Files::isDirectory).isPresent() ? Files.list(Path.of(given)) : Stream.empty()) {
+            try (Stream<Path> inside =
+                    FileNames.path(given).filter(Files::isDirectory).isPresent() ? Files.list(Path.of(given)) : Stream.empty()) {
                 Map<Boolean, List<String>> found = inside.filter(file -> !file.getFileName().toString().startsWith(".")).map(FileNames::of)
                         .sorted().collect(Collectors.partitioningBy(file -> file.matches("(?i).*[.](ya?ml|quorate)")));
                 List<String> answers = found.getOrDefault(true, List.of());

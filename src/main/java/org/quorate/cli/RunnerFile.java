@@ -21,7 +21,8 @@ final class RunnerFile {
     RunnerFile(String name) throws Refusal {
         this.name = name;
         path = Path.of(name);
-        if (name.isBlank() || name.equals(DesignFiles.STANDARD) || name.endsWith("/") || name.endsWith(File.separator) || Files.isDirectory(path)) {
+        if (name.isBlank() || name.equals(DesignFiles.STANDARD) || name.endsWith("/") || name.endsWith(File.separator)
+                || Files.isDirectory(path)) {
             throw new Refusal("--runner needs the name of a file, such as quorate-runner.bash.");
         }
     }

@@ -40,7 +40,8 @@ public final class WindowFailure {
                 return Commands.ended(jar, Streams.standard());
             }
         }
-        Optional<Lack> lack = lack(failure, OperatingSystem.current(), !System.getenv().getOrDefault("DISPLAY", "").isEmpty(), WindowFailure::hasGtk);
+        Optional<Lack> lack =
+                lack(failure, OperatingSystem.current(), !System.getenv().getOrDefault("DISPLAY", "").isEmpty(), WindowFailure::hasGtk);
         Streams.standard().err().println(lack.map(each -> "quorate: " + each.advice).orElseGet(() -> Defect.report(failure)));
         return lack.isPresent() ? ExitCode.UNUSABLE : ExitCode.DEFECT;
     }

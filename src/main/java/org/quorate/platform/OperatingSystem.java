@@ -23,7 +23,8 @@ public enum OperatingSystem {
     public String fileNameAdvice() {
         return switch (this) {
             case LINUX -> "If the name has non-ASCII letters, set LC_ALL=C.UTF-8.";
-            case WINDOWS -> "If the name is a pattern, no file matches it. If it has letters outside the system's code page, rename the file.";
+            case WINDOWS ->
+                    "If the name is a pattern, no file matches it. If it has letters outside the system's code page, rename the file.";
             case MACOS -> "Use another name.";
         };
     }

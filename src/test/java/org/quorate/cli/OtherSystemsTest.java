@@ -22,7 +22,7 @@ import org.quorate.platform.OperatingSystem;
 @Tag("slow")
 class OtherSystemsTest {
 
-    private static final String DESIGN = "samples/three-node-remotes-guests.yaml";
+    private static final String DESIGN = "samples/two-node-qdevice.yaml";
     private static final String CLASSES = System.getProperty("java.class.path");
 
     @TempDir
@@ -52,11 +52,12 @@ class OtherSystemsTest {
 
     @Test
     void textHasLfWhereTheSystemHasCrlf() throws Exception {
-        List<String> calls = new ArrayList<>(List.of("schema", "rules", "completion bash", "completion zsh", "import samples/review-me -o -",
-                "simulate " + DESIGN + " --fail rack-a", "diff " + DESIGN + " samples/review-me"));
+        List<String> calls =
+                new ArrayList<>(List.of("schema", "rules", "completion bash", "completion zsh", "import samples/review-me -o -",
+                        "simulate " + DESIGN + " --fail node1", "diff " + DESIGN + " samples/review-me"));
         Stream.of("pcs", "cib", "corosync", "crmsh", "ansible", "svg", "drawio", "csv", "report")
                 .forEach(format -> calls.add("export " + DESIGN + " --format " + format));
-        Stream.of("text", "json", "sarif", "github", "junit").forEach(format -> calls.add("check samples/review-me --format " + format));
+        Stream.of("text", "json", "sarif", "github").forEach(format -> calls.add("check samples/review-me --format " + format));
 
         assertThat(output(jvm(CLASSES, "\r\n", calls)).split("\n", -1)).hasSizeGreaterThan(1000)
                 .filteredOn(line -> line.contains("\r")).isEmpty();

@@ -21,12 +21,14 @@ class WindowFailureTest {
         assertThat(WindowFailure.lack(failure, OperatingSystem.LINUX, false, () -> true)).contains(Lack.DISPLAY);
         assertThat(WindowFailure.lack(failure, OperatingSystem.LINUX, true, () -> true)).contains(Lack.USABLE_DISPLAY);
         assertThat(WindowFailure.lack(failure, OperatingSystem.LINUX, true, () -> false)).contains(Lack.LIBRARY);
-        assertThat(WindowFailure.lack(new RuntimeException(new UnsatisfiedLinkError()), OperatingSystem.LINUX, true, () -> true)).contains(Lack.LIBRARY);
+        assertThat(WindowFailure.lack(new RuntimeException(new UnsatisfiedLinkError()), OperatingSystem.LINUX, true, () -> true))
+                .contains(Lack.LIBRARY);
     }
 
     @Test
     void onlyLinuxNeedsGtk() {
-        assertThat(WindowFailure.lack(new UnsatisfiedLinkError(), OperatingSystem.WINDOWS, false, () -> false)).contains(Lack.BUNDLED_LIBRARY);
+        assertThat(WindowFailure.lack(new UnsatisfiedLinkError(), OperatingSystem.WINDOWS, false, () -> false))
+                .contains(Lack.BUNDLED_LIBRARY);
     }
 
     @Test

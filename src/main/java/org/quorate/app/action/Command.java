@@ -13,6 +13,7 @@ import static org.quorate.app.action.MenuName.WHAT_IF;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.input.KeyCombination;
+import org.quorate.platform.OperatingSystem;
 
 /// What a user can tell the program to do, in the order of the menus: name, icon, keys. What happens then is bound in
 /// [Actions].
@@ -241,7 +242,11 @@ public enum Command {
 
     /// Those that it comes with; see [Keys]. The first one is shown, all work.
     public List<KeyCombination> keys() {
-        return keys;
+        return keys(OperatingSystem.current());
+    }
+
+    public List<KeyCombination> keys(OperatingSystem system) {
+        return system == OperatingSystem.MACOS ? MacKeys.of(this, keys) : keys;
     }
 
     /// The name under which settings and tests know it: `save-as`.

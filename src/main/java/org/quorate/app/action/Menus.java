@@ -6,14 +6,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Scene;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
+import javafx.stage.Window;
 import javafx.stage.WindowEvent;
 import org.kordamp.ikonli.javafx.FontIcon;
+import org.quorate.platform.OperatingSystem;
 
 /// Makes menus out of actions.
 public final class Menus {
@@ -31,9 +35,16 @@ public final class Menus {
     }
 
     /// All menus, with what is bound.
-    public MenuBar bar() {
+    public MenuBar bar(OperatingSystem system) {
         MenuBar bar = new MenuBar();
         Arrays.stream(MenuName.values()).map(this::menu).filter(menu -> !menu.getItems().isEmpty()).forEach(bar.getMenus()::add);
+        if (system == OperatingSystem.MACOS) {
+            bar.setUseSystemMenuBar(true);
+            // A modal dialog does not block its owner's system menus.
+            ObservableValue<Boolean> inactive = bar.sceneProperty().flatMap(Scene::windowProperty).flatMap(Window::focusedProperty)
+                    .map(focused -> !focused).orElse(false);
+            bar.getMenus().forEach(menu -> menu.disableProperty().bind(inactive));
+        }
         return bar;
     }
 

@@ -17,6 +17,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.quorate.app.action.KeyNames;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Hints;
 import org.quorate.app.control.Icons;
@@ -117,7 +118,7 @@ final class BlueprintDialog extends VBox {
         cancel.setId("blueprint-cancel");
         apply.setId("blueprint-apply");
         apply.getStyleClass().add("accent");
-        Hints.on(apply, "Ctrl+Enter");
+        Hints.on(apply, KeyNames.of("Shortcut+Enter"));
         summary.setId("blueprint-summary");
         summary.setPrefWidth(0);
         summary.setMaxWidth(Double.MAX_VALUE);

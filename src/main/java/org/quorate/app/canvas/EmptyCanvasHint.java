@@ -6,6 +6,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.VBox;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
+import org.quorate.app.action.KeyNames;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Labels;
 
@@ -35,7 +36,10 @@ final class EmptyCanvasHint extends VBox {
             button.setFocusTraversable(false);
             button.addEventHandler(MouseEvent.ANY, MouseEvent::consume);
             getChildren().addAll(button,
-                    Labels.of("Or drag a cluster node here from the palette, or press Insert to search.", "canvas-empty"));
+                    Labels.of(
+                            "Or drag a cluster node here from the palette, or press %s to search."
+                                    .formatted(KeyNames.of(Command.QUICK_ADD)),
+                            "canvas-empty"));
             getChildren().getLast().setMouseTransparent(true);
             applyCss();
         }

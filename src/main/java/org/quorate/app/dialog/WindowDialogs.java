@@ -27,7 +27,9 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
 import org.jspecify.annotations.Nullable;
+import org.quorate.app.control.AltGraph;
 import org.quorate.app.theme.Themes;
+import org.quorate.platform.OperatingSystem;
 
 /// Dialogs in windows over an owner.
 public final class WindowDialogs implements Dialogs {
@@ -72,6 +74,7 @@ public final class WindowDialogs implements Dialogs {
             pane.getButtonTypes().add(new ButtonType(verbs.get(i), data(i, verbs.size())));
         }
         themes.dress(pane.getScene());
+        AltGraph.guard(pane.getScene().getWindow(), OperatingSystem.current());
         // Space ticks a box; Enter answers the dialog
         pane.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
             if (event.getCode() == KeyCode.ENTER && event.getTarget() instanceof CheckBox) {

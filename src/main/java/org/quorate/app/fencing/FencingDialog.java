@@ -26,6 +26,7 @@ import javafx.scene.layout.VBox;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
+import org.quorate.app.action.KeyNames;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Cards;
 import org.quorate.app.control.Copied;
@@ -191,7 +192,7 @@ final class FencingDialog extends VBox {
         Button apply = Buttons.of("Apply", this::apply);
         apply.setId("fencing-apply");
         apply.getStyleClass().add("accent");
-        Hints.on(apply, "Ctrl+Enter");
+        Hints.on(apply, KeyNames.of("Shortcut+Enter"));
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
         Stream.of(findings, commands).forEach(part -> part.setMinWidth(USE_PREF_SIZE));

@@ -11,6 +11,7 @@ import javafx.scene.Node;
 import javafx.scene.control.TextField;
 import javafx.scene.input.Clipboard;
 import javafx.scene.layout.Region;
+import org.quorate.app.action.KeyNames;
 import org.quorate.app.control.Completion;
 import org.quorate.app.control.Copied;
 import org.quorate.app.control.Typing;
@@ -375,7 +376,7 @@ public final class EditableGrid<T extends Table<T>> extends Region {
         marks.showSelection(range, !isEditing() && range.bottom() < table.rowCount() && table.cell(range.end()).editable());
         Optional<CellRange> target = pointer.filling().filter(each -> each.top() < each.bottom());
         marks.showFill(target.map(each -> new CellRange(new Position(each.top() + 1, each.left()), each.end())),
-                target.filter(_ -> pointer.isSeries()).map(each -> "Fill series to %s    Ctrl: copy instead"
+                target.filter(_ -> pointer.isSeries()).map(each -> ("Fill series to %s    " + KeyNames.of("Shortcut") + ": copy instead")
                         .formatted(filled(each, new Position(each.bottom(), each.left())))).orElse("Copy down"));
     }
 

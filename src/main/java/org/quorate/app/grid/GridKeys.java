@@ -7,6 +7,7 @@ import javafx.scene.input.KeyEvent;
 import org.quorate.app.control.Completion;
 import org.quorate.compose.table.Table;
 import org.quorate.compose.table.Table.Position;
+import org.quorate.platform.OperatingSystem;
 
 /// Handles the keyboard of an [EditableGrid]. In the window, F8 and shortcuts with Shift keep their usual meaning.
 final class GridKeys<T extends Table<T>> {
@@ -16,6 +17,7 @@ final class GridKeys<T extends Table<T>> {
     private final EditableGrid<T> grid;
     private final Completion choices;
     private final boolean inDialog;
+    private final boolean isMac = OperatingSystem.current() == OperatingSystem.MACOS;
 
     GridKeys(EditableGrid<T> grid, Completion choices) {
         this.grid = grid;
@@ -31,8 +33,8 @@ final class GridKeys<T extends Table<T>> {
         });
         grid.addEventFilter(KeyEvent.KEY_TYPED, event -> {
             String text = event.getCharacter();
-            // AltGr arrives as Ctrl and Alt, but types no plain letter or digit.
-            boolean isAltGr = event.isControlDown() && event.isAltDown() && !text.matches("[A-Za-z0-9]");
+            // AltGr arrives as Ctrl and Alt, and Option on macOS as Alt. Neither types a plain letter or digit.
+            boolean isAltGr = (event.isControlDown() || isMac) && event.isAltDown() && !text.matches("[A-Za-z0-9]");
             boolean isCommand = event.isMetaDown() || ((event.isControlDown() || event.isAltDown()) && !isAltGr);
             if (!grid.isEditing() && grid.rows() > 0 && !isCommand && !text.isBlank() && !Character.isISOControl(text.charAt(0))) {
                 grid.beginEdit(Optional.of(text));
@@ -88,7 +90,7 @@ final class GridKeys<T extends Table<T>> {
             case F8 -> inDialog && run(grid::nextMissing);
             case ESCAPE -> grid.cancelFill();
             case DELETE -> !grid.selectsRows() && run(grid::clear);
-            case BACK_SPACE -> run(grid::clear);
+            case BACK_SPACE -> !(isMac && grid.selectsRows()) && run(grid::clear);
             default -> event.isShortcutDown() && (inDialog || !shift) && shortcut(event);
         };
     }

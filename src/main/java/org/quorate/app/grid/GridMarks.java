@@ -6,6 +6,7 @@ import javafx.geometry.Rectangle2D;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
+import org.quorate.app.action.KeyNames;
 import org.quorate.app.control.Hints;
 import org.quorate.app.control.Labels;
 import org.quorate.compose.table.CellRange;
@@ -27,7 +28,7 @@ final class GridMarks {
         tip.setManaged(false);
         tip.setVisible(false);
         List.of(outline, fill, tip).forEach(node -> node.setMouseTransparent(true));
-        Hints.on(handle, "Drag to fill a series. Hold Ctrl to copy instead.");
+        Hints.on(handle, "Drag to fill a series. Hold %s to copy instead.".formatted(KeyNames.of("Shortcut")));
     }
 
     private static Region mark(String style) {

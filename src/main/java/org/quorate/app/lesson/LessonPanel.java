@@ -20,6 +20,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.quorate.app.action.Command;
+import org.quorate.app.action.KeyNames;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Icons;
 import org.quorate.app.control.Labels;
@@ -118,7 +120,7 @@ final class LessonPanel extends BorderPane {
         restart.setId("lesson-restart");
         leave.setMinWidth(USE_PREF_SIZE);
         restart.setMinWidth(USE_PREF_SIZE);
-        Label larger = Labels.of("Larger text: Shift+F11", "muted");
+        Label larger = Labels.of("Larger text: " + KeyNames.of(Command.PRESENTATION_SIZE), "muted");
         HBox foot = new HBox(leave, restart, new Spacer(), larger);
         larger.visibleProperty().bind(widthProperty().greaterThan(FOOT_FITS));
         foot.getStyleClass().add("lesson-foot");

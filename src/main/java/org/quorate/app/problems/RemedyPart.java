@@ -12,6 +12,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.quorate.app.action.Command;
+import org.quorate.app.action.KeyNames;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Icons;
 import org.quorate.app.control.Labels;
@@ -85,7 +86,7 @@ final class RemedyPart extends VBox {
         if (trials.size() > 1) {
             trials.forEach(trial -> getChildren().add(choice(trial, group)));
         }
-        HBox buttons = new HBox(button, Labels.of(Command.APPLY_FIX.keys().getFirst().getName(), "muted"));
+        HBox buttons = new HBox(button, Labels.of(KeyNames.of(Command.APPLY_FIX), "muted"));
         dialog.ifPresent(buttons.getChildren()::add);
         buttons.getStyleClass().add("card-buttons");
         effects.getChildren().setAll(Labels.wrapped("Select a fix to preview its changes.", "muted"));

@@ -20,11 +20,13 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.action.Command;
+import org.quorate.app.action.KeyNames;
 import org.quorate.app.action.Keys;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.ChoiceWords;
 import org.quorate.app.control.Fields;
 import org.quorate.app.control.Labels;
+import org.quorate.platform.OperatingSystem;
 
 /// What the user can set: how large everything is, and which keys run which command. Keys count at once, the size from the
 /// next start.
@@ -93,8 +95,10 @@ public final class Preferences extends VBox {
         if (code.isModifierKey() || code == KeyCode.UNDEFINED) {
             return;
         }
-        if (!event.isShortcutDown() && !event.isAltDown() && !code.isFunctionKey() && code != KeyCode.INSERT && code != KeyCode.DELETE) {
-            remark.setText("A shortcut cannot be a key that types text. Combine the key with Ctrl or Alt.");
+        if (!event.isShortcutDown() && !event.isControlDown() && !event.isAltDown()
+                && !code.isFunctionKey() && code != KeyCode.INSERT && code != KeyCode.DELETE) {
+            remark.setText(
+                    "A shortcut cannot be a key that types text. Combine the key with %s.".formatted(KeyNames.of("Shortcut or Alt")));
             return;
         }
         set(commands.getSelectionModel().getSelectedItem(), combination(event));
@@ -125,6 +129,9 @@ public final class Preferences extends VBox {
         List<KeyCombination.Modifier> modifiers = new ArrayList<>();
         if (event.isShortcutDown()) {
             modifiers.add(KeyCombination.SHORTCUT_DOWN);
+        }
+        if (event.isControlDown() && OperatingSystem.current() == OperatingSystem.MACOS) {
+            modifiers.add(KeyCombination.CONTROL_DOWN);
         }
         if (event.isAltDown()) {
             modifiers.add(KeyCombination.ALT_DOWN);

@@ -17,6 +17,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
+import org.quorate.app.action.KeyNames;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Hints;
 
@@ -111,7 +112,7 @@ public final class Toolbar extends HBox {
         search.setId("tool-search");
         search.getStyleClass().add("search-button");
         search.setAccessibleText("Find an object or run a command");
-        Hints.on(search, "Find an object or run a command  Ctrl+Shift+P");
+        Hints.on(search, "Find an object or run a command  " + KeyNames.of("Shortcut+Shift+P"));
         return search;
     }
 

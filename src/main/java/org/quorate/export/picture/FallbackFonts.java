@@ -26,7 +26,8 @@ final class FallbackFonts {
                 Files.write(font, bundled.readAllBytes());
             }
             Properties mapping = new Properties();
-            mapping.putAll(Map.of("version", "1", "sequence.allfonts", "default", "allfonts.default", "Inter", "filename.Inter", font.toString()));
+            mapping.putAll(
+                    Map.of("version", "1", "sequence.allfonts", "default", "allfonts.default", "Inter", "filename.Inter", font.toString()));
             Path file = temporary(".properties");
             try (OutputStream out = Files.newOutputStream(file)) {
                 mapping.store(out, null);

@@ -172,7 +172,8 @@ final class Report {
         List<Path> nodes;
         try (Stream<Path> files = Files.list(folder)) {
             nodes = files.filter(file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)).filter(file -> Pattern
-                    .compile("(?<![\\w/-])" + Pattern.quote(FileNames.of(file.getFileName())) + "(?![\\w/-])").matcher(configuration).find())
+                    .compile("(?<![\\w/-])" + Pattern.quote(FileNames.of(file.getFileName())) + "(?![\\w/-])").matcher(configuration)
+                    .find())
                     .sorted(FileNames.ORDER).toList();
         }
         for (Path node : nodes) {

@@ -135,7 +135,8 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
     private static Source folder(Path folder, BiConsumer<Long, Long> progress) throws IOException, UnusableFileException {
         List<Path> paths;
         try (Stream<Path> files = Files.list(folder)) {
-            paths = files.filter(Files::isRegularFile).filter(file -> !FileNames.of(file.getFileName()).startsWith(".")).sorted(FileNames.ORDER).toList();
+            paths = files.filter(Files::isRegularFile).filter(file -> !FileNames.of(file.getFileName()).startsWith("."))
+                    .sorted(FileNames.ORDER).toList();
         }
         if (paths.stream().anyMatch(path -> Report.isOlder(FileNames.of(path.getFileName())))) {
             return Report.ofFolder(folder, 1);

@@ -8,12 +8,13 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.quorate.platform.OperatingSystem;
 
 /// The keys page has the keys of every command. `-Dgolden.update=true` writes its last table anew.
 class KeysInTheDocsTest {
 
     private static final Path PAGE = Path.of("docs/keys.md");
-    private static final String HEAD = "| menu | command | keys |\n| --- | --- | --- |\n";
+    private static final String HEAD = "| menu | command | keys | macOS, if different |\n| --- | --- | --- | --- |\n";
 
     @Test
     void theTableIsUpToDate() throws IOException {
@@ -29,8 +30,13 @@ class KeysInTheDocsTest {
     }
 
     private static String row(Command command) {
-        String keys = command.keys().stream().map(key -> key.getName().replace("Shortcut", "Ctrl").replace("Quote", "'"))
+        boolean differs = !command.keys(OperatingSystem.MACOS).equals(command.keys(OperatingSystem.LINUX));
+        return "| %s | %s | %s | %s|\n".formatted(command.menu().title(), command.fullText(), keys(command, OperatingSystem.LINUX),
+                differs ? keys(command, OperatingSystem.MACOS) + " " : "");
+    }
+
+    private static String keys(Command command, OperatingSystem system) {
+        return command.keys(system).stream().map(key -> KeyNames.of(key.getName(), system).replace("Quote", "'"))
                 .collect(Collectors.joining(", "));
-        return "| %s | %s | %s |\n".formatted(command.menu().title(), command.fullText(), keys);
     }
 }

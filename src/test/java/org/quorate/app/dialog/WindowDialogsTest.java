@@ -12,8 +12,10 @@ import javafx.scene.Scene;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
+import javafx.scene.image.Image;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
+import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -111,6 +113,14 @@ class WindowDialogsTest {
         answered(() -> dialogs.choose("Import", content, List.of("Import", "Cancel")), () -> {}, KeyCode.ESCAPE);
 
         assertThat(heights).filteredOn(height -> height > 0).isNotEmpty().allMatch(height -> height > 400);
+    }
+
+    @Test
+    void aDialogHasTheIconOfTheWindow() throws Exception {
+        answered(() -> dialogs.choose("Save?", "It is not saved.", List.of("Close")), () -> {
+            Stage dialog = (Stage) window.lookup("#dialog").query().getScene().getWindow();
+            assertThat(dialog.getIcons()).isNotEmpty().isEqualTo(window.stage().getIcons()).noneMatch(Image::isError);
+        }, KeyCode.ESCAPE);
     }
 
     private void type(String text) {
