@@ -119,7 +119,8 @@ public final class DesignFile {
                 throw new IOException(file + " cannot be read: it is a directory.");
             }
             if (Files.size(file) > MAX_BYTES) {
-                throw unusable(FileNames.of(file), 0, "The file is larger than the limit of %d million bytes.".formatted(MAX_BYTES / 1_000_000));
+                throw unusable(FileNames.of(file), 0,
+                        "The file is larger than the limit of %d million bytes.".formatted(MAX_BYTES / 1_000_000));
             }
             return decoded(file, Files.readAllBytes(file));
         } catch (FileSystemException wrong) {
