@@ -101,6 +101,12 @@ public record FencingMatrix(List<Row> rows) {
 
         /// The best of its ways.
         Verdict verdict();
+
+        /// Whether the node cannot be fenced and need not be: it is the only cluster node, or a guest of that node.
+        default boolean isOfOnlyMember(Nodes nodes) {
+            return nodes.clusterNodes().size() == 1 && !verdict().isPossible()
+                    && (node().isClusterNode() || verdict().has(Verdict.Cause.HOST_NOT_FENCEABLE));
+        }
     }
 
     /// A cluster node or remote node: devices do it.

@@ -1,5 +1,6 @@
 package org.quorate.analysis;
 
+import org.quorate.agents.AgentTrait;
 import org.quorate.model.Primitive;
 
 /// The typical durations of operations in ms, for predictions and the lab: the design's times, or else estimates.
@@ -12,8 +13,13 @@ public final class OperationTimes {
     private OperationTimes() {
     }
 
-    public static long of(Primitive primitive, String action) {
-        boolean isMachine = primitive.machine().isPresent() && !primitive.isRemoteConnection();
+    /// Whether a resource runs a VM, by its link or by its agent.
+    public static boolean isMachine(Facts facts, Primitive primitive) {
+        return !primitive.isRemoteConnection() && (primitive.machine().isPresent() || facts.agent(primitive).is(AgentTrait.MACHINE));
+    }
+
+    public static long of(Facts facts, Primitive primitive, String action) {
+        boolean isMachine = isMachine(facts, primitive);
         return primitive.times().of(action).map(seconds -> Math.max(1, seconds * 1000L)).orElseGet(() -> switch (action) {
             case "start" -> isMachine ? 5_000L : 2_000L;
             case "stop" -> (isMachine ? 10_000L : 2_000L) + Actions.waitAtStop(primitive);

@@ -59,7 +59,7 @@ final class ResourceStandIns {
             if (action.equals("start") || action.equals("stop")) {
                 journal.add(action.equals("start") ? Observation.Kind.STARTING : Observation.Kind.STOPPING, node, slot.resource());
             }
-            return new Reply.Wait(primitive(slot.resource()).map(each -> OperationTimes.of(each, action)).orElse(0L));
+            return new Reply.Wait(primitive(slot.resource()).map(each -> OperationTimes.of(facts, each, action)).orElse(0L));
         }
         if (fails(action, slot)) {
             journal.add(Observation.Kind.OPERATION_FAILED, node, slot.resource());

@@ -83,7 +83,7 @@ class StandInsTest {
     void aTypicalTimeReplacesTheDefault() {
         Primitive database = facts.topology().named(Primitive.class, "db-3").orElseThrow()
                 .withTimes(new TypicalTimes(Optional.of(40), Optional.empty(), Optional.empty()));
-        assertThat(OperationTimes.of(database, "start")).isEqualTo(40_000);
+        assertThat(OperationTimes.of(facts, database, "start")).isEqualTo(40_000);
     }
 
     @Test

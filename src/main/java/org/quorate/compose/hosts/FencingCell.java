@@ -25,12 +25,12 @@ final class FencingCell {
             return Cell.readOnly(row.role() == Role.GUEST_NODE ? "By its host" : "", State.INACTIVE);
         }
         Node node = found.get();
+        FencingMatrix.ByDevice coverage = FencingMatrix.rowOf(node, fencing, facts.fencePaths());
         if (!fencing.isKnown()) {
             return Cell.readOnly("Unknown", State.UNKNOWN);
         } else if (!fencing.isEnabled()) {
             return Cell.readOnly("Disabled", State.ERROR);
-        } else if (node.isClusterNode() && facts.nodes().clusterNodes().size() == 1
-                && !FencingMatrix.rowOf(node, fencing, facts.fencePaths()).verdict().isPossible()) {
+        } else if (coverage.isOfOnlyMember(facts.nodes())) {
             return Cell.readOnly("Only member", State.INACTIVE);
         } else if (!fencing.isCovered(node)) {
             return Cell.readOnly("Not fenced", State.ERROR);
@@ -38,7 +38,6 @@ final class FencingCell {
                 || row.host().filter(host -> facts.fencePaths().wiring().misses(device, node.name(), host)).isPresent()).isPresent()) {
             return Cell.readOnly("Wrong BMC", State.ERROR);
         }
-        FencingMatrix.ByDevice coverage = FencingMatrix.rowOf(node, fencing, facts.fencePaths());
         String levels = Count.of(Math.max(1, fencing.levels(node.name()).size()), "level");
         return switch (coverage.isDegraded() ? Verdict.Kind.CONDITIONAL : coverage.verdict().kind()) {
             case WORKS -> Cell.readOnly(levels, State.GOOD);

@@ -2,6 +2,7 @@ package org.quorate.drawing.cluster;
 
 import java.util.List;
 import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.Nodes;
 import org.quorate.analysis.Verdict;
 import org.quorate.drawing.Icon;
 import org.quorate.drawing.Token;
@@ -46,9 +47,9 @@ public record Shield(State state, List<Level> levels, String reason) {
         }
     }
 
-    static Shield of(FencingMatrix.Row row, int members) {
+    static Shield of(FencingMatrix.Row row, Nodes nodes) {
         Verdict verdict = row.verdict();
-        if (members == 1 && !verdict.isPossible() && (row.node().isClusterNode() || verdict.has(Verdict.Cause.HOST_NOT_FENCEABLE))) {
+        if (row.isOfOnlyMember(nodes)) {
             return new Shield(State.SINGLE, List.of(), "no other cluster node exists that could fence the member");
         }
         if (!(row instanceof FencingMatrix.ByDevice node)) {

@@ -25,8 +25,6 @@ final class FencingTimes {
     /// what `pcmk_reboot_retries` is by default
     private static final int TRIES = 2;
 
-    /// until fence_kdump no longer waits for a message
-    private static final long KDUMP = 60 * SECOND;
 
     private final Facts facts;
 
@@ -83,7 +81,7 @@ final class FencingTimes {
             return new Failure(tooShort.get().millis(), bound, "%s %s".formatted(tooShort.get().option(), Durations.seconds(tooShort.get().millis())));
         }
         if (failed.filter(device -> device.agent() == FenceAgent.KDUMP).isPresent()) {
-            Limit own = new Limit("timeout", failed.flatMap(device -> device.primitive().parameter("timeout")).flatMap(Durations::millis).orElse(KDUMP));
+            Limit own = new Limit("timeout", OperationTimes.ofFencing(facts, failed.get()));
             Limit first = own.millis() <= limit.millis() ? own : limit;
             return new Failure(first.millis(), bound, "%s waits %s for a message (%s)".formatted(failed.get().name(), Durations.seconds(first.millis()), first.option()));
         }

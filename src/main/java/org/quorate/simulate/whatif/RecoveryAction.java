@@ -36,11 +36,6 @@ record RecoveryAction(Deed deed, Primitive primitive, Fate fate, Awaits awaits, 
         }
     }
 
-    /// Whether it is about a machine that is a node of the cluster.
-    static boolean isGuest(Primitive primitive) {
-        return !primitive.isRemoteConnection() && primitive.machine().isPresent() && primitive.guestNode().isPresent();
-    }
-
     /// The node that comes with it, or the instance.
     String name() {
         return primitive.guestNode().orElse(fate.instance());

@@ -67,13 +67,16 @@ final class RecoverySteps {
         return steps;
     }
 
-    private static Row row(List<RecoveryAction> own, RecoveryOrder order) {
+    private Row row(List<RecoveryAction> own, RecoveryOrder order) {
         return new Row(own.getFirst().deed() == Deed.MIGRATE ? Subject.MACHINES : subject(own.getFirst().primitive()),
                 own.stream().map(action -> new Bar(action.deed(), order.begin(action).typical(), order.end(action).typical())).toList());
     }
 
-    private static Subject subject(Primitive primitive) {
-        return primitive.isRemoteConnection() ? Subject.REMOTE_NODES : RecoveryAction.isGuest(primitive) ? Subject.GUESTS : primitive.machine().isPresent() ? Subject.MACHINES : Subject.SERVICES;
+    private Subject subject(Primitive primitive) {
+        if (OperationTimes.isMachine(facts, primitive)) {
+            return primitive.guestNode().isPresent() ? Subject.GUESTS : Subject.MACHINES;
+        }
+        return primitive.isRemoteConnection() ? Subject.REMOTE_NODES : Subject.SERVICES;
     }
 
     /// what happens to an instance, in its order
@@ -83,30 +86,30 @@ final class RecoverySteps {
             return Stream.of(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.FENCING, OperationTimes.BOOT, 60 * SECOND));
         }
         if (primitive.isRemoteConnection()) {
-            return starts || fate.turn() == Turn.MIGRATED ? Stream.of(new RecoveryAction(Deed.START, primitive, fate, Awaits.REMOTE_FENCING, OperationTimes.of(primitive, "start"), 60 * SECOND)) : Stream.empty();
+            return starts || fate.turn() == Turn.MIGRATED ? Stream.of(new RecoveryAction(Deed.START, primitive, fate, Awaits.REMOTE_FENCING, OperationTimes.of(facts, primitive, "start"), 60 * SECOND)) : Stream.empty();
         }
         List<RecoveryAction> actions = new ArrayList<>();
         if (fate.role().before() && (!fate.role().after() || fate.turn() != Turn.KEPT) && fate.from().isPresent()) {
             actions.add(course.isAlive(fate.from().get())
-                    ? new RecoveryAction(Deed.DEMOTE, primitive, fate, Awaits.PLAN, OperationTimes.of(primitive, "demote"), limit(primitive, "demote"))
+                    ? new RecoveryAction(Deed.DEMOTE, primitive, fate, Awaits.PLAN, OperationTimes.of(facts, primitive, "demote"), limit(primitive, "demote"))
                     : new RecoveryAction(Deed.DEMOTE, primitive, fate, Awaits.FENCING, 0, 0));
         }
         if (fate.turn() == Turn.MIGRATED) {
-            actions.add(new RecoveryAction(Deed.MIGRATE, primitive, fate, Awaits.PLAN, OperationTimes.of(primitive, "migrate_to"),
+            actions.add(new RecoveryAction(Deed.MIGRATE, primitive, fate, Awaits.PLAN, OperationTimes.of(facts, primitive, "migrate_to"),
                     limit(primitive, "migrate_to") + limit(primitive, "migrate_from")));
         }
         if (starts && !primitive.isFenceDevice()) {
             if (fate.turn() != Turn.STARTED && fate.from().isPresent()) {
                 actions.add(stop(primitive, fate, course));
             }
-            actions.add(new RecoveryAction(Deed.START, primitive, fate, Awaits.FENCING, OperationTimes.of(primitive, "start"),
+            actions.add(new RecoveryAction(Deed.START, primitive, fate, Awaits.FENCING, OperationTimes.of(facts, primitive, "start"),
                     limit(primitive, "start")));
-            if (RecoveryAction.isGuest(primitive)) {
+            if (subject(primitive) == Subject.GUESTS) {
                 actions.add(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.NOTHING, OperationTimes.BOOT, primitive.meta("remote-connect-timeout").flatMap(Durations::millis).orElse(60 * SECOND)));
             }
         }
         if (fate.isPromotedAnew()) {
-            actions.add(new RecoveryAction(Deed.PROMOTE, primitive, fate, Awaits.FENCING, OperationTimes.of(primitive, "promote"), limit(primitive, "promote")));
+            actions.add(new RecoveryAction(Deed.PROMOTE, primitive, fate, Awaits.FENCING, OperationTimes.of(facts, primitive, "promote"), limit(primitive, "promote")));
         }
         return actions.stream();
     }
@@ -149,10 +152,10 @@ final class RecoverySteps {
 
     /// What went with its node counts as stopped once that is fenced, and a machine that has crashed is off already. Others may have to stop before.
     private RecoveryAction stop(Primitive primitive, Fate fate, Course course) {
-        boolean machine = primitive.machine().isPresent();
+        boolean machine = OperationTimes.isMachine(facts, primitive);
         boolean runs = !(machine && isFailed(fate.instance(), course)) && course.isAlive(fate.from().orElseThrow());
         return runs ? new RecoveryAction(Deed.STOP, primitive, fate, Awaits.PLAN,
-                OperationTimes.of(primitive, "stop"), limit(primitive, "stop"))
+                OperationTimes.of(facts, primitive, "stop"), limit(primitive, "stop"))
                 : new RecoveryAction(Deed.STOP, primitive, fate, Awaits.FENCING, 0, 0);
     }
 

@@ -103,7 +103,7 @@ public record ScenarioRun(Scenario scenario, List<Outcome> outcomes, List<Check>
 
         private List<String> promoted(String name) {
             List<String> primitives = resources.find(name).stream().flatMap(resources::primitives).map(Resource::name).toList();
-            return outcome.fates().stream().filter(fate -> fate.role().after() && primitives.contains(fate.instance().split(":")[0]))
+            return outcome.fates().stream().filter(fate -> fate.role().after() && primitives.contains(fate.resource()))
                     .flatMap(fate -> fate.to().stream()).distinct().toList();
         }
 
