@@ -38,7 +38,8 @@ public sealed interface FenceFailure {
         DISKS_LOST("most SBD disks are unreachable"),
         NO_CRASH("%s works only while %s writes a kernel crash dump"),
         SYSTEM_DEAD("the operating system of %s does not respond"),
-        CLOUD_API_DOWN("%s cannot reach the %s API");
+        CLOUD_API_DOWN("%s cannot reach the %s API"),
+        WATCHDOG_TIMES_OUT("the watchdog wait times out in Pacemaker 2.1.5 and earlier; set %s to %s");
 
         private final String text;
 

@@ -58,6 +58,11 @@ public record PacemakerVersion(List<Integer> numbers) {
         return compare(parse(release)) >= 0;
     }
 
+    /// Whether this is known to be older than the given release.
+    public boolean isBefore(String release) {
+        return !mayBe(release) && !isAtLeast(release);
+    }
+
     public boolean isKnown() {
         return !numbers.isEmpty();
     }

@@ -101,6 +101,7 @@ record OutcomeTables(Outcome outcome, ServiceImpact impact, TextOutput out) {
         if (failure instanceof FenceFailure.Now(FenceFailure.Kind kind, List<String> names)) {
             return switch (kind) {
                 case CLOUD_API_DOWN -> names.getLast() + " API down";
+                case WATCHDOG_TIMES_OUT -> "timed out; set " + String.join("=", names);
                 case CONTROLLER_DEAD -> "BMC down";
                 case UNIT_DEAD, PDU_DEAD, HYPERVISOR_DEAD -> names.getFirst() + " down";
                 case DEVICE_POWER, DEVICE_CUT_OFF -> names.getLast() + " down";

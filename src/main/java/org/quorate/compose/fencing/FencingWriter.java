@@ -16,6 +16,7 @@ import org.quorate.model.Foreign;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.HostLists;
+import org.quorate.simulate.whatif.WatchdogWait;
 
 /// Writes a setup to its design: hardware, fence devices, fencing levels and cluster options. Everything else stays as it is.
 final class FencingWriter {
@@ -58,7 +59,9 @@ final class FencingWriter {
         reordered.forEach(this::writeLevels);
         written.forEach(this::releaseDevices);
         Set<FencingMethod> methods = used.values().stream().flatMap(each -> each.keySet().stream()).collect(Collectors.toSet());
-        return new FencingResult(setup, enabled(new SbdWriter(setup, methods).write(draft.design())), used);
+        Design design = enabled(new SbdWriter(setup, methods).write(draft.design()));
+        boolean mayTimeOut = methods.contains(FencingMethod.WATCHDOG) && !design.equals(setup.design());
+        return new FencingResult(setup, mayTimeOut ? WatchdogWait.withLongerTimeouts(design) : design, used);
     }
 
     private Map<FencingMethod, List<String>> used(Node node) {

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
-import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Votes;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -20,6 +20,7 @@ import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Candidate.Effort;
+import org.quorate.simulate.whatif.WatchdogWait;
 
 /// A quorum device at a place without cluster nodes: a new one, or the present one moved there.
 ///
@@ -80,7 +81,8 @@ final class AddQuorumDevice implements Countermeasure {
         long timeout = SYNC_TIMEOUT + 5_000;
         Design slower = Changes.cluster(design, cluster -> cluster.withSbd(cluster.sbd().map(sbd -> sbd.withOptions(
                 Changes.option(sbd.options(), "SBD_WATCHDOG_TIMEOUT", Optional.of(Long.toString(timeout / 1000)))))));
-        return facts.fencing().isByWatchdog() ? Changes.property(slower, "stonith-watchdog-timeout", Optional.of(Durations.seconds(2 * timeout))) : slower;
+        return facts.fencing().isByWatchdog() ? WatchdogWait.withLongerTimeouts(
+                Changes.property(slower, "stonith-watchdog-timeout", Optional.of(Durations.seconds(2 * timeout)))) : slower;
     }
 
     /// a site, else a rack, that is well and has no cluster node; empty: none is drawn

@@ -24,6 +24,7 @@ import org.quorate.model.Value;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Candidate.Effort;
+import org.quorate.simulate.whatif.WatchdogWait;
 import org.quorate.text.Names;
 
 /// Nodes that cannot be fenced get a watchdog, which needs neither power nor network from elsewhere.
@@ -83,7 +84,7 @@ final class FenceByWatchdog implements Countermeasure {
             watched = Edit.put("", listed(Primitive.of(NaturalId.free(watched.topology().elements(), Primitive.class, name), name, AgentName.stonith("fence_watchdog")),
                     Stream.concat(facts.nodes().clusterNodes().stream(), nodes.stream()).map(Node::name).distinct().toList())).apply(watched);
         }
-        return Levels.appendedToEach(watched, facts, nodes, List.of(name));
+        return WatchdogWait.withLongerTimeouts(Levels.appendedToEach(watched, facts, nodes, List.of(name)));
     }
 
     private static Map<String, String> options(Design design, long timeout) {

@@ -126,7 +126,7 @@ final class Effects {
             PartitionVotes votes = judged.votes().get(judged.winner().getAsInt());
             for (int i = 0; i < targets.size(); i++) {
                 Node target = targets.get(i);
-                unfenceable.set(i, isQuorateWithout(target, votes) && !facts.fenceAvailability().outlook(target, executors, judged.outage()).possible());
+                unfenceable.set(i, isQuorateWithout(target, votes) && !whatIf.judge().canFence(target, executors, judged.outage()));
             }
         }
         List<String> stuck = judged.duties().stream().filter(duty -> !duty.isPossible()).map(duty -> duty.target().name()).toList();

@@ -30,9 +30,11 @@ final class Duties {
     private final Upkeep upkeep;
     private final QuorumLoss policy;
     private final SharedLocks locks;
+    private final WatchdogWait watchdog;
     private final SchedulingProblem problem;
 
-    Duties(Facts facts, Members members, Upkeep upkeep, QuorumLoss policy, SchedulingProblem problem) {
+    Duties(Facts facts, Members members, Upkeep upkeep, QuorumLoss policy, WatchdogWait watchdog, SchedulingProblem problem) {
+        this.watchdog = watchdog;
         this.problem = problem;
         this.facts = facts;
         this.members = members;
@@ -86,14 +88,18 @@ final class Duties {
                 .map(node -> new Duty(node, BY_ITSELF, reset.getValue()))).toList();
     }
 
+    /// Predicts the fencing of a lost node.
+    FenceAvailability.Outlook outlook(Node target, List<Node> executors, Outage outage, Map<String, String> placement) {
+        return watchdog.applyTo(facts.fenceAvailability().outlook(target, executors, outage, placement));
+    }
+
     private void lost(ClusterCondition before, Outage outage, BitSet partition, BitSet up, BitSet wereUp, List<Duty> duties) {
         List<Node> executors = members.nodes(partition);
         BitSet lost = (BitSet) wereUp.clone();
         lost.andNot(partition);
-        FenceAvailability fencing = facts.fenceAvailability();
-        lost.stream().forEach(number -> duties.add(new Duty(members.node(number), fencing.outlook(members.node(number), executors, outage, before.placement()),
+        lost.stream().forEach(number -> duties.add(new Duty(members.node(number), outlook(members.node(number), executors, outage, before.placement()),
                 up.get(number) ? Cause.APART : before.down().contains(members.node(number).name()) ? Cause.UNSEEN : Cause.GONE)));
-        upkeep.lostRemotes(before, outage).forEach(remote -> duties.add(new Duty(remote, fencing.outlook(remote, executors, outage, before.placement()),
+        upkeep.lostRemotes(before, outage).forEach(remote -> duties.add(new Duty(remote, outlook(remote, executors, outage, before.placement()),
                 outage.works(remote) ? Cause.APART : Cause.GONE)));
     }
 
@@ -109,7 +115,8 @@ final class Duties {
 
     private void add(Node target, BitSet partition, Cause cause, Outage outage, List<Duty> duties) {
         if (duties.stream().noneMatch(duty -> duty.target().equals(target))) {
-            duties.add(new Duty(target, facts.fenceAvailability().outlookAmong(target, members.nodes(partition), outage), cause));
+            FenceAvailability.Outlook outlook = facts.fenceAvailability().outlookAmong(target, members.nodes(partition), outage);
+            duties.add(new Duty(target, target.isClusterNode() ? outlook : watchdog.applyTo(outlook), cause));
         }
     }
 }

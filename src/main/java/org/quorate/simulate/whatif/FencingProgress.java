@@ -16,7 +16,7 @@ public record FencingProgress(List<List<String>> failed, Optional<List<String>> 
 
     private static FencingProgress predicted(Snapshot step, Snapshot.Target target) {
         Outcome.Fencing fencing = target.fencing();
-        FencingTimes times = new FencingTimes(step.facts());
+        List<FencingTimes.Failure> failures = new FencingTimes(step.facts()).failures(fencing.attempts());
         long time = step.outcome().timeline().stream()
                 .filter(each -> each.kind() == TimelineStep.Kind.FENCING && each.elements().contains(fencing.element()))
                 .mapToLong(TimelineStep::begin).min().orElse(0);
@@ -25,7 +25,7 @@ public record FencingProgress(List<List<String>> failed, Optional<List<String>> 
         }
         List<List<String>> failed = new ArrayList<>();
         for (FenceAvailability.Attempt attempt : fencing.attempts()) {
-            time += attempt.devices().isEmpty() ? 0 : times.failure(attempt).typical();
+            time += failures.get(failed.size()).typical();
             if (step.millis() < Math.min(time, target.at())) {
                 return new FencingProgress(List.copyOf(failed), Optional.of(attempt.devices()));
             }

@@ -1,11 +1,14 @@
 package org.quorate.simulate.whatif;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.FenceFailure;
 import org.quorate.analysis.FenceTimeouts.Limit;
 import org.quorate.analysis.OperationTimes;
 import org.quorate.analysis.Platform;
@@ -71,9 +74,37 @@ final class FencingTimes {
     record Failure(long typical, long bound, String origin) {
     }
 
+    /// Returns the times of one node's failed attempts, in their order.
+    List<Failure> failures(List<Attempt> attempts) {
+        List<Failure> failures = new ArrayList<>();
+        for (Attempt attempt : attempts) {
+            boolean timesOut = attempt.reason() instanceof FenceFailure.Now now && now.kind() == FenceFailure.Kind.WATCHDOG_TIMES_OUT;
+            failures.add(timesOut ? new Failure(remaining(attempts.subList(0, failures.size())), 0, "the watchdog wait ends with that timeout")
+                    : attempt.devices().isEmpty() ? new Failure(0, 0, "") : failure(attempt));
+        }
+        return failures;
+    }
+
+    /// Returns the time that Pacemaker 2.1.5 leaves the watchdog after failed attempts. The operation fails with the sum of all devices'
+    /// timeouts, or with the last device's timeout if that expires after the query's.
+    ///
+    /// Source: daemons/fenced/fenced_remote.c (`request_peer_fencing`, `get_op_total_timeout`)
+    long remaining(List<Attempt> failed) {
+        long used = failed.stream().mapToLong(attempt -> failure(attempt).typical()).sum();
+        Failure last = failure(failed.getLast());
+        long left = last.bound() - last.typical();
+        return Math.max(0, used + left >= facts.fenceTimeouts().ofAll().millis() * 12 / 10 ? left
+                : failed.stream().flatMap(attempt -> attempt.devices().stream()).mapToLong(this::limit).sum() - used);
+    }
+
+    /// Returns the device at which an attempt fails.
+    Optional<FenceDevice> device(Attempt attempt) {
+        return attempt.devices().stream().filter(name -> attempt.reason().isAbout(name)).findFirst()
+                .or(() -> attempt.devices().stream().findFirst()).flatMap(name -> facts.fencing().device(name));
+    }
+
     Failure failure(Attempt attempt) {
-        Optional<FenceDevice> failed = attempt.devices().stream().filter(name -> attempt.reason().isAbout(name)).findFirst().or(() -> attempt.devices().stream().findFirst())
-                .flatMap(name -> facts.fencing().device(name));
+        Optional<FenceDevice> failed = device(attempt);
         Limit limit = limit(failed);
         long bound = limit.millis() * 12 / 10;
         Optional<Limit> tooShort = failed.flatMap(facts.fenceTimeouts()::tooShort);

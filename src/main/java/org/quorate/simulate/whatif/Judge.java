@@ -36,7 +36,7 @@ public final class Judge {
     private final Map<VoteKey, Counted> counted = new ConcurrentHashMap<>();
 
     /// @param order of fencing
-    Judge(Facts facts, FencingOrder order, SchedulingProblem problem) {
+    Judge(Facts facts, FencingOrder order, WatchdogWait watchdog, SchedulingProblem problem) {
         this.facts = facts;
         this.order = order;
         members = new Members(facts);
@@ -45,7 +45,7 @@ public final class Judge {
         policy = QuorumLoss.of(facts);
         selfReset = new SelfReset(facts);
         locks = new SharedLocks(facts);
-        duties = new Duties(facts, members, upkeep, policy, problem);
+        duties = new Duties(facts, members, upkeep, policy, watchdog, problem);
     }
 
     private record VoteKey(VoteState before, List<BitSet> partitions, BitSet toQnetd, Set<String> left) {
@@ -68,6 +68,11 @@ public final class Judge {
     /// The cluster nodes of a partition.
     public List<Node> nodes(BitSet partition) {
         return members.nodes(partition);
+    }
+
+    /// Whether some cluster nodes could fence a node that they lose during an outage.
+    public boolean canFence(Node target, List<Node> executors, Outage outage) {
+        return duties.outlook(target, executors, outage, Map.of()).possible();
     }
 
     QuorumLoss policy() {

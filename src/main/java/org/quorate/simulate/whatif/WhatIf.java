@@ -16,7 +16,6 @@ import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
-import org.quorate.analysis.PacemakerVersion;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Resources;
 import org.quorate.model.Host;
@@ -49,7 +48,7 @@ public final class WhatIf {
     private final Facts facts;
     private final Info info;
     private final VersionCaveats versions;
-    private final WatchdogCaveat watchdog;
+    private final WatchdogWait watchdog;
     private final FencingOrder order;
     private final SchedulingProblem problem;
     private final Engine engine;
@@ -62,12 +61,12 @@ public final class WhatIf {
         this.facts = facts;
         this.info = info;
         versions = new VersionCaveats(problem);
-        watchdog = new WatchdogCaveat(facts, PacemakerVersion.of(facts.topology(), info.pacemaker()));
+        watchdog = new WatchdogWait(facts, info);
         this.engine = engine;
         this.problem = problem;
         words = new EventWords(facts, Names.of(facts.topology().elements()));
         order = new FencingOrder(facts.fencing(), info.pacemaker());
-        judge = new Judge(facts, order, problem);
+        judge = new Judge(facts, order, watchdog, problem);
         upkeep = new Upkeep(facts);
         running = start.apply(this);
     }
@@ -204,7 +203,7 @@ public final class WhatIf {
         Stream<Gap> machines = facts.nodes().clusterNodes().stream().filter(node -> hasHosts && node.machine().isEmpty())
                 .map(node -> new Gap("the machine of " + node.name(), "none of the hosts of the design",
                         "%s is not linked to a host: assuming that no host in the design runs it".formatted(node.name())));
-        return Stream.of(facts.gaps().stream(), order.gap(outcomes).stream(), watchdog.of(outcomes).stream(), machines,
+        return Stream.of(facts.gaps().stream(), order.gap(outcomes).stream(), watchdog.gap(outcomes).stream(), machines,
                 versions.of(outcomes.stream().filter(outcome -> outcome.engine().equals(Assignment.BUILT_IN)).map(Outcome::decision).toList()),
                 outcomes.stream().flatMap(outcome -> Stream.concat(machineNames(outcome), PredictionCaveats.in(facts, outcome))).distinct())
                 .flatMap(gaps -> gaps).toList();

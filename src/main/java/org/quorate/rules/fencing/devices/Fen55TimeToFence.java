@@ -10,10 +10,12 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceTimeouts;
 import org.quorate.analysis.Platform;
 import org.quorate.model.ClusterPart;
+import org.quorate.model.Info;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.whatif.WatchdogWait;
 
 /// Clouds take minutes to switch a machine off and on. FEN-40 speaks of SBD.
 final class Fen55TimeToFence implements Rule {
@@ -34,8 +36,26 @@ final class Fen55TimeToFence implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.fencing().devices().stream().filter(FenceDevice::enabled)
-                .flatMap(device -> problem(facts, device).or(() -> hurried(facts, device)).stream());
+        return check(facts, Info.EMPTY);
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts, Info info) {
+        WatchdogWait wait = new WatchdogWait(facts, info);
+        return Stream.concat(facts.fencing().devices().stream().filter(FenceDevice::enabled)
+                .flatMap(device -> problem(facts, device).or(() -> hurried(facts, device)).stream()),
+                wait.isAffected() ? wait.shortTimeouts().stream().map(timeout -> watchdog(facts, timeout)) : Stream.empty());
+    }
+
+    private static Problem watchdog(Facts facts, WatchdogWait.ShortTimeout timeout) {
+        String message = "%s%s is %s; expected %s to cover a failed fencing level and the %s watchdog wait.".formatted(
+                timeout.limit().option(), timeout.device().map(device -> " of " + device.name()).orElse(""),
+                Durations.seconds(timeout.limit().millis()), Durations.seconds(timeout.needed()),
+                Durations.seconds(facts.sbd().waitMillis()));
+        return timeout.device().map(device -> Problem.of(message, device.id())).orElseGet(() -> Problem.of(message))
+                .withCase("watchdog").at(timeout.limit().option())
+                .because("In Pacemaker 2.1.5 and earlier, the watchdog level times out and the resources of the node are not recovered.")
+                .fix(timeout.raising());
     }
 
     private static Optional<Problem> problem(Facts facts, FenceDevice device) {

@@ -13,6 +13,7 @@ import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.whatif.WatchdogWait;
 
 final class Fen44WatchdogOutlastsQdevice implements Rule {
 
@@ -65,6 +66,6 @@ final class Fen44WatchdogOutlastsQdevice implements Rule {
                 .withCase(facts.sbd().trustsSlowDevices() ? "old-sbd" : "no-start").because(facts.sbd().trustsSlowDevices()
                 ? "With sbd before 1.4.2, an isolated node can keep running after it is assumed fenced."
                 : "sbd 1.4.2 and later does not finish starting with this timeout, so Pacemaker does not start."))
-                .fix(all));
+                .fix(all.completed((_, changed) -> WatchdogWait.withLongerTimeouts(changed))));
     }
 }

@@ -1,0 +1,25 @@
+package org.quorate.simulate.prevention;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.model.edit.Edit;
+import org.quorate.simulate.prevention.Candidate.Effort;
+import org.quorate.simulate.whatif.WatchdogWait;
+
+/// Raises the fencing timeouts that end the wait for a watchdog.
+final class AwaitWatchdog implements Countermeasure {
+
+    @Override
+    public String kind() {
+        return "a longer fencing timeout";
+    }
+
+    @Override
+    public List<Candidate> against(Trouble trouble) {
+        WatchdogWait wait = new WatchdogWait(trouble.facts(), trouble.design().info());
+        return trouble.unfenced().isEmpty() || !wait.isAffected() ? List.of()
+                : wait.shortTimeouts().stream().map(WatchdogWait.ShortTimeout::raising).reduce(Edit::and).stream()
+                        .map(edit -> Candidate.of(edit.label() + ", so that watchdog fencing can finish", Optional.empty(), Effort.OPTION,
+                                edit::apply)).toList();
+    }
+}
