@@ -101,6 +101,10 @@ final class ClusterReports {
         return statuses.stream().limit(1).flatMap(ClusterStatus::instances).filter(each -> votes.containsKey(each.node()));
     }
 
+    List<LabState.Pending> pending() {
+        return statuses.stream().flatMap(ClusterStatus::pending).distinct().toList();
+    }
+
     boolean isIdle() {
         return statuses.size() == partitions().size() && statuses.stream().allMatch(ClusterStatus::isIdle);
     }

@@ -1,7 +1,9 @@
 package org.quorate.lab;
 
 import java.time.LocalDateTime;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
@@ -13,6 +15,7 @@ import org.quorate.finding.UnusableFileException;
 /// @param isIdle whether the partition has a DC that runs no transition
 record ClusterStatus(boolean isIdle, XmlElement xml) {
 
+    private static final Set<String> PENDING_ROLES = Set.of("Starting", "Stopping", "Migrating", "Promoting", "Demoting");
     private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:\\d\\d:\\d\\d");
 
     /// @param status `success`, `failed` or `pending`
@@ -53,6 +56,13 @@ record ClusterStatus(boolean isIdle, XmlElement xml) {
     Stream<FenceEvent> fencing() {
         return section("fence_history", "fence_event").filter(each -> !text(each, "action").equals("on"))
                 .map(each -> new FenceEvent(text(each, "target"), text(each, "status"), time(text(each, "completed"))));
+    }
+
+    Stream<LabState.Pending> pending() {
+        return Stream.concat(
+                fencing().filter(each -> each.completed().isEmpty()).map(each -> new LabState.Pending("fencing", each.target())),
+                section("resources", "resource").filter(each -> PENDING_ROLES.contains(text(each, "role")))
+                        .map(each -> new LabState.Pending(text(each, "role").toLowerCase(Locale.ROOT), text(each, "id"))));
     }
 
     private static Optional<LocalDateTime> time(String text) {

@@ -18,6 +18,8 @@ import org.quorate.agents.AgentCatalogue;
 import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlText;
 import org.quorate.model.AgentName;
+import org.quorate.model.Machine;
+import org.quorate.model.Numbers;
 
 /// Writes the files of a lab before its first machine boots: an overlay for /usr, the agents, and /etc and /var of each machine.
 record Disks(Path root, Facts facts, LabConfiguration configuration) {
@@ -99,7 +101,14 @@ record Disks(Path root, Facts facts, LabConfiguration configuration) {
         if (machine.hasWatchdog(facts)) {
             lines.add("SBD_WATCHDOG_TIMEOUT=" + facts.sbd().watchdogTimeout() / 1000);
         }
+        actionLimit(facts, machine).ifPresent(limit -> lines.add("PCMK_node_action_limit=" + limit));
         return String.join("\n", lines) + "\n";
+    }
+
+    /// By default, a node runs two actions per core at a time. The cores in the design count, not those of this computer.
+    static Optional<Integer> actionLimit(Facts facts, LabMachine machine) {
+        boolean isSet = facts.topology().cluster().property("node-action-limit").flatMap(Numbers::integer).orElse(0) > 0;
+        return facts.topology().find(machine.place(), Machine.class).flatMap(Machine::cores).filter(_ -> !isSet).map(cores -> 2 * cores);
     }
 
     private void put(String name, String text) throws IOException {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,18 +36,25 @@ record FenceStandIns(Facts facts, Hardware hardware, Journal journal) {
         if (Set.of("off", "reboot").contains(call.action())) {
             return target.map(node -> fence(device, caller, node, call)).orElse(Reply.ERROR);
         }
-        List<Node> targets = facts.nodes().all().stream()
-                .filter(node -> node.kind() != Node.Kind.GUEST && device.reach(node.name()) != FenceDevice.Reach.NO).toList();
-        if (device.agent() != FenceAgent.KDUMP && !targets.isEmpty()
-                && targets.stream().noneMatch(node -> responds(device, caller, node))) {
+        if (isDown(device, caller)) {
             return call.hasWaited() ? Reply.ERROR : new Reply.Wait(OperationTimes.NO_RESPONSE);
         }
         if (call.action().equals("on")) {
             target.ifPresent(node -> hardware.powerOn(switched(device, node)));
         }
-        return call.action().equals("list") ? new Reply.Exit(0, targets.stream()
+        return call.action().equals("list") ? new Reply.Exit(0, targets(device).stream()
                 .flatMap(node -> Stream.concat(Stream.of(node.name()), device.ports(node.name()).stream()))
                 .collect(Collectors.joining(" ")).replace('\n', ' ')) : Reply.SUCCESS;
+    }
+
+    private List<Node> targets(FenceDevice device) {
+        return facts.nodes().all().stream()
+                .filter(node -> node.kind() != Node.Kind.GUEST && device.reach(node.name()) != FenceDevice.Reach.NO).toList();
+    }
+
+    private boolean isDown(FenceDevice device, Node caller) {
+        List<Node> targets = targets(device);
+        return device.agent() != FenceAgent.KDUMP && !targets.isEmpty() && targets.stream().noneMatch(node -> responds(device, caller, node));
     }
 
     private Reply fence(FenceDevice device, Node caller, Node target, Request.Call call) {
@@ -90,10 +98,14 @@ record FenceStandIns(Facts facts, Hardware hardware, Journal journal) {
     }
 
     /// Lists the results since the last events. Pacemaker's first success for a node takes precedence over a reset or failure.
-    List<LabState.Fenced> fenced() {
+    ///
+    /// @param isUnclean whether Pacemaker still waits for a node. Before 2.1.6, a watchdog wait that has timed out is listed as a success
+    List<LabState.Fenced> fenced(Predicate<String> isUnclean) {
         Map<String, LabState.Fenced> fenced = new HashMap<>();
         for (Observation.Kind kind : List.of(Observation.Kind.FENCED, Observation.Kind.FENCING_FAILED, Observation.Kind.RESET)) {
             journal.observations().stream().filter(each -> each.kind() == kind)
+                    .filter(each -> kind != Observation.Kind.FENCED || !isUnclean.test(each.node())
+                            || journal.subjects(Observation.Kind.FENCING_FAILED, each.node()).isEmpty())
                     .filter(each -> kind != Observation.Kind.RESET
                             || facts.nodes().find(each.node()).filter(Node::isClusterNode).isPresent())
                     .forEach(each -> fenced.putIfAbsent(each.node(), result(each)));

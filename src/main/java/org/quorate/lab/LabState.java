@@ -14,8 +14,9 @@ import org.quorate.analysis.Outage;
 ///                     really run, so a crashed resource is missing before Pacemaker notices
 /// @param fenced       since the last events, in order
 /// @param observations since the last events, in order
+/// @param pending      the actions that Pacemaker is waiting for
 public record LabState(long millis, boolean isStable, Outage outage, List<Partition> partitions, List<NodeState> nodes,
-        List<Instance> instances, List<Fenced> fenced, List<Observation> observations) {
+        List<Instance> instances, List<Fenced> fenced, List<Observation> observations, List<Pending> pending) {
 
     /// @param quorum the required votes
     public record Partition(List<String> nodes, int votes, int quorum, boolean quorate) {}
@@ -40,6 +41,10 @@ public record LabState(long millis, boolean isStable, Outage outage, List<Partit
     ///
     /// @param level empty: the node has no levels, has reset itself, or could not be fenced
     public record Fenced(String node, boolean succeeded, Optional<Integer> level, List<String> devices, long millis) {}
+
+    /// @param action  `fencing`, or crm_mon's word, such as `starting`
+    /// @param subject a node or resource
+    public record Pending(String action, String subject) {}
 
     public boolean isQuorate() {
         return partitions.stream().anyMatch(Partition::quorate);

@@ -1,9 +1,12 @@
 package org.quorate.bench;
 
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.cli.output.LabText;
+import org.quorate.cli.output.Streams;
 import org.quorate.designfile.DesignFile;
 import org.quorate.lab.Lab;
 import org.quorate.lab.LabPlan;
@@ -15,9 +18,9 @@ import org.quorate.simulate.whatif.Downtime;
 import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.WhatIf;
 
-/// Times the start of the three-node sample's lab, and each recovery beside its prediction. Needs a quiet computer.
+/// Times the start of a sample's lab, and each recovery beside its prediction. Needs a quiet computer.
 ///
-/// The arguments are the numbers of the scenarios to run; without any, all run.
+/// The arguments are a file in `samples` (default: the three-node sample) and the numbers of the scenarios to run (default: all).
 public final class LabBenchmark {
 
     private static final String SAMPLE = "three-node-remotes-guests.yaml";
@@ -29,11 +32,15 @@ public final class LabBenchmark {
         Path folder = Files.createTempDirectory("lab-benchmark");
         try {
             LabUser user = new LabUser(folder);
-            user.copy("samples/" + SAMPLE);
+            user.copy("samples/" + sample(arguments));
             user.java(Measurement.class.getName(), arguments).inheritIO().start().waitFor();
         } finally {
             new ProcessBuilder("rm", "-rf", folder.toString()).start().waitFor();
         }
+    }
+
+    private static String sample(String[] arguments) {
+        return Stream.of(arguments).filter(word -> word.endsWith(".yaml")).findFirst().orElse(SAMPLE);
     }
 
     /// The part that runs as an ordinary user.
@@ -42,12 +49,13 @@ public final class LabBenchmark {
         private Measurement() {
         }
 
-        public static void main(String[] numbers) throws Exception {
-            LabPlan plan = LabPlan.of(DesignFile.read(Path.of(SAMPLE)).design());
+        public static void main(String[] arguments) throws Exception {
+            LabPlan plan = LabPlan.of(DesignFile.read(Path.of(sample(arguments))).design());
             List<Scenario> all = plan.design().scenarios();
             System.out.printf("Targets: up within 90 s; recovery within 15 %% or 10 s of the prediction%n");
-            for (Scenario each : numbers.length == 0 ? all
-                    : Stream.of(numbers).map(number -> all.get(Integer.parseInt(number) - 1)).toList()) {
+            List<Scenario> chosen = Stream.of(arguments).filter(word -> !word.equals(sample(arguments)))
+                    .map(number -> all.get(Integer.parseInt(number) - 1)).toList();
+            for (Scenario each : chosen.isEmpty() ? all : chosen) {
                 measure(plan, each);
             }
         }
@@ -59,7 +67,10 @@ public final class LabBenchmark {
                 LabComparison comparison = LabComparison.of(plan, lab);
                 for (List<Event> events : WhatIf.of(plan.facts()).words().instants(scenario.steps())) {
                     lab.apply(events);
-                    comparison.next(events, lab.awaitStable(_ -> {})).resources().forEach(Measurement::print);
+                    StepComparison step = comparison.next(events, lab.awaitStable(new LabText(Streams.standard().errorText()).following()));
+                    step.resources().forEach(Measurement::print);
+                    System.out.printf("  result %s, load average %.1f%n", step.agrees() ? "as predicted" : "DIFFERS",
+                            ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
                 }
             }
         }

@@ -41,7 +41,7 @@ class StandInsTest {
         fence("on", "fence-pdu-a1");
         assertThat(hardware.canRun(node1)).isFalse();
         journal.add(Observation.Kind.FENCED, "node1");
-        assertThat(fencing.fenced().getFirst().level()).contains(2);
+        assertThat(fencing.fenced(_ -> false).getFirst().level()).contains(2);
         apply("return:host:node1");
         assertThat(hardware.canRun(node1)).isTrue();
     }
@@ -56,6 +56,19 @@ class StandInsTest {
         assertThat(hardware.canRun(node1)).isFalse();
         apply("return:host:node1");
         assertThat(hardware.canRun(node1)).isTrue();
+    }
+
+    @Test
+    void aSuccessAfterAFailureCountsOnlyIfPacemakerAcceptsIt() {
+        journal.add(Observation.Kind.FENCING_FAILED, "node1");
+        journal.add(Observation.Kind.FENCED, "node1");
+        assertThat(fencing.fenced(_ -> true).getFirst().succeeded()).isFalse();
+        assertThat(fencing.fenced(_ -> false).getFirst().succeeded()).isTrue();
+    }
+
+    @Test
+    void aNodeRunsTwoActionsForEachCoreInTheDesign() {
+        assertThat(Disks.actionLimit(facts, node1)).contains(32);
     }
 
     @Test

@@ -1,15 +1,12 @@
 package org.quorate.cli.output;
 
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.quorate.lab.LabPlan;
 import org.quorate.lab.LabState;
-import org.quorate.lab.Observation;
 import org.quorate.lab.compare.Agreement;
 import org.quorate.lab.compare.StepComparison;
 import org.quorate.simulate.whatif.Downtime;
@@ -19,19 +16,14 @@ import org.quorate.text.Names;
 /// Prints the state of a lab, and its comparison with the prediction.
 public record LabText(TextOutput out) {
 
-    private static final Set<Observation.Kind> DETAILS =
-            Set.of(Observation.Kind.STARTING, Observation.Kind.STOPPING, Observation.Kind.CRASHED);
-
     public void plan(LabPlan plan) {
         out.line("The lab needs %s.".formatted(plan.cost().text()));
         plan.omissions().forEach(omission -> out.field("Not in the lab: ", omission.text()));
     }
 
-    /// Returns a listener that prints each observation of one step once.
+    /// Returns a listener for the states of one step.
     public Consumer<LabState> following() {
-        Set<Observation> printed = new HashSet<>();
-        return state -> state.observations().stream().filter(each -> out.isVerbose() || !DETAILS.contains(each.kind())).filter(printed::add)
-                .forEach(each -> out.field("%6s  ".formatted(seconds(each.millis())), each.text()));
+        return new LabProgress(out);
     }
 
     public void status(LabState state) {
@@ -50,7 +42,7 @@ public record LabText(TextOutput out) {
 
     public void comparison(String title, StepComparison step) {
         out.paragraph();
-        out.line(step.agrees() ? Style.GOOD : Style.BAD, title + (step.agrees() ? ": as predicted" : ": differs from the prediction"));
+        out.line(step.agrees() ? Style.GOOD : Style.BAD, title + (step.agrees() ? ": as predicted (times are not checked)" : ": differs from the prediction"));
         TextTable table = new TextTable("SUBJECT", "PREDICTED", "OBSERVED", "RESULT");
         row(table, "Quorum", listed(step.predictedQuorum(), "lost"), listed(step.observedQuorum(), "lost"), step.quorum());
         step.fencing().forEach(each -> row(table, "Fencing of " + each.node(), each.predicted().map(LabText::fencing).orElse("not fenced"),
@@ -89,7 +81,7 @@ public record LabText(TextOutput out) {
         return names.isEmpty() ? none : String.join(", ", names);
     }
 
-    private static String seconds(long millis) {
+    static String seconds(long millis) {
         return Downtime.toSeconds(millis) + " s";
     }
 }

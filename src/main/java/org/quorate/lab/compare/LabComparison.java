@@ -112,19 +112,24 @@ public final class LabComparison {
                 instances.stream().filter(LabState.Instance::promoted).map(LabState.Instance::node).sorted().toList(), downtime);
     }
 
-    /// As in predictions, a failure counts from the events, and an orderly stop from its beginning.
+    /// As in predictions, a failure counts from the events, and an orderly stop from its beginning. A node that loses quorum
+    /// has failed.
     static Optional<Long> downtime(String resource, LabState state) {
         Optional<Long> since = Optional.empty();
         Optional<Long> downtime = Optional.empty();
         for (Observation each : state.observations().stream().filter(one -> one.subject().equals(resource)).toList()) {
             switch (each.kind()) {
                 case CRASHED -> since = since.or(() -> Optional.of(0L));
-                case STOPPING, DEMOTED -> since = since.or(() -> Optional.of(each.millis()));
+                case STOPPING, DEMOTED -> since = since.or(() -> Optional.of(hasLostQuorum(each.node(), state) ? 0 : each.millis()));
                 case STARTED, PROMOTED -> downtime = since.map(millis -> each.millis() - millis);
                 default -> {
                 }
             }
         }
         return downtime;
+    }
+
+    private static boolean hasLostQuorum(String node, LabState state) {
+        return state.observations().stream().anyMatch(each -> each.kind() == Observation.Kind.QUORUM_LOST && each.node().equals(node));
     }
 }

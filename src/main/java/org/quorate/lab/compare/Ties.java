@@ -31,7 +31,7 @@ record Ties(Facts facts, Outcome outcome, List<StepComparison.ResourceRow> earli
         for (int before = -1; before < tied.size();) {
             before = tied.size();
             for (StepComparison.ResourceRow row : rows) {
-                if (row.agreement() == Agreement.DIFFERENT && isWithItsGroup(row, rows) && isTie(row, tied)) {
+                if (row.agreement() == Agreement.DIFFERENT && isWithItsGroup(row, rows) && isWithItsPrimaries(row, rows, tied) && isTie(row, tied)) {
                     tied.add(row.resource());
                 }
             }
@@ -44,6 +44,17 @@ record Ties(Facts facts, Outcome outcome, List<StepComparison.ResourceRow> earli
         List<String> members = facts.resources().groupOf(row.resource()).map(Resources::children).orElse(List.of());
         return rows.stream().filter(other -> members.contains(other.resource()) && other.predicted().isSameAs(row.predicted()))
                 .allMatch(other -> other.observed().isSameAs(row.observed()));
+    }
+
+    /// A dependent is no more equal than the resources that it must run with.
+    private boolean isWithItsPrimaries(StepComparison.ResourceRow row, List<StepComparison.ResourceRow> rows, Set<String> tied) {
+        List<String> primaries = facts.resources().find(row.resource()).map(facts.resources()::outermost).stream()
+                .flatMap(own -> facts.colocations().followed(own).stream().filter(other -> !facts.colocations().followed(other).contains(own)))
+                .flatMap(facts.resources()::primitives).map(Primitive::name).toList();
+        return rows.stream().filter(other -> primaries.contains(other.resource()))
+                .allMatch(other -> (other.agreement() == Agreement.SAME || tied.contains(other.resource()))
+                        && other.observed().nodes().containsAll(row.observed().nodes())
+                                == other.predicted().nodes().containsAll(row.predicted().nodes()));
     }
 
     private boolean isTie(StepComparison.ResourceRow row, Set<String> tied) {

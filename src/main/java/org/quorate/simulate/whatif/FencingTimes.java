@@ -26,7 +26,7 @@ final class FencingTimes {
     private static final long SECOND = 1000;
 
     /// what `pcmk_reboot_retries` is by default
-    private static final int TRIES = 2;
+    static final int TRIES = 2;
 
 
     private final Facts facts;

@@ -2,26 +2,31 @@ package org.quorate.simulate.whatif;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
+import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.Platform;
 import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 import org.quorate.model.TypicalTimes;
+import org.quorate.text.Names;
 
 /// Lists what can make the recovery of a resource take longer than its predicted downtime.
 final class RecoveryCaveats {
+
+    static final String MIGRATION = "whether a reconnection attempt interrupts the live migration of guest nodes";
 
     private RecoveryCaveats() {
     }
 
     static Stream<Gap> in(Facts facts, Outcome outcome) {
         List<Primitive> recovered = recovered(facts, outcome);
-        return Stream.of(ofDatabases(outcome), ofGrace(facts, recovered),
+        return Stream.of(ofDatabases(outcome), ofGrace(facts, recovered), ofMigration(facts, outcome).stream(),
                 recovered.stream().flatMap(each -> ofTimeouts(facts, each)),
                 recovered.stream().flatMap(each -> ofCloud(facts, outcome, each).stream())).flatMap(gaps -> gaps);
     }
@@ -40,6 +45,27 @@ final class RecoveryCaveats {
         return outcome.downtimes().values().stream().filter(Downtime::isPartial).limit(1)
                 .map(_ -> new Gap(Gap.DATABASE_RECOVERY, "not included",
                         "To include the database's own recovery, specify the typical times of its resource"));
+    }
+
+    /// Pacemaker disconnects a guest node before it migrates the VM. If the transition is aborted in between, the guest is unclean and its
+    /// VM is restarted. With `reconnect_interval`, a lost remote node causes an abort whenever its failure is cleared.
+    ///
+    /// Source: Pacemaker 2.1.5 in the lab, and crm_simulate after the stop of a guest's connection
+    private static Optional<Gap> ofMigration(Facts facts, Outcome outcome) {
+        boolean migrates = primitives(facts, outcome, fate -> fate.turn() == Outcome.Turn.MIGRATED)
+                .anyMatch(each -> each.guestNode().isPresent());
+        List<String> retried = primitives(facts, outcome, fate -> migrates && fate.to().isEmpty())
+                .filter(each -> each.isRemoteConnection() && each.meta("target-role").filter("Stopped"::equalsIgnoreCase).isEmpty()
+                        && each.parameter("reconnect_interval").flatMap(Durations::millis).orElse(0L) > 0)
+                .map(Primitive::name).toList();
+        return retried.isEmpty() ? Optional.empty() : Optional.of(new Gap(MIGRATION, "no",
+                ("Pacemaker keeps reconnecting to %1$s, which can delay the live migration of a guest node or turn it into a restart. "
+                        + "Disable %1$s first (pcs resource disable)").formatted(Names.listed(retried, Prose.MOST))));
+    }
+
+    private static Stream<Primitive> primitives(Facts facts, Outcome outcome, Predicate<Outcome.Fate> which) {
+        return outcome.fates().stream().filter(which).flatMap(fate -> facts.resources().find(fate.resource()).stream())
+                .flatMap(facts.resources()::primitives);
     }
 
     private static int grace(Facts facts, Primitive service) {

@@ -16,7 +16,7 @@ import org.quorate.simulate.whatif.Outcome.Fate;
 import org.quorate.simulate.whatif.RecoveryAction.Deed;
 import org.quorate.text.Names;
 
-/// Divides a recovery into transitions. A node that connects, a new promotion score or a failed connection aborts the transition. The DC
+/// Divides a recovery into transitions. A node that connects, a new promotion score or a failed operation aborts the transition. The DC
 /// then begins no further action until the running ones finish. The next transition fences the nodes that were found lost meanwhile.
 ///
 /// Source: lib/pacemaker/pcmk_graph_consumer.c (`should_fire_synapse`), daemons/controld/controld_callbacks.c (`peer_update_callback`)
@@ -33,6 +33,7 @@ final class Transitions {
     private final List<TimelineStep> steps = new ArrayList<>();
     private final Set<String> postponed = new HashSet<>();
     private LateRemotes unnoticed;
+    private FailingStarts devices;
 
     /// The times from which the actions of one transition can begin.
     private record Transition(When planned, When connecting, When fenced) {
@@ -53,6 +54,7 @@ final class Transitions {
         this.order = order;
         pending = new ArrayList<>(order.actions());
         unnoticed = late;
+        devices = FailingStarts.of(facts, course);
     }
 
     /// Runs all transitions, and schedules each action of the order.
@@ -91,10 +93,16 @@ final class Transitions {
     }
 
     private Optional<Abort> abort(Transition transition) {
-        return Stream.concat(pending.stream().flatMap(action -> cause(action).map(cause -> new Abort(order.end(action), cause)).stream()),
+        return Stream.of(pending.stream().flatMap(action -> cause(action).map(cause -> new Abort(order.end(action), cause)).stream()),
                 unnoticed.remotes().stream()
-                        .map(late -> new Abort(detection(late, transition).end(), "the connection to " + late.name() + " failed")))
-                .min(Comparator.comparingLong(abort -> abort.time().typical()));
+                        .map(late -> new Abort(detection(late, transition).end(), "the connection to " + late.name() + " failed")),
+                failedStarts(transition)).flatMap(aborts -> aborts).min(Comparator.comparingLong(abort -> abort.time().typical()));
+    }
+
+    /// Fence devices start at the same time as connections.
+    private Stream<Abort> failedStarts(Transition transition) {
+        return devices.starts().stream()
+                .map(each -> new Abort(transition.connecting().plus(each.millis(), each.millis()), each.device() + " failed to start"));
     }
 
     private Optional<String> cause(RecoveryAction action) {
@@ -114,9 +122,10 @@ final class Transitions {
         Predicate<RecoveryAction> hasBegun = action -> order.begin(action).typical() < abort.time().typical();
         Predicate<Late> isConnecting = late -> LateRemotes.isHeldByTheLost(late.name(), course)
                 && aborted.connecting().typical() < abort.time().typical();
-        When finished = Stream.concat(pending.stream().filter(hasBegun).map(order::end),
+        When actionsEnd = Stream.concat(pending.stream().filter(hasBegun).map(order::end),
                 unnoticed.remotes().stream().filter(isConnecting).map(late -> detection(late, aborted).end()))
                 .reduce(When.later(abort.time(), aborted.fenced()), When::later);
+        When finished = aborted.connecting().typical() <= abort.time().typical() ? awaitDevices(aborted, actionsEnd) : actionsEnd;
         pending.removeIf(hasBegun);
         notePostponed();
         noteWait(abort, finished);
@@ -126,6 +135,12 @@ final class Transitions {
         steps.addAll(detections);
         unnoticed = unnoticed.only(late -> !noticed.has(late.name()));
         return begin(detections.stream().map(TimelineStep::end).reduce(finished, When::later), noticed::isAbout, noticed::isAbout);
+    }
+
+    private When awaitDevices(Transition aborted, When earliest) {
+        When end = failedStarts(aborted).map(Abort::time).reduce(earliest, When::later);
+        devices = devices.afterAttempt();
+        return end;
     }
 
     private void notePostponed() {

@@ -208,4 +208,10 @@ class FencingSetupTest {
         assertThat(levels(after, "remote3")).containsExactly("1 fence-remote3", "2 fence-pdu-3,fence-pdu-4");
         assertThat(new Checker(Rules.standard()).check(after).findings()).extracting(Finding::rule).doesNotContain("FEN-24");
     }
+
+    @Test
+    void aLongWatchdogWaitRaisesTheFencingTimeout() {
+        Design watched = Setups.of(fenced).adding(FencingMethod.WATCHDOG).with(2, Setting.TIMEOUT, "35").result().design();
+        assertThat(watched.topology().cluster().property("stonith-timeout")).contains("120s");
+    }
 }

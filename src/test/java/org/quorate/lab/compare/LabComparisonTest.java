@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.designfile.DesignText;
 import org.quorate.lab.LabState;
+import org.quorate.lab.Observation;
 import org.quorate.model.Info;
 import org.quorate.simulate.whatif.WhatIf;
 
@@ -48,11 +51,36 @@ class LabComparisonTest {
         assertThat(step.agrees()).as("%s", step.resources()).isEqualTo(agrees);
     }
 
+    @ParameterizedTest
+    @CsvSource({"b, TIE", ", DIFFERENT"})
+    void aDependentDiffersWithItsPrimary(String node, Agreement expected) throws Exception {
+        String colocated = DESIGN.replace("members: [first, second]", "members: [first]").replace("constraints:",
+                "constraints:\n    - {colocation: together, resource: second, with: both, score: INFINITY}");
+        Facts facts = Facts.of(DesignText.parse("design", colocated).design().topology());
+        LabComparison comparison =
+                new LabComparison(facts, Info.EMPTY, state(facts, List.of("a", "b", "c", "d"), true, 0, "a", "a"), Optional.empty());
+        List<String> members = List.of("b", "c", "d");
+        StepComparison tie = comparison.next(List.of(WhatIf.of(facts).words().event("fail:a")), state(facts, members, true, 1, "b", "b"));
+
+        StepComparison step = comparison.next(List.of(WhatIf.of(facts).words().event("join")), state(facts, members, true, 0, node, "b"));
+
+        assertThat(tie.resources()).extracting(StepComparison.ResourceRow::agreement).containsOnly(Agreement.TIE);
+        assertThat(step.resources()).extracting(StepComparison.ResourceRow::agreement).containsOnly(expected);
+    }
+
+    @Test
+    void aStopWithoutQuorumCountsFromTheSplit() {
+        LabState state = new LabState(0, true, Facts.of(Designs.cluster().design().topology()).faultTree().outage(List.of()), List.of(), List.of(), List.of(), List.of(),
+                List.of(new Observation(9_000, Observation.Kind.QUORUM_LOST, "a", ""), new Observation(15_000, Observation.Kind.STOPPING, "a", "db"),
+                        new Observation(25_000, Observation.Kind.STARTED, "b", "db")), List.of());
+        assertThat(LabComparison.downtime("db", state)).contains(25_000L);
+    }
+
     private static LabState state(Facts facts, List<String> members, boolean quorate, int level, String first, String second) {
         return new LabState(0, true, facts.faultTree().outage(List.of()),
                 List.of(new LabState.Partition(members, members.size(), 3, quorate)),
-                List.of(), Stream.concat(Stream.of(new LabState.Instance("first", first, false)),
+                List.of(), Stream.concat(Stream.ofNullable(first).map(node -> new LabState.Instance("first", node, false)),
                         Stream.ofNullable(second).map(node -> new LabState.Instance("second", node, false))).toList(),
-                level == 0 ? List.of() : List.of(new LabState.Fenced("a", true, Optional.of(level), List.of("fence"), 999_000)), List.of());
+                level == 0 ? List.of() : List.of(new LabState.Fenced("a", true, Optional.of(level), List.of("fence"), 999_000)), List.of(), List.of());
     }
 }

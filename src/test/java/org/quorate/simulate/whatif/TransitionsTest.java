@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.Gap;
+import org.quorate.designfile.DesignText;
+import org.quorate.model.Design;
 import org.quorate.model.Foreign;
 import org.quorate.model.OrderConstraint;
 import org.quorate.simulate.whatif.Outcome.Turn;
@@ -76,5 +79,47 @@ class TransitionsTest {
     void aRestartWithinOneTransitionKeepsItsNode() {
         assertThat(failOver(Designs.cluster().hosts(3).fenceEach().resource("ip")).fate("app").orElseThrow().turn())
                 .isEqualTo(Turn.RESTARTED);
+    }
+
+    @Test
+    void aServiceWaitsForTheFailingStartOfAFenceDevice() throws Exception {
+        Design design = DesignText.parse("design", """
+                quorate: 3
+                topology:
+                  hosts: [{name: node1..node3, controller: {address: "10.0.9.{n}"}}]
+                cluster:
+                  name: test
+                  nodes: [{node: node1..node3}]
+                  fencing: {by: [controller]}
+                  resources:
+                    - {primitive: ip, agent: "ocf:pacemaker:Dummy"}
+                    - {primitive: db, agent: "ocf:pacemaker:Stateful"}
+                    - {clone: dbs, of: db, meta: {promotable: "true"}}
+                  constraints:
+                    - {location: primary, resource: dbs, node: node1, role: Promoted, score: 100}
+                    - {location: address, resource: ip, node: node1, score: 100}
+                    - {location: device, resource: fence-node2, node: node1, score: 100}
+                    - {order: after, first: dbs, firstAction: promote, then: ip, thenAction: start}
+                """).design();
+        assertThat(begins(Play.on(design).then("host:node1", "host:node2/bmc"), Kind.SERVICES, "ip")).containsExactly(28_530L);
+
+        Play inTurn = Play.on(design);
+        inTurn.then("host:node2/bmc");
+        assertThat(begins(inTurn.then("host:node1"), Kind.SERVICES, "ip")).containsExactly(22_530L);
+    }
+
+    @Test
+    void aLostRemoteNodeCanInterruptTheMigrationOfGuests() {
+        WhatIf engine = Play.engine(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()));
+        Play play = sample();
+        play.then("rack-a");
+        assertThat(engine.gaps(List.of(play.then("standby:node3")))).extracting(Gap::option).contains(RecoveryCaveats.MIGRATION);
+        assertThat(engine.gaps(List.of(sample().then("standby:node3")))).extracting(Gap::option).doesNotContain(RecoveryCaveats.MIGRATION);
+    }
+
+    @Test
+    void aVmWithoutALinkedMachineTakesTheTimeOfAVm() {
+        Designs design = Designs.cluster().hosts(3).fenceEach().resource("vm", "ocf:heartbeat:VirtualDomain").location("vm", "node1", "100");
+        assertThat(Play.times(Play.on(design).then("host1"), Kind.MACHINES)).isEqualTo("MACHINES 25.5");
     }
 }
