@@ -54,7 +54,8 @@ record FenceStandIns(Facts facts, Hardware hardware, Journal journal) {
 
     private boolean isDown(FenceDevice device, Node caller) {
         List<Node> targets = targets(device);
-        return device.agent() != FenceAgent.KDUMP && !targets.isEmpty() && targets.stream().noneMatch(node -> responds(device, caller, node));
+        return device.agent() != FenceAgent.KDUMP && !targets.isEmpty()
+                && targets.stream().noneMatch(node -> responds(device, caller, node));
     }
 
     private Reply fence(FenceDevice device, Node caller, Node target, Request.Call call) {

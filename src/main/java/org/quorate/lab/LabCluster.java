@@ -182,7 +182,8 @@ final class LabCluster {
     private LabState snapshot(boolean isStable) {
         List<LabState.NodeState> nodes = facts.nodes().all().stream().flatMap(node -> hardware.machine(node.name()).stream())
                 .map(each -> new LabState.NodeState(each.name(), machines.running().contains(each), reports.status(each))).toList();
-        List<String> unclean = nodes.stream().filter(each -> each.status() == LabState.NodeStatus.UNCLEAN).map(LabState.NodeState::name).toList();
+        List<String> unclean =
+                nodes.stream().filter(each -> each.status() == LabState.NodeStatus.UNCLEAN).map(LabState.NodeState::name).toList();
         Stream<LabState.Instance> internal = reports.instances().filter(each -> facts.resources().find(each.resource())
                 .orElse(null) instanceof Primitive primitive
                 && (primitive.isFenceDevice() || (primitive.isRemoteConnection() && isReachable(each))));

@@ -28,7 +28,8 @@ final class LabProgress implements Consumer<LabState> {
                 .forEach(each -> print(each.millis(), each.text()));
         if (!state.isStable() && state.millis() - lastLine >= SILENCE_MILLIS) {
             print(state.millis(), state.pending().isEmpty() ? "Waiting for further reactions"
-                    : "Pacemaker is " + Names.listed(state.pending().stream().map(each -> each.action() + " " + each.subject()).toList(), 3));
+                    : "Pacemaker is "
+                            + Names.listed(state.pending().stream().map(each -> each.action() + " " + each.subject()).toList(), 3));
         }
     }
 

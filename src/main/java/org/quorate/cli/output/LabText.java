@@ -42,7 +42,8 @@ public record LabText(TextOutput out) {
 
     public void comparison(String title, StepComparison step) {
         out.paragraph();
-        out.line(step.agrees() ? Style.GOOD : Style.BAD, title + (step.agrees() ? ": as predicted (times are not checked)" : ": differs from the prediction"));
+        out.line(step.agrees() ? Style.GOOD : Style.BAD,
+                title + (step.agrees() ? ": as predicted (times are not checked)" : ": differs from the prediction"));
         TextTable table = new TextTable("SUBJECT", "PREDICTED", "OBSERVED", "RESULT");
         row(table, "Quorum", listed(step.predictedQuorum(), "lost"), listed(step.observedQuorum(), "lost"), step.quorum());
         step.fencing().forEach(each -> row(table, "Fencing of " + each.node(), each.predicted().map(LabText::fencing).orElse("not fenced"),

@@ -31,7 +31,8 @@ record Ties(Facts facts, Outcome outcome, List<StepComparison.ResourceRow> earli
         for (int before = -1; before < tied.size();) {
             before = tied.size();
             for (StepComparison.ResourceRow row : rows) {
-                if (row.agreement() == Agreement.DIFFERENT && isWithItsGroup(row, rows) && isWithItsPrimaries(row, rows, tied) && isTie(row, tied)) {
+                if (row.agreement() == Agreement.DIFFERENT && isWithItsGroup(row, rows) && isWithItsPrimaries(row, rows, tied)
+                        && isTie(row, tied)) {
                     tied.add(row.resource());
                 }
             }
@@ -49,7 +50,8 @@ record Ties(Facts facts, Outcome outcome, List<StepComparison.ResourceRow> earli
     /// A dependent is no more equal than the resources that it must run with.
     private boolean isWithItsPrimaries(StepComparison.ResourceRow row, List<StepComparison.ResourceRow> rows, Set<String> tied) {
         List<String> primaries = facts.resources().find(row.resource()).map(facts.resources()::outermost).stream()
-                .flatMap(own -> facts.colocations().followed(own).stream().filter(other -> !facts.colocations().followed(other).contains(own)))
+                .flatMap(own -> facts.colocations().followed(own).stream()
+                        .filter(other -> !facts.colocations().followed(other).contains(own)))
                 .flatMap(facts.resources()::primitives).map(Primitive::name).toList();
         return rows.stream().filter(other -> primaries.contains(other.resource()))
                 .allMatch(other -> (other.agreement() == Agreement.SAME || tied.contains(other.resource()))

@@ -51,7 +51,8 @@ public final class WatchdogWait {
             String value = Durations.seconds(needed);
             String label = "Set %s=%s".formatted(limit.option(), value);
             return device.map(own -> Edit.of(label + " on " + own.name(), design -> Changes.element(design, own.id(), Primitive.class,
-                    each -> each.withInstanceAttributes(NvSet.with(each.instanceAttributes(), limit.option(), Optional.of(Value.of(value)))))))
+                    each -> each
+                            .withInstanceAttributes(NvSet.with(each.instanceAttributes(), limit.option(), Optional.of(Value.of(value)))))))
                     .orElseGet(() -> Edit.of(label, design -> Changes.property(design, limit.option(), Optional.of(value))));
         }
     }

@@ -70,8 +70,10 @@ class LabComparisonTest {
 
     @Test
     void aStopWithoutQuorumCountsFromTheSplit() {
-        LabState state = new LabState(0, true, Facts.of(Designs.cluster().design().topology()).faultTree().outage(List.of()), List.of(), List.of(), List.of(), List.of(),
-                List.of(new Observation(9_000, Observation.Kind.QUORUM_LOST, "a", ""), new Observation(15_000, Observation.Kind.STOPPING, "a", "db"),
+        LabState state = new LabState(0, true, Facts.of(Designs.cluster().design().topology()).faultTree().outage(List.of()), List.of(),
+                List.of(), List.of(), List.of(),
+                List.of(new Observation(9_000, Observation.Kind.QUORUM_LOST, "a", ""),
+                        new Observation(15_000, Observation.Kind.STOPPING, "a", "db"),
                         new Observation(25_000, Observation.Kind.STARTED, "b", "db")), List.of());
         assertThat(LabComparison.downtime("db", state)).contains(25_000L);
     }
@@ -81,6 +83,7 @@ class LabComparisonTest {
                 List.of(new LabState.Partition(members, members.size(), 3, quorate)),
                 List.of(), Stream.concat(Stream.ofNullable(first).map(node -> new LabState.Instance("first", node, false)),
                         Stream.ofNullable(second).map(node -> new LabState.Instance("second", node, false))).toList(),
-                level == 0 ? List.of() : List.of(new LabState.Fenced("a", true, Optional.of(level), List.of("fence"), 999_000)), List.of(), List.of());
+                level == 0 ? List.of() : List.of(new LabState.Fenced("a", true, Optional.of(level), List.of("fence"), 999_000)), List.of(),
+                List.of());
     }
 }

@@ -92,7 +92,8 @@ class ObservedStepTest {
         LabState state = recorded.afterSeconds(200);
         return after(new LabState(state.millis(), false, state.outage(), state.partitions(), state.nodes(),
                 Stream.of(nodes).map(node -> new LabState.Instance("db1", node, false)).toList(), state.fenced(),
-                Stream.concat(state.observations().stream(), Stream.of(new Observation(state.millis(), kind, "node1", "db1"))).toList(), List.of()));
+                Stream.concat(state.observations().stream(), Stream.of(new Observation(state.millis(), kind, "node1", "db1"))).toList(),
+                List.of()));
     }
 
     private static List<Snapshot.Run> database(Snapshot snapshot) {

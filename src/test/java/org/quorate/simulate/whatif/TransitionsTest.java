@@ -119,7 +119,8 @@ class TransitionsTest {
 
     @Test
     void aVmWithoutALinkedMachineTakesTheTimeOfAVm() {
-        Designs design = Designs.cluster().hosts(3).fenceEach().resource("vm", "ocf:heartbeat:VirtualDomain").location("vm", "node1", "100");
+        Designs design =
+                Designs.cluster().hosts(3).fenceEach().resource("vm", "ocf:heartbeat:VirtualDomain").location("vm", "node1", "100");
         assertThat(Play.times(Play.on(design).then("host1"), Kind.MACHINES)).isEqualTo("MACHINES 25.5");
     }
 }

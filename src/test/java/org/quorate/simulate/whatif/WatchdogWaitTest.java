@@ -46,21 +46,25 @@ class WatchdogWaitTest {
                 .isEqualTo(FenceFailure.of(FenceFailure.Kind.WATCHDOG_TIMES_OUT, "stonith-timeout", "120s"));
         assertThat(Downtime.toSeconds(outcome.settled())).isEqualTo(104);
 
-        Advice advice = Prevention.of(design, Facts.of(design.topology())).against(List.of(outcome.events()), List.of(outcome), () -> false);
+        Advice advice =
+                Prevention.of(design, Facts.of(design.topology())).against(List.of(outcome.events()), List.of(outcome), () -> false);
         assertThat(advice.suggestions().getFirst().edit().apply(design)).isEqualTo(design("120s", "2.1.5"));
     }
 
     @Test
     void theCheckReportsOnlyAKnownVersion() {
-        RuleVerdict.of("FEN-55", design("60s", "2.1.5")).finds(ExpectedProblem.on().ofCase("watchdog").at("stonith-timeout")).everyFixRemoves();
+        RuleVerdict.of("FEN-55", design("60s", "2.1.5")).finds(ExpectedProblem.on().ofCase("watchdog").at("stonith-timeout"))
+                .everyFixRemoves();
         RuleVerdict.of("FEN-55", design("60s", "2.1")).findsNothing();
     }
 
     @Test
     void theTimeoutOfADeviceIsRaisedOnThatDevice() {
         Design sample = design("60s", "2.1.5");
-        Design design = Changes.element(sample, sample.topology().named(Primitive.class, "fence-pdu-b1").orElseThrow().id(), Primitive.class,
-                each -> each.withInstanceAttributes(NvSet.with(each.instanceAttributes(), "pcmk_reboot_timeout", Optional.of(Value.of("60")))));
+        Design design = Changes.element(sample, sample.topology().named(Primitive.class, "fence-pdu-b1").orElseThrow().id(),
+                Primitive.class,
+                each -> each
+                        .withInstanceAttributes(NvSet.with(each.instanceAttributes(), "pcmk_reboot_timeout", Optional.of(Value.of("60")))));
         assertThat(Play.on(design).then("rack-b").fenced().getFirst().possible()).isFalse();
         assertThat(Play.on(WatchdogWait.withLongerTimeouts(design)).then("rack-b").fenced().getFirst().possible()).isTrue();
     }
