@@ -79,7 +79,8 @@ final class FencingTimes {
         List<Failure> failures = new ArrayList<>();
         for (Attempt attempt : attempts) {
             boolean timesOut = attempt.reason() instanceof FenceFailure.Now now && now.kind() == FenceFailure.Kind.WATCHDOG_TIMES_OUT;
-            failures.add(timesOut ? new Failure(remaining(attempts.subList(0, failures.size())), 0, "the watchdog wait ends with that timeout")
+            failures.add(timesOut
+                    ? new Failure(remaining(attempts.subList(0, failures.size())), 0, "the watchdog wait ends with that timeout")
                     : attempt.devices().isEmpty() ? new Failure(0, 0, "") : failure(attempt));
         }
         return failures;
