@@ -6,8 +6,8 @@ Summary: Designer for Pacemaker clusters
 License: see /usr/share/doc/quorate/copyright
 Group: System/Management
 AutoReqProv: no
-Requires: bash, glibc >= 2.34
-Recommends: gtk3, mesa-libGL, libXtst, shared-mime-info
+Requires: bash coreutils %{quorate_requires}
+Recommends: %{quorate_recommends} shared-mime-info
 
 # the run time is stripped, and its files are meant to stay as they are
 %define __os_install_post %{nil}

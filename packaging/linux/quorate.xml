@@ -11,6 +11,7 @@
     <magic priority="80">
       <match type="string" offset="0:512" value="quorate: 1"/>
       <match type="string" offset="0:512" value="quorate: 2"/>
+      <match type="string" offset="0:512" value="quorate: 3"/>
     </magic>
   </mime-type>
 </mime-info>
