@@ -26,6 +26,7 @@ public record Program(Themes themes, Executor background, Executor foreground, E
 
     /// A list of work for one window.
     Tasks tasks() {
-        return new Tasks(background, foreground);
+        // A job starts after the current event, so that it does not compete with the edit that caused it.
+        return new Tasks(job -> foreground.execute(() -> background.execute(job)), foreground);
     }
 }

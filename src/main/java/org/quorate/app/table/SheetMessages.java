@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import javafx.scene.control.TextArea;
+import org.jspecify.annotations.Nullable;
 import org.quorate.app.action.Command;
 import org.quorate.app.table.MessageLine.Kind;
 import org.quorate.app.table.MessageLine.Message;
@@ -24,6 +24,8 @@ final class SheetMessages {
     private final TableContext context;
     private final Consumer<Position> goTo;
     private Optional<LastEdit> last = Optional.empty();
+    private @Nullable VisibleTable searched;
+    private Optional<Message> firstConflict = Optional.empty();
 
     SheetMessages(TableContext context, Consumer<Position> goTo) {
         this.context = context;
@@ -33,6 +35,7 @@ final class SheetMessages {
     /// @param committed whether the edit is an undo step
     void edited(EditReport report, List<Position> cells, boolean committed) {
         last = Optional.of(new LastEdit(report, cells, committed, context.session().revision()));
+        searched = null;
     }
 
     void forget() {
@@ -49,8 +52,7 @@ final class SheetMessages {
         edit.filter(LastEdit::committed).flatMap(each -> each.report().summary())
                 .ifPresent(summary -> messages.add(new Message(Kind.EDIT, summary, "Undo", () -> context.actions().run(Command.UNDO))));
         edit.map(each -> each.report().rejected()).filter(all -> !all.isEmpty()).map(this::rejected).ifPresent(messages::add);
-        Stream.concat(Stream.of(cursor), edit.stream().flatMap(each -> each.cells().stream()))
-                .flatMap(at -> conflict(table, at, !at.equals(cursor)).stream()).findFirst().ifPresent(messages::add);
+        conflict(table, cursor, false).or(() -> edit.flatMap(each -> firstConflict(table, each))).ifPresent(messages::add);
         if (table.rowCount() < table.whole().rowCount()) {
             messages.add(new Message(Kind.HINT, "The filter shows %d of %s.".formatted(table.rowCount(),
                     Count.of(table.whole().rowCount(), table.noun())), Optional.empty()));
@@ -59,6 +61,16 @@ final class SheetMessages {
                     table.nextName().isPresent() ? " Type a name, or paste rows from a spreadsheet." : ""), Optional.empty()));
         }
         return messages;
+    }
+
+    /// A paste changes thousands of cells, so they are not searched again when only the cursor moves.
+    @SuppressWarnings("ReferenceEquality")
+    private Optional<Message> firstConflict(VisibleTable table, LastEdit edit) {
+        if (table != searched) {
+            searched = table;
+            firstConflict = edit.cells().stream().flatMap(at -> conflict(table, at, true).stream()).findFirst();
+        }
+        return firstConflict;
     }
 
     private Message rejected(List<String> all) {

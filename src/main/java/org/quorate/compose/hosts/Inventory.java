@@ -39,7 +39,7 @@ final class Inventory {
     /// The node, resource or quorum device on each machine.
     private final Map<ElementId, ElementId> members = new HashMap<>();
     /// The BMC device that is for one node alone, by node name.
-    private final Map<String, ElementId> bmcDevices = new HashMap<>();
+    private final Lazy<Map<String, ElementId>> bmcDevices = new Lazy<>(this::findBmcDevices);
     /// Hosts that were created for a node or quorum device, and take over its row.
     private final Map<ElementId, ElementId> lateHosts = new HashMap<>();
     private final Set<ElementId> removed = new LinkedHashSet<>();
@@ -51,8 +51,13 @@ final class Inventory {
         design.topology().elements().forEach(this::put);
         Stream.of(ClusterNode.class, Primitive.class, QuorumDevice.class).<Element>flatMap(design.topology()::all)
                 .forEach(member -> machineOf(member).ifPresent(machine -> members.putIfAbsent(machine.id(), member.id())));
+    }
+
+    private Map<String, ElementId> findBmcDevices() {
+        Map<String, ElementId> devices = new HashMap<>();
         facts.fencing().devices().stream().filter(device -> device.agent() == FenceAgent.CONTROLLER && device.targets().size() == 1)
-                .forEach(device -> bmcDevices.putIfAbsent(device.targets().iterator().next(), device.primitive().id()));
+                .forEach(device -> devices.putIfAbsent(device.targets().iterator().next(), device.primitive().id()));
+        return devices;
     }
 
     /// The design as it was read.
@@ -112,12 +117,12 @@ final class Inventory {
     }
 
     Optional<Primitive> bmcDevice(String node) {
-        return find(Optional.ofNullable(bmcDevices.get(node)), Primitive.class);
+        return find(Optional.ofNullable(bmcDevices.get().get(node)), Primitive.class);
     }
 
     void putBmcDevice(String node, Primitive device) {
         put(device);
-        bmcDevices.put(node, device.id());
+        bmcDevices.get().put(node, device.id());
     }
 
     /// A value of a resource, or else the one that it inherits from a template or a shared set.
