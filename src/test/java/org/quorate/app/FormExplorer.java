@@ -27,6 +27,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Pane;
 import javafx.stage.Window;
+import org.quorate.app.inspector.editor.FoldingSection;
 
 /// Operates every field of the inspector without knowing its meaning: fills it, changes it and empties it, and adds, unfolds and
 /// removes rows. A control is identified by the ids around it, so each one is used once although the form is rebuilt. On the JavaFX thread.
@@ -87,6 +88,7 @@ final class FormExplorer {
         originalTexts.clear();
         while (true) {
             List<Step> steps = new ArrayList<>();
+            FoldingSection.attachBodies(inspector);
             collect(inspector, "", 0, steps);
             Optional<Step> next = steps.stream().filter(step -> step.phase().compareTo(first) >= 0 && !done.contains(step.name()))
                     .filter(step -> kept.stream().noneMatch(step.path()::endsWith)).min(

@@ -306,6 +306,7 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
 
     /// Opens the section of the inspector that contains a field.
     public void unfold(String query) {
+        Frames.after(() -> FoldingSection.attachBodies(stage.getScene().lookup("#inspector")));
         Frames.after(() -> FoldingSection.reveal(stage.getScene().lookup("#inspector").lookup(query)));
     }
 

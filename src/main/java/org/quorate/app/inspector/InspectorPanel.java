@@ -70,7 +70,7 @@ import org.quorate.rules.CheckResult;
 public final class InspectorPanel implements Panel {
 
     /// sections that stay folded or open when the selection changes
-    private static final Set<String> REMEMBERED = Set.of("Parameters", "Operations", "Meta attributes", "Utilization");
+    private static final Set<String> REMEMBERED = Set.of("Parameters", "Operations", "Meta attributes", "Utilization", "Corosync", "SBD", "Scenarios");
     /// so many differences have room beside each other
     private static final int COLUMNS = 2;
     /// A larger selection gets no row per object; the Table view shows those.
@@ -200,6 +200,7 @@ public final class InspectorPanel implements Panel {
     ///
     /// @param component of a record, or the name of a parameter or an option
     public void focus(String component) {
+        FoldingSection.attachBodies(body);
         scroll.applyCss();
         Optional<Node> row = RowEditor.unfoldWith(body, component);
         scroll.applyCss();
@@ -238,6 +239,7 @@ public final class InspectorPanel implements Panel {
 
     /// Puts the cursor into the first field that is empty and must not be, if there is one.
     public void focusNeeded() {
+        FoldingSection.attachBodies(body);
         body.applyCss();
         body.lookupAll(".text-input").stream().map(TextInputControl.class::cast).filter(TextEditor::isMissing).findFirst().ifPresent(field -> {
             scrollTo(field);

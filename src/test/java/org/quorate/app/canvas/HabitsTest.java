@@ -146,6 +146,7 @@ class HabitsTest {
     void typingGoesOnFromTheNameOfANewOptionToItsValue() throws TimeoutException {
         window.select(get(ClusterNode.class, "node1").id());
         window.settle();
+        Frames.after(() -> FoldingSection.attachBodies(window.lookup("#inspector").query()));
         Button add = window.lookup("Add option").match(Button.class::isInstance).queryButton();
         Frames.after(() -> FoldingSection.reveal(add));
         Frames.after(add::fire);

@@ -23,6 +23,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.app.inspector.editor.FoldingSection;
 import org.quorate.model.AclRole;
 import org.quorate.model.AgentName;
 import org.quorate.model.Alert;
@@ -199,6 +200,7 @@ class CibEditingTest {
 
     private void select(String id) {
         window.select(ElementId.of(id));
+        Frames.after(() -> FoldingSection.attachBodies(inspector()));
     }
 
     private Node inspector() {

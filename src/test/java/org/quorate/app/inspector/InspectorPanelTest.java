@@ -70,6 +70,7 @@ class InspectorPanelTest {
         window.enter((TextField) window.lookup("#inspector").query().lookup("#field-name .text-field"), "lion");
         window.settle();
         assertThat(window.labels(".part-title")).containsExactly("Cluster node lion");
+        window.unfold("#field-machine");
         assertThat(window.lookup("#field-machine .list-cell").queryAllAs(Labeled.class).stream().map(Labeled::getText)).contains("lion")
                 .doesNotContain("node1");
     }

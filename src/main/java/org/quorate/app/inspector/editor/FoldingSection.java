@@ -41,13 +41,23 @@ public final class FoldingSection extends VBox {
         words.setMinWidth(USE_PREF_SIZE);
         head.getChildren().add(words);
         note(note);
-        getChildren().addAll(head, body);
+        getChildren().add(head);
         fold(false);
     }
 
     public FoldingSection folded() {
         fold(true);
         return this;
+    }
+
+    /// Adds the hidden bodies of all folded sections below a node to the scene graph, so that a lookup finds their fields.
+    public static void attachBodies(Node root) {
+        for (Node node : root.lookupAll(".section")) {
+            if (node instanceof FoldingSection section && section.body.getParent() == null) {
+                section.getChildren().add(section.body);
+                attachBodies(section.body);
+            }
+        }
     }
 
     /// Unfolds the sections that contain a node.
@@ -76,6 +86,12 @@ public final class FoldingSection extends VBox {
     }
 
     public void fold(boolean folded) {
+        // JavaFX creates skins and styles for invisible controls too.
+        if (folded) {
+            getChildren().remove(body);
+        } else if (body.getParent() == null) {
+            getChildren().add(body);
+        }
         body.setVisible(!folded);
         body.setManaged(!folded);
         heading.setGraphic(Icons.of(folded ? "mdi2c-chevron-right" : "mdi2c-chevron-down"));

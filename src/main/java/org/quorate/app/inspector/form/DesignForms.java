@@ -53,11 +53,11 @@ final class DesignForms {
     }
 
     static Form<Design> design() {
-        return Form.of(Design.class,
-                Field.of("info", "", RecordEditor.of(info())),
-                Field.of("topology", "", RecordEditor.of(topology())),
-                Field.of("scenarios", "Scenarios", ScenarioForms.list()),
-                Field.of("settings", "", RecordEditor.of(settings())));
+        return new Form<>(Design.class, List.of(
+                section("", Field.of("info", "", RecordEditor.of(info())), Field.of("topology", "", RecordEditor.of(topology()))),
+                section("Scenarios", Field.of("scenarios", "", ScenarioForms.list()))
+                        .counting(record -> ((Design) record).scenarios().size()).folded(),
+                section("", Field.of("settings", "", RecordEditor.of(settings())))));
     }
 
     private static Form<Info> info() {
@@ -99,9 +99,9 @@ final class DesignForms {
                         SetForms.sets(names(OptionCatalogue.CLUSTER_PROPERTIES))))),
                 section("Resource defaults", Field.of("resourceDefaults", "", KnownParameters.of("default", KnownOptions::ofAllResources, SetForms.sets(names(OptionCatalogue.PRIMITIVE_META))))),
                 section("Operation defaults", Field.of("operationDefaults", "", KnownParameters.of("default", KnownOptions::ofOperations, SetForms.sets(names(OptionCatalogue.OPERATION))))),
-                section("Corosync", Field.of("corosync", "", RecordEditor.of(corosync()))),
+                section("Corosync", Field.of("corosync", "", RecordEditor.of(corosync()))).folded(),
                 section("SBD", Field.of("sbd", "", OptionalEditor.of(RecordEditor.of(sbd()), "SBD",
-                        context -> Optional.of(new Sbd(List.of(), Map.of(), Map.of()))))),
+                        context -> Optional.of(new Sbd(List.of(), Map.of(), Map.of()))))).folded(),
                 section("CIB",
                         Field.of("validateWith", "CIB schema", Editors.optionalText("from the Pacemaker version")).help("CIB schema version (validate-with)"),
                         Field.of("cibAttributes", "CIB attributes", Editors.options()).help("Attributes of the <cib> XML element, such as epoch"),
@@ -109,7 +109,7 @@ final class DesignForms {
                                 parts -> parts.isEmpty() ? "nothing" : String.join(", ", parts.stream().map(ClusterPart::words).toList())))
                                 .help("Configuration that was missing from the imported files. Add it with File > Import into this design."),
                         Field.of("sections", "CIB sections", Controls.<List<String>>readOnly(names -> names.isEmpty() ? "default" : String.join(", ", names)))
-                                .help("Sections of the imported CIB, if they differ from the default sections or order"))));
+                                .help("Sections of the imported CIB, if they differ from the default sections or order")).folded()));
     }
 
     private static String[] names(OptionCatalogue catalogue) {

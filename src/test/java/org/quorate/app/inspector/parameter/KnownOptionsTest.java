@@ -22,6 +22,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.Stages;
 import org.quorate.app.inspector.editor.Editor;
 import org.quorate.app.inspector.editor.Field;
+import org.quorate.app.inspector.editor.FoldingSection;
 import org.quorate.app.inspector.editor.Form;
 import org.quorate.app.inspector.editor.FormContext;
 import org.quorate.app.inspector.editor.RecordEditor;
@@ -123,6 +124,7 @@ class KnownOptionsTest {
 
     private static List<String> offered(FxRobot robot, String section) {
         Frames.after(robot.lookup("#" + section + " .add-row").queryAs(Button.class)::fire);
+        Frames.after(() -> FoldingSection.attachBodies(robot.lookup("#" + section).query()));
         List<String> ids = robot.lookup("#" + section + " .parameter-result").queryAll().stream().map(Node::getId).toList();
         robot.push(KeyCode.ESCAPE);
         Frames.pass();

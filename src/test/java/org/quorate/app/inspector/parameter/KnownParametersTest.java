@@ -222,6 +222,7 @@ class KnownParametersTest {
     }
 
     private static void add(FxRobot robot, String section, String name) {
+        Frames.after(() -> robot.lookup(".section").queryAll().forEach(FoldingSection::attachBodies));
         Frames.after(() -> FoldingSection.reveal(robot.lookup("#" + section).query()));
         Frames.after(robot.lookup("#" + section + " .add-row").queryAs(Button.class)::fire);
         Frames.after(() -> robot.lookup("#" + section + " .parameter-search").queryAs(TextField.class).setText(name));

@@ -69,6 +69,7 @@ class UntouchedControlsTest {
             for (int count = 1; count <= ids.size(); count++) {
                 window.selection().set(ids.subList(0, count));
                 inspector.applyCss();
+                FoldingSection.attachBodies(inspector);
                 inspector.lookupAll(".section").forEach(section -> ((FoldingSection) section).fold(false));
                 List.copyOf(inspector.lookupAll("*")).forEach(this::touch);
                 inspector.requestFocus();
