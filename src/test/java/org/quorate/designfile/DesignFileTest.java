@@ -45,7 +45,7 @@ class DesignFileTest {
     @Test
     void permissions_are_kept() throws IOException {
         DesignFile.write(file(), titled("one"), Comments.NONE);
-        assumeTrue(Files.getFileStore(file()).supportsFileAttributeView("posix"), "a file system with permissions");
+        assumeTrue(file().getFileSystem().supportedFileAttributeViews().contains("posix"), "a file system with permissions");
         Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString("rw-rw----"));
         DesignFile.write(file(), titled("two"), Comments.NONE);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file()))).isEqualTo("rw-rw----");
