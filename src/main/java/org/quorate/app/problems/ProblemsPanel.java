@@ -167,7 +167,11 @@ public final class ProblemsPanel implements Panel {
         }
         judging.forget();
         Scene scene = content.getScene();
-        if (check.isStale() || scene == null || scene.getWindow() == null || !scene.getWindow().isShowing()) {
+        if (scene == null || scene.getWindow() == null || !scene.getWindow().isShowing()) {
+            // a hidden window gets no further frame
+            waiting = false;
+            judge();
+        } else if (check.isStale()) {
             judge();
         } else if (!waiting) {
             // the marks on the canvas first: new rows take a third of a frame
