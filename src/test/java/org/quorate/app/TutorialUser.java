@@ -198,7 +198,8 @@ final class TutorialUser implements AutoCloseable {
             List<String> texts = onFx(() -> shown(Text.class).map(Text::getText).filter(text -> !text.isBlank()).toList());
             throw new AssertionError("The window shows no " + what + ". It shows " + texts, missing);
         }
-        return onFx(search).orElseThrow();
+        // A background result can rebuild the panel between the two searches.
+        return onFx(search).orElseGet(() -> await(what, search));
     }
 
     private static <T> T onFx(Callable<T> work) {
