@@ -114,7 +114,8 @@ final class HostTile {
             Optional<org.quorate.model.PowerFeed> feed = directory.feed(supplies.get(i).source());
             Token color = feed.isEmpty() ? Token.DIM : Directory.color(feed);
             if (letters) {
-                pen.block(8 + i * 19, pen.height() - 15, 16, 15, color, Directory.letter(feed), 10.5, Token.HOST);
+                pen.block(8 + i * 19, pen.height() - Pixels.SUPPLIES, 16, Pixels.SUPPLIES - Pixels.BADGE_MARGIN, color,
+                        Directory.letter(feed), 10.5, Token.HOST);
             } else if (pen.height() - lowest >= 3) {
                 pen.fill(3 + i * part, pen.height() - 3, part, 3, color);
             }

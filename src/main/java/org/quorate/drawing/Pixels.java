@@ -9,6 +9,8 @@ final class Pixels {
     static final double PLACE_HEADER = 15;
     /// the lowest part of a host that shows its supplies
     static final double SUPPLIES = 17;
+    /// The space below the badges of a host, which keeps them clear of the thick border of a state.
+    static final double BADGE_MARGIN = 3;
     /// what a host keeps free at its foot in a what-if
     static final double SPARE_ROW = 19;
     /// of a virtual machine that shows what is inside: its name

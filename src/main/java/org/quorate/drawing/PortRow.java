@@ -42,11 +42,15 @@ final class PortRow {
 
     void draw(Placed placed, Pen pen) {
         placed.id().element().flatMap(id -> scene.topology().find(id, Host.class)).ifPresent(host -> {
-            double top = pen.height() - HEIGHT;
+            double top = bottom(pen) - HEIGHT;
             double right = controller(host, pen);
             double left = supplies(host.supplies(), top, pen);
             memory(host, placed.box(), left + 2, right - 6, top, pen);
         });
+    }
+
+    private static double bottom(Pen pen) {
+        return pen.height() - pen.px(Pixels.BADGE_MARGIN);
     }
 
     static double controllerWidth(Pen pen) {
@@ -59,7 +63,7 @@ final class PortRow {
         }
         double width = controllerWidth(pen);
         double height = Math.max(HEIGHT, pen.px(Pixels.LINE));
-        pen.outlined(pen.width() - 8 - width, pen.height() - height, width, height, Token.MGMT, "BMC", 10, Token.MGMT);
+        pen.outlined(pen.width() - 8 - width, bottom(pen) - height, width, height, Token.MGMT, "BMC", 10, Token.MGMT);
         return pen.width() - 8 - width;
     }
 
@@ -97,6 +101,6 @@ final class PortRow {
         if (used > 0) {
             pen.fill(left, top + 3, METER * Math.min(1, used / (double) total), 7, used > total ? Token.ERROR : Token.MUTED);
         }
-        pen.text(left + METER + 7, pen.height() - Math.max(3.8, pen.px(4)), text, Font.text(10, Weight.REGULAR), Token.MUTED, right);
+        pen.text(left + METER + 7, bottom(pen) - Math.max(3.8, pen.px(4)), text, Font.text(10, Weight.REGULAR), Token.MUTED, right);
     }
 }

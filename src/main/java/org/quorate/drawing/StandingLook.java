@@ -95,7 +95,7 @@ final class StandingLook {
             case ROOT, NETWORK, GROUP, SERVICE, QUORUM_DEVICE, PDU, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE -> pen.height();
         };
         double step = Math.max(HATCH_PX, pen.px(HATCH_PX));
-        double foot = placed.kind() == Box.Kind.HOST && pen.view().isFull() ? Sizes.PORT_ROW : 2;
+        double foot = placed.kind() == Box.Kind.HOST && pen.view().isFull() ? Sizes.PORT_ROW + pen.px(Pixels.BADGE_MARGIN) : 2;
         for (double y = top + step; y < pen.height() - foot; y += step) {
             pen.rule(pen.px(3), pen.width() - pen.px(3), y, Ink.faded(Token.DIM, Token.FAILED, 0.45));
         }

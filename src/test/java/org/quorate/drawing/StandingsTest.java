@@ -388,4 +388,18 @@ class StandingsTest {
             assertThat(new StandingTags(FONTS, _ -> shown).state(service, standing, StandingTags.Style.SOLID, View.at(1)).bounds().x()).isGreaterThan(end);
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.6, 0.75, 1, 2})
+    void badgesStayClearOfTheThickBorderOfAFailedHost(double zoom) {
+        List<Shape> shapes = drawn(Standings.NONE, "host:node1", zoom).shapes();
+        Rect inside = ((Shape.Fill) shapes.getFirst()).rect().grown(-2.5 / zoom);
+        Stream<Rect> badges = shapes.stream().flatMap(shape -> switch (shape) {
+            case Shape.Fill(Rect rect, Ink ink) when ink == Token.POWER_A || ink == Token.POWER_B -> Stream.of(rect);
+            case Shape.Frame frame when frame.ink() == Token.MGMT -> Stream.of(frame.rect());
+            default -> Stream.empty();
+        });
+
+        assertThat(badges).hasSizeGreaterThan(1).allMatch(inside::contains);
+    }
 }
