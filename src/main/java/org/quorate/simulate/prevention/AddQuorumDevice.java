@@ -22,7 +22,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Candidate.Effort;
 import org.quorate.simulate.whatif.WatchdogWait;
 
-/// A quorum device at a place without cluster nodes: a new one, or the present one moved there.
+/// Adds a quorum device at a location without cluster nodes.
 ///
 /// Source: corosync-qdevice(8): `ffsplit` has one vote and is for even numbers of nodes, the votes of `lms` are derived; corosync
 /// exec/votequorum.c (`votequorum_readconfig`) for the options that exclude it; sbd(8): the watchdog has to wait longer than the device's `sync_timeout`
@@ -40,20 +40,14 @@ final class AddQuorumDevice implements Countermeasure {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
+        return canHelp(trouble) && trouble.topology().quorumDevice().isEmpty() ? adding(trouble, third(trouble)) : List.of();
+    }
+
+    static boolean canHelp(Trouble trouble) {
         Votes votes = trouble.facts().votes();
         boolean needed = Stream.of(Harm.Kind.QUORUM, Harm.Kind.CHANCE, Harm.Kind.TWICE).anyMatch(trouble.harm()::has);
         boolean fits = votes.nodes().size() > 1 && votes.nodes().values().stream().allMatch(count -> count == 1) && !trouble.topology().cluster().name().isBlank();
-        if (!needed || !fits) {
-            return List.of();
-        }
-        Optional<Element> place = third(trouble);
-        return trouble.topology().quorumDevice().map(device -> moving(device, trouble, place)).orElseGet(() -> adding(trouble, place));
-    }
-
-    private static List<Candidate> moving(QuorumDevice device, Trouble trouble, Optional<Element> place) {
-        return trouble.outage().works(device.id()) || device.place().isEmpty() ? List.of() : List.of(Candidate.of("Run the qnetd host %s %s".formatted(device.name(),
-                where(trouble, place)), Optional.of(device.id()), Effort.MACHINE, design -> Changes.element(design, device.id(), QuorumDevice.class,
-                        each -> each.withPlace(place.map(Element::id)))));
+        return needed && fits;
     }
 
     private static List<Candidate> adding(Trouble trouble, Optional<Element> place) {
@@ -86,7 +80,7 @@ final class AddQuorumDevice implements Countermeasure {
     }
 
     /// a site, else a rack, that is well and has no cluster node; empty: none is drawn
-    private static Optional<Element> third(Trouble trouble) {
+    static Optional<Element> third(Trouble trouble) {
         return Stream.concat(trouble.topology().all(Site.class), trouble.topology().all(Rack.class)).map(Element.class::cast)
                 .filter(place -> trouble.outage().works(place.id()) && !hasMembers(place.id(), trouble)).findFirst();
     }
@@ -96,7 +90,7 @@ final class AddQuorumDevice implements Countermeasure {
                 trouble.facts().nodes().clusterNodes().stream().anyMatch(node -> node.machine().filter(machines::contains).isPresent()));
     }
 
-    private static String where(Trouble trouble, Optional<Element> place) {
+    static String where(Trouble trouble, Optional<Element> place) {
         String failed = trouble.outage().failed().stream().flatMap(part -> trouble.topology().find(part.element()).stream())
                 .filter(element -> element instanceof Site || element instanceof Rack).map(Element::name).distinct().collect(Collectors.joining(" and "));
         return place.map(found -> "in " + found.name()).orElse(failed.isEmpty() ? "in a separate location" : "outside " + failed);

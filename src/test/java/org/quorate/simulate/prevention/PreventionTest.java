@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.template.Templates;
 
 /// Each remedy on a design in which it helps, and on one in which it must not be offered.
 class PreventionTest {
@@ -276,5 +278,15 @@ class PreventionTest {
         assertThat(advice.suggestions()).isEmpty();
         assertThat(advice.isWorthTelling()).isTrue();
         assertThat(advice.nothing()).startsWith("No single change prevents").contains("a quorum device", "another location for a host");
+    }
+
+    @Test
+    void anExistingQuorumDeviceIsOnlyMovedAndOnlyIfItsLocationFails() throws UnclearEventException {
+        Design design = Templates.named("two-node-qdevice").orElseThrow().create(Map.of());
+        String adding = new AddQuorumDevice().kind();
+        String moving = new MoveQuorumDevice().kind();
+
+        assertThat(advice(design, "qnetd-1 then host:node1").kinds()).doesNotContain(adding, moving);
+        assertThat(advice(design, "office then host:node1").kinds()).contains(moving).doesNotContain(adding);
     }
 }
