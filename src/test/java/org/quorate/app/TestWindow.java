@@ -125,7 +125,7 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
     }
 
     /// Waits for the jobs that were submitted so far. Those that the window does not report as busy, such as thumbnails, write files.
-    private void awaitBackground() throws InterruptedException {
+    void awaitBackground() throws InterruptedException {
         CyclicBarrier allThreads = new CyclicBarrier(((ThreadPoolExecutor) background).getMaximumPoolSize());
         background.invokeAll(Collections.<Callable<Integer>>nCopies(allThreads.getParties(), allThreads::await), 30, TimeUnit.SECONDS);
     }

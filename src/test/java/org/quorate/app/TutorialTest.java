@@ -6,11 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javafx.scene.Node;
+import javafx.scene.Parent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.app.action.Command;
 import org.quorate.finding.Severity;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Design;
@@ -70,6 +75,21 @@ class TutorialTest {
                 .extracting(ColocationConstraint::resource, ColocationConstraint::with).containsExactly("vip", "web1");
         assertThat(window.home().resolve("shop.sh")).isExecutable().content()
                 .contains("cluster setup shop", "ocf:heartbeat:nginx", "ip=10.0.0.200", "fence-node2").doesNotContain("node3");
+    }
+
+    @Test
+    void aStepEndsAfterThePreviewHasUpdated(TestWindow window) throws Exception {
+        try (TutorialUser user = new TutorialUser(window)) {
+            user.click(Command.PLAN.text(), null);
+            Parent verdict = (Parent) user.find("plan-verdict");
+            Callable<Optional<Node>> line = () -> verdict.getChildrenUnmodifiable().stream().findFirst();
+            Node before = user.await("verdict", line);
+            user.type("64", "Guest nodes", false);
+            Node after = user.await("verdict", line);
+            user.click("Create", null);
+
+            assertThat(after).isNotSameAs(before);
+        }
     }
 
     /// Performs the first sentence of a step, and returns the remaining text.

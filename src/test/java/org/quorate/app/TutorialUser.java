@@ -146,6 +146,20 @@ final class TutorialUser implements AutoCloseable {
     private void settle() throws TimeoutException {
         Frames.pass();
         Frames.until(() -> window.isOpening() ? front() != stage.getScene() : !window.isBusy());
+        if (onFx(this::front) != stage.getScene()) {
+            awaitPreview();
+        }
+    }
+
+    /// The window does not count the preview of a dialog as busy.
+    private void awaitPreview() {
+        try {
+            program.awaitBackground();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError("Interrupted while waiting for the preview", interrupted);
+        }
+        Frames.pass();
     }
 
     private <T extends Node> T field(String label, Class<T> type) {

@@ -131,7 +131,7 @@ class TwoRoomsTest {
     }
 
     private static void plan(TrialUser user) throws TimeoutException {
-        user.click("Plan a cluster…");
+        user.click("Plan racks and nodes…");
         // name, sites, racks, feeds; then the number and first address of cluster, remote and guest nodes
         user.type(TAB, "rooms", "2", "2", "2", "3", "10.20.0.11", "4", "10.20.0.61", "6", "10.20.0.101");
         user.clickOn("plan-second-link");

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
@@ -30,6 +31,12 @@ class DocsTest {
             return Stream.concat(Stream.of("README.md", "CONTRIBUTING.md", "packaging/README.md").map(Path::of),
                     docs.filter(file -> file.toString().endsWith(".md"))).toList();
         }
+    }
+
+    @Test
+    void theTutorialUsesTheCommandOfAPackage() throws IOException {
+        assertThat(Files.readAllLines(Path.of("docs/tutorial.md"))).filteredOn(line -> line.contains("./quorate"))
+                .allMatch(line -> line.contains("source checkout"));
     }
 
     @ParameterizedTest

@@ -19,9 +19,9 @@ import org.quorate.platform.OperatingSystem;
 /// [Actions].
 public enum Command {
 
-    NEW(FILE, 0, "", "New", "mdi2f-file-plus-outline", "Shortcut+N"),
-    NEW_CLUSTER(FILE, 0, "", "New cluster…", "mdi2v-view-grid-plus-outline"),
-    PLAN(FILE, 0, "", "Plan a cluster…", "mdi2a-auto-fix", "Shortcut+Alt+N"),
+    NEW(FILE, 0, "", "New empty design", "mdi2f-file-plus-outline", "Shortcut+N"),
+    NEW_CLUSTER(FILE, 0, "", "New cluster for a workload…", "mdi2v-view-grid-plus-outline"),
+    PLAN(FILE, 0, "", "Plan racks and nodes…", "mdi2a-auto-fix", "Shortcut+Alt+N"),
     NEW_FROM_TEMPLATE(FILE, 0, "", "New from template…", "mdi2f-file-tree-outline"),
     OPEN(FILE, 0, "", "Open…", "mdi2f-folder-open-outline", "Shortcut+O"),
     IMPORT(FILE, 0, "", "Import a cluster…", "mdi2i-import", "Shortcut+I"),

@@ -82,8 +82,8 @@ public final class WelcomePage extends ScrollPane {
         setId("welcome");
         getStyleClass().add("welcome");
         setFitToWidth(true);
-        left = new VBox(brand(), start(Command.PLAN, "generate a design from a short form", true),
-                start(Command.NEW_CLUSTER, "PostgreSQL, SAP HANA and other workloads", false), start(Command.NEW, "start with an empty canvas", false),
+        left = new VBox(brand(), start(Command.PLAN, "start here: a cluster from a short form", true),
+                start(Command.NEW_CLUSTER, "PostgreSQL, SAP HANA and others", false), start(Command.NEW, "add every object yourself", false),
                 start(Command.OPEN, "open a design file", false), importing());
         left.getStyleClass().add("welcome-column");
         left.setMinWidth(LEFT);

@@ -242,7 +242,7 @@ class CanvasViewTest {
         assertThat(node(robot, "#canvas-empty").isVisible()).isFalse();
         WaitForAsyncUtils.asyncFx(() -> session.replace(Design.EMPTY, true));
         Frames.pass();
-        assertThat(robot.lookup("#canvas-empty .button").queryLabeled().getText()).isEqualTo("Plan a cluster…");
+        assertThat(robot.lookup("#canvas-empty .button").queryLabeled().getText()).isEqualTo("Plan racks and nodes…");
         assertThat(robot.lookup("#canvas-empty .label").queryLabeled().getText()).startsWith("Or drag a cluster node here");
     }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Scene;
@@ -63,6 +64,15 @@ class WelcomePageTest {
 
     private static Button button(FxRobot robot, String text) {
         return robot.lookup((Button button) -> text.equals(button.getText())).queryButton();
+    }
+
+    @Test
+    void theWaysToStartHaveDistinctLabels() {
+        List<String> labels = Stream.of(Command.NEW, Command.NEW_CLUSTER, Command.PLAN, Command.NEW_FROM_TEMPLATE)
+                .map(command -> command.text().replace("…", "")).toList();
+
+        assertThat(labels).allSatisfy(label -> assertThat(labels).filteredOn(other -> other.startsWith(label)).hasSize(1));
+        assertThat(labels).map(label -> label.substring(label.lastIndexOf(' ') + 1)).doesNotHaveDuplicates();
     }
 
     @Test
