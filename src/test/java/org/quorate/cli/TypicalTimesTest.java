@@ -2,25 +2,24 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.designfile.DesignText;
 import org.quorate.diff.MetadataChanges;
 import org.quorate.diff.Restoration;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
-import org.quorate.model.Scenario;
 import org.quorate.model.TypicalTimes;
 import org.quorate.simulate.whatif.Play;
-import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.ServiceImpact;
 import org.quorate.simulate.whatif.ServiceImpact.Goal;
 
@@ -67,14 +66,24 @@ class TypicalTimesTest {
                 .containsPattern("class=\"n\">&gt;.\\d+.s<").doesNotContain("is met", "is not met");
     }
 
-    @Test
-    @Tag("wording")
-    void aScenarioSaysThatItsTimeLimitExcludesTheDatabase() throws Exception {
-        Scenario scenario = new Scenario("zone", "", List.of(List.of("zone1")),
-                new Scenario.Expectation(Optional.empty(), Map.of(), List.of(), List.of(), List.of(), false, Optional.of(600)));
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''        | [[host:node2]]                                       | 600 | false | true
+            ''        | [[host:node2]]                                       | 5   | false | false
+            start: 30 | [[host:node2]]                                       | 600 | true  | false
+            ''        | [[host:node1]]                                       | 600 | true  | false
+            ''        | [[host:node1, standby:node2], ["return:host:node1"]] | 600 | false | true
+            """)
+    void aTimeLimitNeedsTheTimeOfADatabaseThatStarts(String times, String steps, int limit, boolean met, boolean unknown)
+            throws IOException {
+        String design = Files.readString(Path.of("samples/two-node-qdevice.yaml")).replace("quorate: 1", "quorate: 3")
+                .replace("- primitive: db1\n", "- primitive: db1\n      times: {" + times + "}\n")
+                + "  - {scenario: limit, steps: %s, expect: {within: %d}}\n".formatted(steps, limit);
+        JsonNode check = SimulateAnswer.typing(design, "--scenario", "limit").json().get("expected").get(0);
 
-        assertThat(ScenarioRun.of(Play.engine(DesignText.parse("design", hana("")).design()), scenario).checks().getFirst().expected())
-                .endsWith("600 s plus the database's own recovery");
+        assertThat(check.path("met").asBoolean()).isEqualTo(met);
+        assertThat(check.path("unknown").asBoolean()).isEqualTo(unknown);
+        assertThat(Answer.typing(design, "simulate", "-", "--scenario", "limit").code()).isEqualTo(met ? 0 : 1);
     }
 
     @Test

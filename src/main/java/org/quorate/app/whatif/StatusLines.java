@@ -30,7 +30,7 @@ final class StatusLines {
         StatusLines lines = new StatusLines(Optional.of(leads));
         return List.of(new Line("What-if: the design is not changed", "mdi2f-flask-outline", "warning-icon", Optional.empty()),
                 lines.votes(facts.votes(), snapshot.map(Snapshot::votes).orElseGet(() -> VoteState.running(VoteRules.of(facts)))),
-                lines.fencing(snapshot.map(Snapshot::targets).orElse(List.of())));
+                snapshot.map(lines::fencing).orElseGet(() -> lines.lostNodes(List.of())));
     }
 
     /// @param snapshot of a lab; empty while it boots
@@ -39,7 +39,7 @@ final class StatusLines {
         Line none = lines.line("", "", "unknown-icon");
         return List.of(lines.line(snapshot.isPresent() ? "Observed on real Pacemaker" : "The lab is starting", "mdi2s-server", "warning-icon"),
                 snapshot.map(now -> lines.votes(now.facts().votes(), now.votes())).orElse(none),
-                snapshot.map(Snapshot::targets).filter(targets -> !targets.isEmpty()).map(lines::fencing).orElse(none));
+                snapshot.filter(now -> !now.targets().isEmpty()).map(lines::fencing).orElse(none));
     }
 
     private Line line(String text, String icon, String style) {
@@ -53,7 +53,17 @@ final class StatusLines {
                 "mdi2s-scale-balance", partition.quorate() ? "ok-icon" : "error-icon")).orElseGet(() -> line("Quorum lost: all cluster nodes are down", "mdi2s-scale-balance", "error-icon"));
     }
 
-    private Line fencing(List<Target> targets) {
+    private Line fencing(Snapshot snapshot) {
+        List<Target> targets = snapshot.targets();
+        long self = targets.stream().map(Target::fencing).filter(snapshot.outcome()::isSelfFencing).count();
+        if (self > 0 && snapshot.isCounted()) {
+            return line(Count.of(self, "node self-fences", "nodes self-fence"), "mdi2s-shield-alert-outline", "error-icon");
+        }
+        return targets.isEmpty() && snapshot.isCounted() && !snapshot.outcome().isQuorate()
+                ? line("No node is fenced", "mdi2s-shield-off-outline", "warning-icon") : lostNodes(targets);
+    }
+
+    private Line lostNodes(List<Target> targets) {
         long stuck = targets.stream().filter(target -> target.progress() == Progress.SETTLED && !target.fencing().possible()).count();
         long waiting = targets.stream().filter(target -> target.progress() != Progress.SETTLED).count();
         if (targets.isEmpty()) {

@@ -51,6 +51,7 @@ public final class OutcomeJson {
                     json.writeStartObject();
                     json.writeStringField("expected", check.expected());
                     json.writeBooleanField("met", check.isMet());
+                    json.writeBooleanField("unknown", check.isUnknown());
                     text(json, "actual", check.actual());
                     json.writeEndObject();
                 }

@@ -77,7 +77,7 @@ record OutcomeTables(Outcome outcome, ServiceImpact impact, TextOutput out) {
         for (Fencing each : outcome.fenced()) {
             String failures = each.attempts().isEmpty() ? each.possible() ? NONE : each.why()
                     : each.attempts().stream().map(OutcomeTables::attempt).collect(Collectors.joining(", "));
-            table.row(each.possible() ? Style.PLAIN : Style.BAD, each.node(), method(each), failures);
+            table.row(each.possible() && !outcome.isSelfFencing(each) ? Style.PLAIN : Style.BAD, each.node(), method(each), failures);
         }
         table.print(out);
     }

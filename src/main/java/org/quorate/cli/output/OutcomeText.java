@@ -47,7 +47,7 @@ public final class OutcomeText {
         List<Outcome> outcomes = run.outcomes();
         scenario(run);
         if (outcomes.size() == 1) {
-            step("", outcomes.getFirst(), true, () -> {
+            step("", outcomes.getFirst(), List.of(), () -> {
                 warnings("", outcomes.getFirst());
                 caveats.printWarnings(out);
             });
@@ -64,10 +64,13 @@ public final class OutcomeText {
     }
 
     private void scenario(ScenarioRun run) {
-        long missed = run.checks().stream().filter(check -> !check.isMet()).count();
+        long missed = run.checks().stream().filter(check -> !check.isMet() && !check.isUnknown()).count();
+        long unknown = run.checks().stream().filter(Check::isUnknown).count();
         String all = Count.of(run.checks().size(), "expectation");
         if (missed > 0) {
             out.line(Style.BAD, "Scenario \"%s\" failed: %d of %s not met.".formatted(run.scenario().name(), missed, all));
+        } else if (unknown > 0) {
+            out.line(Style.BAD, "Scenario \"%s\" did not pass: %d of %s cannot be checked.".formatted(run.scenario().name(), unknown, all));
         } else if (!run.checks().isEmpty()) {
             out.line(Style.GOOD, "Scenario \"%s\" passed: %s met.".formatted(run.scenario().name(), all));
         }
@@ -75,7 +78,8 @@ public final class OutcomeText {
 
     private void expectations(List<Check> checks) {
         TextTable table = new TextTable("RESULT", "EXPECTATION");
-        checks.forEach(check -> table.row(check.isMet() ? Style.PLAIN : Style.BAD, check.isMet() ? "met" : "NOT MET",
+        checks.forEach(check -> table.row(check.isMet() ? Style.PLAIN : Style.BAD,
+                check.isMet() ? "met" : check.isUnknown() ? "UNKNOWN" : "NOT MET",
                 check.expected() + check.actual().map(", but "::concat).orElse("")));
         table.print(out);
     }
@@ -89,11 +93,11 @@ public final class OutcomeText {
         caveats.printWarnings(out);
         for (int i = 0; i < outcomes.size(); i++) {
             out.paragraph();
-            step("Step %d: ".formatted(i + 1), outcomes.get(i), i == 0 || outcomes.get(i - 1).isQuorate(), () -> {});
+            step("Step %d: ".formatted(i + 1), outcomes.get(i), outcomes.subList(0, i), () -> {});
         }
     }
 
-    private void step(String prefix, Outcome outcome, boolean hadQuorum, Runnable warnings) {
+    private void step(String prefix, Outcome outcome, List<Outcome> past, Runnable warnings) {
         if (outcome.events().isEmpty()) {
             PlacementText placement = new PlacementText(whatIf, outcome, out);
             placement.printVerdict();
@@ -103,7 +107,7 @@ public final class OutcomeText {
             return;
         }
         ServiceImpact impact = ServiceImpact.of(whatIf, outcome);
-        out.line(!impact.isRecovered() ? Style.BAD : impact.needsAttention() ? Style.WARNING : Style.GOOD, prefix + impact.verdict());
+        out.line(!impact.isRecovered() ? Style.BAD : impact.needsAttention() ? Style.WARNING : Style.GOOD, prefix + impact.verdict(past));
         warnings.run();
         if (impact.isRecovered() || out.isVerbose()) {
             impact.lostRedundancy().forEach(out::line);
@@ -112,7 +116,7 @@ public final class OutcomeText {
         if (impact.stopped().isEmpty() || out.isVerbose()) {
             impact.goals().forEach(goal -> out.field("Goal:   ", goal.text()));
         }
-        quorum(outcome, hadQuorum ? "kept by " : "regained by ");
+        quorum(outcome, past.isEmpty() || past.getLast().isQuorate() ? "kept by " : "regained by ");
         down(outcome);
         if (!impact.hanging().isEmpty()) {
             out.field("Hangs:  ", Names.first(impact.hanging(), out.isVerbose() ? impact.hanging().size() : 2 * NAMED));

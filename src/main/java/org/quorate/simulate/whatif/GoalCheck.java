@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
 import org.quorate.model.Intentions;
 import org.quorate.model.Primitive;
 import org.quorate.model.Site;
@@ -48,9 +49,11 @@ record GoalCheck(Facts facts, Outcome outcome, ServiceImpact impact) {
     /// A split, or the loss of more nodes than the design must tolerate, is outside this goal.
     private Optional<Goal> nodeFailures(int tolerated) {
         int down = facts.nodes().clusterNodes().size() - outcome.partitions().stream().mapToInt(each -> each.nodes().size()).sum();
+        String device = facts.topology().quorumDevice().filter(each -> outcome.isDown(Part.of(each.id())))
+                .map(_ -> " and the quorum device").orElse("");
         return outcome.isQuorate() || outcome.partitions().size() > 1 || down == 0 || down > tolerated ? Optional.empty()
                 : Optional.of(missed("Tolerance of " + Count.of(tolerated, "node failure"),
-                        "the cluster has no quorum with %s down".formatted(Count.of(down, "node"))));
+                        "the cluster has no quorum with %s%s down".formatted(Count.of(down, "node"), device)));
     }
 
     private Optional<Goal> siteFailover() {

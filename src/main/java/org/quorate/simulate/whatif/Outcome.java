@@ -23,13 +23,14 @@ import org.quorate.simulate.schedule.Decision;
 /// @param warnings   what is uncertain or dangerous about it
 /// @param timeline   in the order of the typical times
 /// @param downtimes  of the instances that are down for a time and run again
+/// @param isTimePartial whether the timeline lacks the recovery of a database whose start or promote time is unknown
 /// @param engine     who placed the resources
 /// @param loopsEstimated whether the built-in engine has overruled that one about what waits in a circle of orders
 /// @param after      how the cluster stands then
 /// @param decision   the scheduler's input and result
 public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcome> partitions, List<Fencing> fenced, List<Fate> fates, List<Warning> warnings,
-                      List<TimelineStep> timeline, Map<String, Downtime> downtimes, String engine, boolean loopsEstimated, ClusterCondition after,
-                      Decision decision) {
+                      List<TimelineStep> timeline, Map<String, Downtime> downtimes, boolean isTimePartial, String engine, boolean loopsEstimated,
+                      ClusterCondition after, Decision decision) {
 
     public Outcome {
         events = List.copyOf(events);
@@ -45,6 +46,11 @@ public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcom
     /// The engine's name for people, with what of the answer is not that engine's.
     public String placedBy() {
         return loopsEstimated ? engine + " (ordering loops estimated by Quorate)" : engine;
+    }
+
+    /// Whether a running node is fenced by its own watchdog or partition, while no partition remains to recover its resources.
+    public boolean isSelfFencing(Fencing fencing) {
+        return fencing.possible() && !isQuorate() && partitions.stream().anyMatch(partition -> partition.nodes().contains(fencing.node()));
     }
 
     /// Something that no longer works.

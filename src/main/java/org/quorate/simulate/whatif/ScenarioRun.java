@@ -24,7 +24,12 @@ public record ScenarioRun(Scenario scenario, List<Outcome> outcomes, List<Check>
     /// One thing that was expected.
     ///
     /// @param actual what came instead; empty when it was met
-    public record Check(String expected, Optional<String> actual) {
+    /// @param isUnknown whether the design lacks the data to check it; it is then not met
+    public record Check(String expected, Optional<String> actual, boolean isUnknown) {
+
+        Check(String expected, Optional<String> actual) {
+            this(expected, actual, false);
+        }
 
         public boolean isMet() {
             return actual.isEmpty();
@@ -65,10 +70,20 @@ public record ScenarioRun(Scenario scenario, List<Outcome> outcomes, List<Check>
             checks.add(new Check("no node is fenced", nodes.isEmpty() ? Optional.empty()
                     : Optional.of(Names.listed(nodes, Prose.MOST) + " must be fenced")));
         }
-        String excluded = outcome.downtimes().values().stream().filter(Downtime::isPartial).findAny().map(Downtime::addition).orElse("");
-        expected.within().ifPresent(seconds -> checks.add(new Check("the cluster is stable within %d s%s".formatted(seconds, excluded),
-                outcome.settled() <= seconds * 1000L ? Optional.empty() : Optional.of("it takes %d s".formatted(Math.ceilDiv(outcome.settled(), 1000L))))));
+        expected.within().ifPresent(seconds -> checks.add(within(seconds, outcome)));
         return checks;
+    }
+
+    /// A partial time is a lower bound: it can miss the limit, but cannot meet it.
+    private static Check within(int seconds, Outcome outcome) {
+        String expected = "the cluster is stable within %d s".formatted(seconds);
+        long needed = Math.ceilDiv(outcome.settled(), 1000L);
+        if (needed > seconds) {
+            return new Check(expected, Optional.of("it takes %s%d s".formatted(outcome.isTimePartial() ? "at least " : "", needed)));
+        }
+        return outcome.isTimePartial()
+                ? new Check(expected, Optional.of("the database's recovery time is unknown; specify its typical times"), true)
+                : new Check(expected, Optional.empty());
     }
 
     private static Check promoted(String resource, String node, Places places) {

@@ -196,9 +196,14 @@ public final class ServiceImpact {
     }
 
     /// Returns the answer in one sentence: `If rack-a fails, backup-1 stays stopped and web-2 is down for about 171 s.`
-    public String verdict() {
+    ///
+    /// @param past the outcomes of the earlier steps; their events are named as a condition, and their downtime is not included
+    public String verdict(List<Outcome> past) {
         List<String> events = outcome.events().stream().map(whatIf.words()::phrase).toList();
-        return "If %s, %s.".formatted(events.isEmpty() ? "nothing fails" : Names.listed(events, Prose.MOST), result());
+        List<String> earlier = past.stream().flatMap(step -> step.events().stream()).map(whatIf.words()::phrase).toList();
+        String condition = earlier.isEmpty() ? ""
+                : " after " + (earlier.size() > NAMED ? Count.of(earlier.size(), "earlier event") : Names.listed(earlier));
+        return "If %s%s, %s.".formatted(events.isEmpty() ? "nothing fails" : Names.listed(events, Prose.MOST), condition, result());
     }
 
     /// Returns the second half of the verdict, without a full stop.

@@ -34,7 +34,7 @@ final class Timeline {
     /// @param steps     in the order of the typical times
     /// @param downtimes by instance
     /// @param postponed see [Transitions.Result#postponed()]
-    record Result(List<TimelineStep> steps, Map<String, Downtime> downtimes, Set<String> postponed) {
+    record Result(List<TimelineStep> steps, Map<String, Downtime> downtimes, boolean isPartial, Set<String> postponed) {
     }
 
     static Result of(Facts facts, FencingOrder order, EventWords words, Course course, Outage outage) {
@@ -49,7 +49,8 @@ final class Timeline {
         String end = course.events().isEmpty() ? "No event has occurred yet." : end(course, following.isEmpty(),
                 PredictionCaveats.ofStorage(facts, part -> !outage.works(part)).isPresent());
         return new Result(Stream.concat(Stream.of(new Timeline(facts, words).event(course.events(), end)), following.stream()).toList(),
-                Downtimes.of(actions.actions(), actions, course), transitions.postponed());
+                Downtimes.of(actions.actions(), actions, course), actions.actions().stream().anyMatch(actions::awaitsUnmeasuredDatabase),
+                transitions.postponed());
     }
 
     private static String end(Course course, boolean isAll, boolean isStorageUnknown) {

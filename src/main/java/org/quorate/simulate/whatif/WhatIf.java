@@ -240,7 +240,7 @@ public final class WhatIf {
             return planned;
         }
         Outcome real = follow(before, Stream.concat(events.stream(), failures.stream()).toList());
-        return new Outcome(events, real.dead(), real.partitions(), real.fenced(), real.fates(), real.warnings(), real.timeline(), real.downtimes(), real.engine(),
+        return new Outcome(events, real.dead(), real.partitions(), real.fenced(), real.fates(), real.warnings(), real.timeline(), real.downtimes(), real.isTimePartial(), real.engine(),
                 real.loopsEstimated(), real.after(), real.decision());
     }
 
@@ -296,7 +296,7 @@ public final class WhatIf {
         }
         ClusterCondition after = after(changed, judged, left, assignment, fates, unstoppable);
         warnings.addAll(ReplicaCaveats.warnings(running, changed, judged.situation(), after));
-        return new Outcome(events, dead(judged.outage()), partitions, fenced, fates, warnings, timeline.steps(), timeline.downtimes(), assignment.engine(),
+        return new Outcome(events, dead(judged.outage()), partitions, fenced, fates, warnings, timeline.steps(), timeline.downtimes(), timeline.isPartial(), assignment.engine(),
                 assignment.loopsEstimated(), after, recovery.decision());
     }
 

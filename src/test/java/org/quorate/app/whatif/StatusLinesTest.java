@@ -3,6 +3,7 @@ package org.quorate.app.whatif;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -30,5 +31,17 @@ class StatusLinesTest {
         assertThat(texts(design, "host:host4")).contains("The lost node cannot be fenced");
         assertThat(texts(design, "host:host3", "host:host4")).contains("1 of 2 lost nodes cannot be fenced");
         assertThat(texts(design, "host:host2", "host:host3")).contains("Both lost nodes are fenced");
+    }
+
+    @Test
+    void nothingIsGreenWithoutQuorum() {
+        Map.of("suicide", "error-icon", "stop", "warning-icon").forEach((policy, style) -> {
+            Design design = Designs.cluster().hosts(3).fenceEach().property("no-quorum-policy", policy).design();
+            Outcome outcome = Play.on(design).then("host1", "host2");
+            Facts facts = Facts.of(design.topology());
+            Snapshot end = Snapshot.of(facts, List.of(outcome), outcome.settled());
+
+            assertThat(StatusLines.of(facts, Optional.of(end), () -> { }).getLast().style()).isEqualTo(style);
+        });
     }
 }

@@ -29,7 +29,7 @@ class ServiceImpactTest {
     void aServiceOfAFailedHostIsDownUntilItRunsAgain() {
         ServiceImpact impact = after(web().resource("db").confine("db", "node1").resource("mail").confine("mail", "node2"), "host1");
 
-        assertThat(impact.verdict()).isEqualTo("If host1 fails, db stays stopped and web is down for about 23 s.");
+        assertThat(impact.verdict(List.of())).isEqualTo("If host1 fails, db stays stopped and web is down for about 23 s.");
         assertThat(impact.changes()).extracting(Entry::name).as("without fence devices").containsExactly("db", "web");
         assertThat(impact.unaffected()).containsExactly("mail");
         assertThat(impact.longest().orElseThrow().worstSeconds()).isGreaterThan(100);

@@ -19,10 +19,10 @@ final class Fences {
 
     static List<Verdict> of(Snapshot snapshot) {
         return snapshot.targets().stream().map(target -> target.progress() == Progress.UNNOTICED
-                ? new Verdict(Sign.WAITING, target.fencing().node() + " is lost; not detected yet", List.of()) : verdict(target, StandingsReading.clock(snapshot.since() + target.at()))).toList();
+                ? new Verdict(Sign.WAITING, target.fencing().node() + " is lost; not detected yet", List.of()) : verdict(snapshot, target, StandingsReading.clock(snapshot.since() + target.at()))).toList();
     }
 
-    private static Verdict verdict(Target target, String at) {
+    private static Verdict verdict(Snapshot snapshot, Target target, String at) {
         Fencing fencing = target.fencing();
         List<String> lines = new ArrayList<>();
         if (fencing.possible()) {
@@ -35,6 +35,9 @@ final class Fences {
         if (target.progress() != Progress.SETTLED) {
             return new Verdict(Sign.WAITING, "%s waits for fencing until %s".formatted(fencing.node(), at), lines);
         }
+        if (snapshot.outcome().isSelfFencing(fencing)) {
+            return new Verdict(Sign.ERROR, "%s self-fences at %s".formatted(fencing.node(), at), lines);
+        }
         return fencing.possible() ? new Verdict(Sign.OK, "%s is fenced at %s".formatted(fencing.node(), at), lines)
                 : new Verdict(Sign.ERROR, fencing.node() + " cannot be fenced", lines);
     }
@@ -46,6 +49,6 @@ final class Fences {
 
     private static String how(Fencing fencing) {
         return "By %s%s%s".formatted(fencing.doer(), fencing.level().map(level -> ", level " + level).orElse(""),
-                fencing.by().isEmpty() ? ": the node is assumed fenced when the timeout expires" : fencing.devices().isEmpty() ? "" : ": " + String.join(" + ", fencing.devices()));
+                fencing.isReset() ? "" : fencing.by().isEmpty() ? ": the node is assumed fenced when the timeout expires" : fencing.devices().isEmpty() ? "" : ": " + String.join(" + ", fencing.devices()));
     }
 }

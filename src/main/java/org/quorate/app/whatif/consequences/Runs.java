@@ -25,7 +25,7 @@ import org.quorate.text.Names;
 /// anywhere, are left out.
 final class Runs {
 
-    private static final String NOWHERE = "stopped";
+    private static final String NOWHERE = "no node";
     private static final int NAMED = 6;
 
     private final Facts facts;
@@ -86,10 +86,10 @@ final class Runs {
         Fate fate = run.fate();
         String from = fate.from().orElse(NOWHERE);
         return switch (run.progress()) {
-            case UNTOUCHED -> isConnection(fate) && !snapshot.isAlive(fate.resource()) ? row(fate, from, "down", Sign.DEAD, "down", fate.resource() + " is down")
+            case UNTOUCHED -> isConnection(fate) && !snapshot.isAlive(fate.resource()) ? row(fate, from, NOWHERE, Sign.DEAD, "down", fate.resource() + " is down")
                     : row(fate, from, from, Sign.STAYS, "unchanged", "");
-            case UNNOTICED -> row(fate, from, "down", Sign.DEAD, "down", "not detected yet");
-            case WAITING -> row(fate, from, fate.from().isPresent() ? "down" : NOWHERE, Sign.WAITING, "waiting",
+            case UNNOTICED -> row(fate, from, NOWHERE, Sign.DEAD, "down", "not detected yet");
+            case WAITING -> row(fate, from, NOWHERE, Sign.WAITING, "waiting",
                     run.waits().isEmpty() ? snapshot.isPlanned() ? fate.to().map("to start on "::concat).orElse("for earlier actions") : "for the scheduler" : "for fencing of " + Names.listed(run.waits(), NAMED));
             case STARTING -> row(fate, from, fate.to().orElse(NOWHERE), Sign.STARTING, fate.turn() == Turn.PROMOTED ? "promoting" : "starting", fate.why());
             case SETTLED -> settled(fate, from);

@@ -15,11 +15,11 @@ public record ImpactSummary(String verdict, List<String> details, boolean isReco
         details = List.copyOf(details);
     }
 
-    public static ImpactSummary of(WhatIf whatIf, Outcome outcome) {
+    public static ImpactSummary of(WhatIf whatIf, List<Outcome> past, Outcome outcome) {
         ServiceImpact impact = ServiceImpact.of(whatIf, outcome);
         List<String> redundancy = impact.isRecovered() ? impact.lostRedundancy() : List.of();
         List<String> details = Stream.of(impact.longest().map(time -> "Worst-case downtime: %d s.".formatted(time.worstSeconds())).stream(),
                 impact.goals().stream().map(ServiceImpact.Goal::text), redundancy.stream()).flatMap(each -> each).toList();
-        return new ImpactSummary(impact.verdict(), details, impact.isRecovered(), impact.needsAttention());
+        return new ImpactSummary(impact.verdict(past), details, impact.isRecovered(), impact.needsAttention());
     }
 }

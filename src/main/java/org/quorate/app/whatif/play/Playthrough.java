@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
@@ -243,7 +244,7 @@ public final class Playthrough {
         static Played of(WhatIf engine, List<List<Event>> instants) {
             List<Outcome> outcomes = engine.play(instants);
             return new Played(outcomes, outcomes.isEmpty() ? engine.running() : outcomes.getLast().after(), engine.gaps(outcomes),
-                    outcomes.stream().map(outcome -> ImpactSummary.of(engine, outcome)).toList());
+                    IntStream.range(0, outcomes.size()).mapToObj(i -> ImpactSummary.of(engine, outcomes.subList(0, i), outcomes.get(i))).toList());
         }
     }
 

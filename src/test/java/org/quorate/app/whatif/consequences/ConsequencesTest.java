@@ -49,7 +49,7 @@ class ConsequencesTest {
     }
 
     private static List<Row> rows(Snapshot snapshot, boolean unfolded) {
-        return new Consequences(snapshot, Optional.of(ImpactSummary.of(WhatIf.of(snapshot.facts()), snapshot.outcome())), Optional.empty(), Optional.empty(), unfolded).rows();
+        return new Consequences(snapshot, Optional.of(ImpactSummary.of(WhatIf.of(snapshot.facts()), snapshot.past(), snapshot.outcome())), Optional.empty(), Optional.empty(), unfolded).rows();
     }
 
     private static <R extends Row> List<R> all(List<Row> rows, Class<R> kind) {
@@ -190,7 +190,7 @@ class ConsequencesTest {
         assertThat(all(rows, Verdict.class)).extracting(Verdict::text).contains("The failure is not detected yet", "node3 is lost; not detected yet")
                 .noneMatch(text -> text.contains("keeps quorum") || text.contains("is fenced"));
         assertThat(all(rows, Instance.class)).isNotEmpty().allSatisfy(row -> {
-            assertThat(row.to()).isEqualTo("down");
+            assertThat(row.turn()).isEqualTo("down");
             assertThat(row.why()).startsWith("not detected yet");
         });
     }
@@ -271,5 +271,38 @@ class ConsequencesTest {
     @Test
     void everyRowSpeaks() throws UnclearEventException {
         assertThat(rows(template("three-node-remotes-guests"), END, "rack-b")).allSatisfy(row -> assertThat(row.spoken()).isNotBlank());
+    }
+
+    @Test
+    void theHeadlineNamesEarlierEventsOrCountsThem() throws UnclearEventException {
+        Design design = template("two-node-qdevice");
+
+        Verdict headline = verdict(rows(design, END, "qnetd-1", "host:node1"), "If ");
+        assertThat(headline.text()).contains("qnetd-1", "node1");
+        assertThat(headline.lines().getLast()).contains("quorum device");
+        assertThat(verdict(rows(design, END, "sw-1", "sw-m1", "pdu-a1", "pdu-b1", "qnetd-1"), "If ").text())
+                .contains("qnetd-1", " 4 ").doesNotContain("sw-1");
+    }
+
+    @Test
+    void selfFencingIsAnError() throws UnclearEventException {
+        Design suicide = Designs.cluster().hosts(3).fenceEach().property("no-quorum-policy", "suicide").design();
+
+        assertThat(lastFencing(template("two-node-qdevice"), "qnetd-1", "host:node1")).containsExactly(Sign.ERROR);
+        assertThat(lastFencing(suicide, "host1", "host2")).containsExactly(Sign.ERROR);
+        assertThat(lastFencing(template("two-node-qdevice"), "split:node1/node2")).containsExactly(Sign.OK);
+    }
+
+    private static Stream<Sign> lastFencing(Design design, String... steps) throws UnclearEventException {
+        Facts facts = Facts.of(design.topology());
+        return Fences.of(Snapshot.of(facts, play(facts, steps), END)).stream().map(Verdict::sign);
+    }
+
+    @Test
+    void aPlacementRowGivesItsStateOnce() throws UnclearEventException {
+        for (long millis : List.of(0L, END)) {
+            assertThat(all(rows(template("two-node-qdevice"), millis, "qnetd-1", "host:node1"), Instance.class)).isNotEmpty()
+                    .noneMatch(row -> row.to().equals(row.turn()));
+        }
     }
 }
