@@ -27,6 +27,10 @@ final class SimulatedRing extends Ring {
     void form(Set<String> voting) {
         // a node that has just started has the timer of its own membership still to come
         waiting.addAll(nodes().stream().filter(node -> node.info().has(NodeInfo.FIRST)).toList());
+        // Its start-up message can arrive after the new membership. On a real network, that message reaches only its sender.
+        if (chance.nextBoolean()) {
+            waiting.forEach(this::send);
+        }
         begin();
         waiting.addAll(nodes());
         nodes().forEach(node -> heard.put(node, 0));
@@ -48,9 +52,13 @@ final class SimulatedRing extends Ring {
     }
 
     private void decide(NodeQuorum node) {
+        send(node);
+        node.activate();
+    }
+
+    private void send(NodeQuorum node) {
         tellers.add(node);
         said.add(node.info());
-        node.activate();
     }
 
     private void hear(NodeQuorum node) {

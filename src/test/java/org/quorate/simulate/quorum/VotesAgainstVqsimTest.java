@@ -38,12 +38,10 @@ class VotesAgainstVqsimTest {
     private static final int AT_A_TIME = 16;
     /// a node's message may overtake another's timer on a busy machine: only a difference that comes every time is one
     private static final int ATTEMPTS = 3;
-    /// of messages, tried from each state that fits so far
-    private static final int ORDERS = 12;
+    /// Message orders for each event, divided among the states that fit so far.
+    private static final int ORDERS = 144;
     /// of those orders, tried further where none has led to what was seen
     private static final int FURTHER = 60;
-    /// that fit, kept for the next event
-    private static final int STATES = 24;
 
     @TempDir
     private Path folder;
@@ -99,7 +97,7 @@ class VotesAgainstVqsimTest {
                 for (int i = 0; i < FURTHER && !possible.containsValue(seen); i++) {
                     possible.putAll(possible(states, step));
                 }
-                states = possible.keySet().stream().filter(state -> possible.get(state).equals(seen)).limit(STATES).toList();
+                states = possible.keySet().stream().filter(state -> possible.get(state).equals(seen)).toList();
                 if (states.isEmpty()) {
                     return Optional.of("after \"" + step.command() + "\"\nexpected " + Set.copyOf(possible.values()) + "\nseen     " + seen);
                 }
@@ -118,7 +116,7 @@ class VotesAgainstVqsimTest {
     private static Map<VoteState, Map<Integer, Vqsim.Report>> possible(List<VoteState> states, Step step) {
         Map<VoteState, Map<Integer, Vqsim.Report>> possible = new LinkedHashMap<>();
         for (VoteState state : states) {
-            for (int i = 0; i < ORDERS; i++) {
+            for (int i = 0; i < ORDERS / states.size(); i++) {
                 VoteState next = state.next(step.event(), step.formed());
                 possible.put(next, expected(next, step.rings()));
             }
