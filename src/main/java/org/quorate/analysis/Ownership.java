@@ -12,6 +12,7 @@ import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.Asset;
 import org.quorate.model.Bundle;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
 
 /// An object that only one resource may have, with the resources that claim it.
 ///
@@ -52,14 +53,24 @@ public record Ownership(Asset kind, String name, List<Primitive> owners) {
 
     /// The other owners that conflict with the first one.
     public Stream<Primitive> rivals(Facts facts) {
-        return owners.stream().skip(1).filter(other -> isClusterWide(kind) || collide(facts, owners.getFirst(), other));
+        return owners.stream().skip(1).filter(other -> isClusterWide(kind)
+                || (!Collections.disjoint(facts.locations().allowed(owners.getFirst()), facts.locations().allowed(other))
+                        && collide(facts, owners.getFirst(), other)));
     }
 
+    /// Returns the nodes on which an outermost resource would conflict with another owner, if it were allowed there.
+    public Stream<Node> contestedNodes(Facts facts, Resource resource) {
+        List<Primitive> own = facts.resources().primitives(resource).filter(owners::contains).toList();
+        return own.stream().flatMap(one -> owners.stream().filter(other -> !own.contains(other) && collide(facts, one, other)))
+                .flatMap(rival -> facts.locations().allowed(rival).stream());
+    }
+
+    /// Whether two owners conflict if they have an eligible node in common.
     private boolean collide(Facts facts, Primitive one, Primitive other) {
         String whole = facts.resources().outermost(one).name();
         String otherWhole = facts.resources().outermost(other).name();
         boolean mayMeet = facts.colocations().apart(whole, otherWhole).isEmpty();
-        return !Collections.disjoint(facts.locations().allowed(one), facts.locations().allowed(other)) && switch (kind) {
+        return switch (kind) {
             // the kernel looks an fsid up for each client
             case FSID -> mayMeet && !one.parameter("directory").equals(other.parameter("directory"))
                     && one.parameter("clientspec").equals(other.parameter("clientspec"));

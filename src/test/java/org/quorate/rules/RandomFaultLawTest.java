@@ -19,7 +19,7 @@ class RandomFaultLawTest {
         assertThat(RemedyLaw.broken(fault.design(), Optional.empty())).as(fault.name()).isEmpty();
     }
 
-    @Property(tries = 1000, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 1000, seed = "11", shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void onAThousandFaults(@ForAll long seed) {
         Fault fault = Fault.any(seed);

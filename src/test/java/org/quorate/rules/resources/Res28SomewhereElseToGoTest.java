@@ -41,6 +41,13 @@ class Res28SomewhereElseToGoTest {
     }
 
     @Test
+    void noChoiceAddsANodeWhereAnotherResourceManagesTheSameUnit() {
+        Designs designs = Designs.cluster().nodes(2).remote("r1").remote("r2").resource("web", "systemd:nginx").confine("web", "r1")
+                .remote("r3").resource("proxy", "systemd:nginx").location("proxy", "r1", "-INFINITY").location("proxy", "r3", "-INFINITY");
+        RuleVerdict.of(rule, designs).offers(ExpectedFix.adding("r3", "exclusive").asChoice());
+    }
+
+    @Test
     void aGuestMovesWithWhatItRuns() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm", "guest").resource("web").confine("web", "guest")).findsNothing();
     }
