@@ -32,11 +32,19 @@ final class FixHint {
         if (designs.getFirst().isImported()) {
             words.addAll(List.of("-o", unusedFile(designs.getFirst().design().topology().cluster().name())));
         }
-        return Optional.of(words.stream().map(word -> quoted(word, OperatingSystem.current())).collect(Collectors.joining(" ")));
+        return line(words, OperatingSystem.current());
+    }
+
+    /// Returns nothing if the Windows command prompt or PowerShell would interpret a word even within double quotes.
+    static Optional<String> line(List<String> words, OperatingSystem system) {
+        if (system == OperatingSystem.WINDOWS && words.stream().anyMatch(word -> word.matches("(?s).*[%!$`\"“”„\\p{Cntrl}].*"))) {
+            return Optional.empty();
+        }
+        return Optional.of(words.stream().map(word -> quoted(word, system)).collect(Collectors.joining(" ")));
     }
 
     /// The Windows command prompt knows only double quotes.
-    static String quoted(String word, OperatingSystem system) {
+    private static String quoted(String word, OperatingSystem system) {
         if (system != OperatingSystem.WINDOWS) {
             return ShellQuoting.word(word);
         }

@@ -90,7 +90,15 @@ class OtherSystemsTest {
 
     @Test
     void theFixHintUsesTheQuotesOfWindows() {
-        assertThat(FixHint.quoted("C:\\work\\a.yaml", OperatingSystem.WINDOWS)).isEqualTo("C:\\work\\a.yaml");
-        assertThat(FixHint.quoted("my work\\", OperatingSystem.WINDOWS)).isEqualTo("\"my work\\\\\"");
+        assertThat(FixHint.line(List.of("C:\\work\\a.yaml", "my work\\"), OperatingSystem.WINDOWS))
+                .contains("C:\\work\\a.yaml \"my work\\\\\"");
+    }
+
+    @Test
+    void thereIsNoFixHintThatWindowsWouldExpand() {
+        for (String name : List.of("%TEMP%.yaml", "$(date).yaml", "a”b.yaml")) {
+            assertThat(FixHint.line(List.of(name), OperatingSystem.WINDOWS)).isEmpty();
+            assertThat(FixHint.line(List.of(name), OperatingSystem.LINUX)).isPresent();
+        }
     }
 }
