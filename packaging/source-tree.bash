@@ -66,7 +66,7 @@ train() (
         command) run=(org.quorate.cli.Rehearsal "$root"/samples/{three-node-remotes-guests.yaml,scale-out-16-64-64.yaml,review-me}) ;;
         # JavaFX's headless platform crashes if a window is larger than its screen of 1000x1000
         window) run=(-Dglass.platform=Headless -Dprism.order=sw org.quorate.app.Screenshot "$fresh.png" 1000x700 light
-            "$root/samples/three-node-remotes-guests.yaml" - run:view-cluster run:view-table) ;;
+            "$root/samples/three-node-remotes-guests.yaml" - run:panel-outline run:zoom-100 run:view-cluster run:view-table) ;;
     esac
     # Java 25 crashes if a cache has classes of a sealed jar that has moved since. XZ is sealed, so the class path ends before it.
     local jars=${2%/xz-*}
