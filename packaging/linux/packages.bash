@@ -4,7 +4,6 @@
 linux_deb() {
     local root=$work/deb share=$work/deb/usr/share architecture depends recommends
     architecture=$(dpkg --print-architecture)
-    find_dependencies
     depends=$(deb_dependencies required)
     recommends=$(deb_dependencies recommended)
     cp -a "$out/root" "$root"
@@ -22,7 +21,6 @@ linux_deb() {
 }
 
 linux_rpm() {
-    find_dependencies
     in_background rpmbuild -bb --quiet --define "_binary_payload w$compression.xzdio" --define '_rpmformat 4' \
         --define "_topdir $work/rpmbuild" --define "_rpmdir $out" --define '_build_name_fmt %%{NAME}-%%{VERSION}-%%{RELEASE}.%%{ARCH}.rpm' \
         --define 'use_source_date_epoch_as_buildtime 1' --define '_buildhost quorate' --define "packager $maintainer" \

@@ -112,7 +112,7 @@ public final class Toolbar extends HBox {
         search.setId("tool-search");
         search.getStyleClass().add("search-button");
         search.setAccessibleText("Find an object or run a command");
-        Hints.on(search, "Find an object or run a command  " + KeyNames.of("Shortcut+Shift+P"));
+        Hints.on(search, "Find an object or run a command  " + KeyNames.of(Command.COMMAND_PALETTE));
         return search;
     }
 
