@@ -62,13 +62,16 @@ final class Detours {
             return Optional.empty();
         }
         Set<BoxId> around = around(from, to);
+        boolean inward = LinkLook.isInward(link.kind());
+        boolean crossesAnEnd = inward && parts(route)
+                .anyMatch(part -> Stream.of(from, to).anyMatch(end -> end.kind() == Kind.SERVICE && end.bounds().grown(-2).overlaps(part)));
         // a bar passes over what only crosses it, and racks and sites hide nothing
-        if (parts(route).noneMatch(part -> seen.in(part).stream().anyMatch(box -> isWall(box, around) && box.kind() != Kind.NETWORK
-                && Captions.layer(box.kind()) == Group.Layer.ELEMENTS
-                && !box.equals(from) && !box.equals(to) && box.bounds().overlaps(part)))) {
+        if (!crossesAnEnd
+                && parts(route).noneMatch(part -> seen.in(part).stream().anyMatch(box -> isWall(box, around) && box.kind() != Kind.NETWORK
+                        && Captions.layer(box.kind()) == Group.Layer.ELEMENTS
+                        && !box.equals(from) && !box.equals(to) && box.bounds().overlaps(part)))) {
             return Optional.empty();
         }
-        boolean inward = LinkLook.isInward(link.kind());
         List<Door> starts = inward ? sides(from.bounds(), from.bounds().centerY(), true, STRAIGHT) : port(from.bounds(), route);
         List<Door> ends = sides(to.bounds(), to.bounds().centerY(), true, inward ? ARROW : 2);
         return way(from, starts, to, link.end() == Link.End.DIAMOND ? roomy(ends, to, around) : ends,

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.Designs;
 import org.quorate.EveryKind;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Placed;
@@ -77,6 +78,19 @@ class LinkWaysTest {
         assertThat(route).hasSizeLessThanOrEqualTo(4);
         assertThat(Link.length(route.get(route.size() - 2), route.getLast()) / view.unit()).as("head and shaft").isGreaterThan(16.9);
         assertThat(crossed(arrow, seen)).isEmpty();
+    }
+
+    @Test
+    void aLinkBetweenNeighboursCrossesNeither() {
+        Design design = Designs.cluster().hosts(2).resource("web").resource("vip").colocation("vip", "web", "INFINITY").design();
+        Drawing drawing = new Drawing(Scene.of(design), new BundledFonts());
+        View view = View.at(1);
+        Link link = drawing.lines(view, new LinkSet(Set.of(), Overlay.SERVICES.kinds())).stream()
+                .filter(each -> each.kind() == LinkKind.COLOCATION).findFirst().orElseThrow();
+        List<Rect> ends = link.ends().stream().flatMap(id -> drawing.scene().seen(view).find(id).stream()).map(Placed::bounds).toList();
+
+        assertThat(ends).hasSize(2).allMatch(end -> end.y() == ends.getFirst().y())
+                .allSatisfy(end -> assertThat(Detours.parts(link.route())).noneMatch(end.grown(-2)::overlaps));
     }
 
     @Test
