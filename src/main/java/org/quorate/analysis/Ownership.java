@@ -12,7 +12,6 @@ import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.Asset;
 import org.quorate.model.Bundle;
 import org.quorate.model.Primitive;
-import org.quorate.model.Resource;
 
 /// An object that only one resource may have, with the resources that claim it.
 ///
@@ -58,15 +57,8 @@ public record Ownership(Asset kind, String name, List<Primitive> owners) {
                         && collide(facts, owners.getFirst(), other)));
     }
 
-    /// Returns the nodes on which an outermost resource would conflict with another owner, if it were allowed there.
-    public Stream<Node> contestedNodes(Facts facts, Resource resource) {
-        List<Primitive> own = facts.resources().primitives(resource).filter(owners::contains).toList();
-        return own.stream().flatMap(one -> owners.stream().filter(other -> !own.contains(other) && collide(facts, one, other)))
-                .flatMap(rival -> facts.locations().allowed(rival).stream());
-    }
-
     /// Whether two owners conflict if they have an eligible node in common.
-    private boolean collide(Facts facts, Primitive one, Primitive other) {
+    boolean collide(Facts facts, Primitive one, Primitive other) {
         String whole = facts.resources().outermost(one).name();
         String otherWhole = facts.resources().outermost(other).name();
         boolean mayMeet = facts.colocations().apart(whole, otherWhole).isEmpty();

@@ -90,7 +90,7 @@ class ReportTextTest {
                 .contains("Ready for acceptance tests, once 6 risks are decided", "Site hall-1the cluster has no quorum and",
                         "Tolerated failures", "Acceptance tests",
                         "virsh destroy guest1", "node1 is fenced by node2 with fence-node1", "Handed over",
-                        "must resolve node1 (10.0.0.11)", "All nodes can be fenced throughout", "allow backup-1 and backup-2 on")
+                        "must resolve node1 (10.0.0.11)", "All nodes can be fenced throughout", "backup-1 on node1, backup-2 on node2")
                 .doesNotContain("Required fixes, in order", "Impact of unfixed errors");
     }
 

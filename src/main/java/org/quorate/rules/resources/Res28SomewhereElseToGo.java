@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.Ownership;
+import org.quorate.analysis.OwnerConflicts;
 import org.quorate.analysis.StorageUse;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
@@ -45,18 +44,16 @@ final class Res28SomewhereElseToGo implements Rule {
         Map<Resource, Node> tied = new LinkedHashMap<>();
         facts.resources().topLevel().filter(resource -> isService(facts, resource))
                 .forEach(resource -> only(facts, resource).ifPresent(node -> tied.put(resource, node)));
-        List<Ownership> shared = tied.isEmpty() ? List.of()
-                : Ownership.of(facts, kind -> !Ownership.isClusterWide(kind)).filter(owned -> owned.owners().size() > 1).toList();
         return tied.entrySet().stream()
                 .filter(own -> tied.entrySet().stream().noneMatch(other -> !other.getValue().equals(own.getValue())
                         && service(facts, other.getKey()).equals(service(facts, own.getKey()))))
-                .map(entry -> problem(facts, entry.getKey(), entry.getValue(), shared));
+                .map(entry -> problem(facts, entry.getKey(), entry.getValue()));
     }
 
-    private static Problem problem(Facts facts, Resource resource, Node node, List<Ownership> shared) {
+    private static Problem problem(Facts facts, Resource resource, Node node) {
         Problem problem = Problem.of("%s can run only on %s, so it cannot fail over.".formatted(resource.name(), node.name()),
                 Stream.concat(Stream.of(resource.id()), facts.locations().of(resource).stream().map(Constraint::id)).toList());
-        for (Edit edit : facts.wantsFixes() ? failoverNodes(facts, resource, node, shared) : List.<Edit>of()) {
+        for (Edit edit : facts.wantsFixes() ? failoverNodes(facts, resource, node) : List.<Edit>of()) {
             problem = problem.choice(edit);
         }
         return facts.nodes()
@@ -65,13 +62,13 @@ final class Res28SomewhereElseToGo implements Rule {
     }
 
     /// Offers nodes of the same kind that can run the resource, first those that share the fewest failure domains with its node.
-    private static List<Edit> failoverNodes(Facts facts, Resource resource, Node present, List<Ownership> shared) {
+    private static List<Edit> failoverNodes(Facts facts, Resource resource, Node present) {
         List<Resource> primaries = facts.colocations().followed(resource);
         List<Node> nodes = facts.nodes().of(present.kind())
                 .filter(node -> facts.nodes().takesOver(node.name()) && !facts.locations().allows(resource, node)
                         && primaries.stream().allMatch(primary -> facts.locations().allows(primary, node))).toList();
         List<Node> blind = StorageUse.of(facts).withoutAccess(resource, nodes);
-        Set<Node> contested = shared.stream().flatMap(owned -> owned.contestedNodes(facts, resource)).collect(Collectors.toSet());
+        Set<Node> contested = OwnerConflicts.of(facts).nodes(resource);
         List<FailureDomain> domains = facts.failureDomains().all().stream().filter(domain -> isIn(present, domain)).toList();
         Admission admission = new Admission(facts, resource);
         return nodes.stream().filter(node -> !blind.contains(node) && !contested.contains(node))

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.OwnerConflicts;
 import org.quorate.analysis.Preferences;
 import org.quorate.analysis.StorageUse;
 import org.quorate.model.Element;
@@ -46,6 +48,10 @@ final class AllowElsewhere implements Countermeasure {
             int choice = i;
             candidates.add(allowing(openings.stream().map(own -> own.get(Math.min(choice, own.size() - 1))).toList(), trouble));
         }
+        if (openings.size() > 1) {
+            // for resources that cannot share a node
+            candidates.add(allowing(IntStream.range(0, openings.size()).mapToObj(i -> openings.get(i).get(i % openings.get(i).size())).toList(), trouble));
+        }
         openings.stream().limit(CHOICES).flatMap(own -> own.stream().limit(CHOICES)).forEach(opening -> candidates.add(allowing(List.of(opening), trouble)));
         return candidates;
     }
@@ -56,7 +62,9 @@ final class AllowElsewhere implements Countermeasure {
                 .flatMap(fate -> fate.from().stream()).flatMap(name -> trouble.facts().nodes().find(name).stream()).map(Node::kind).collect(Collectors.toSet());
         boolean membersOnly = trouble.facts().resources().primitives(resource).anyMatch(Preferences::runsOnClusterNodesOnly);
         List<Node> blind = StorageUse.of(trouble.facts()).withoutAccess(resource, trouble.usable().toList());
-        return trouble.usable().filter(node -> !blind.contains(node)).filter(node -> !trouble.facts().locations().allows(resource, node) && (node.isClusterNode() || !membersOnly))
+        Set<Node> contested = OwnerConflicts.of(trouble.facts()).nodes(resource);
+        return trouble.usable().filter(node -> !blind.contains(node) && !contested.contains(node))
+                .filter(node -> !trouble.facts().locations().allows(resource, node) && (node.isClusterNode() || !membersOnly))
                 .sorted(Comparator.comparing((Node node) -> !before.contains(node.kind()))).toList();
     }
 

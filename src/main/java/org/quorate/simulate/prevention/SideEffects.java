@@ -7,13 +7,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.OwnerConflicts;
 import org.quorate.analysis.Part;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.WhatIf;
 
-/// Whether a change only moves harm elsewhere: no single failure may do more of it than before.
+/// Whether a change only moves harm elsewhere: no single failure may do more of it than before, and no further resources may conflict.
 final class SideEffects {
 
     private final Trouble trouble;
@@ -26,6 +27,9 @@ final class SideEffects {
     }
 
     boolean isHarmlessElsewhere(Facts changed, WhatIf whatIf) {
+        if (OwnerConflicts.of(changed).count() > OwnerConflicts.of(trouble.facts()).count()) {
+            return false;
+        }
         if (before.isEmpty()) {
             before = failures(trouble.facts(), WhatIf.of(trouble.facts(), trouble.design().info(), Engine.BUILT_IN));
         }

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.OwnerConflicts;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Host;
@@ -249,6 +250,15 @@ class PreventionTest {
         assertThat(together.harm().of(Harm.Kind.UNFENCED)).containsExactly("node1");
         assertThat(together.suggestions()).extracting(Suggestion::sentence).noneMatch(sentence -> sentence.startsWith("Set concurrent-fencing"))
                 .anyMatch(sentence -> sentence.startsWith("Also allow backup on node3 (add a location constraint): backup would run on node3"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rack-a", "sw-1"})
+    void noSuggestionLetsTwoResourcesManageOneUnit(String failed) throws UnclearEventException {
+        Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+
+        assertThat(advice(design, failed).suggestions()).isNotEmpty()
+                .allSatisfy(each -> assertThat(OwnerConflicts.of(Facts.of(each.edit().apply(design).topology())).count()).isZero());
     }
 
     @ParameterizedTest
