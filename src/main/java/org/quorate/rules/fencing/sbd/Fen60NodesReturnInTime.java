@@ -53,7 +53,7 @@ final class Fen60NodesReturnInTime implements Rule {
             long own = known.hasDisks() ? wait : 2 * known.watchdogTimeout();
             long delay = CibBoolean.isTrue(written) ? own : Durations.millis(written).orElse(0L);
             return fenced - delay <= (mayBeVirtual ? VIRTUAL_BOOT : BOOT) ? Optional.empty() : Optional.of(Problem
-                    .of("Fencing takes %s%s a node that boots in less than %s rejoins before fencing completes."
+                    .of("SBD fencing takes %s%s a node that boots in less than %s rejoins before fencing completes."
                             .formatted(Durations.seconds(fenced), said, Durations.seconds(fenced - delay)))
                     .withCase("early-return").at(DELAY)
                     .because("The node then learns of its own fencing, and Pacemaker exits on it.")
