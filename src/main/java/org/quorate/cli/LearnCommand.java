@@ -28,6 +28,7 @@ import org.quorate.lesson.Progress;
 import org.quorate.lesson.Proof;
 import org.quorate.lesson.Score;
 import org.quorate.model.Design;
+import org.quorate.platform.DesignNames;
 import org.quorate.platform.FileNames;
 import org.quorate.text.Count;
 import picocli.CommandLine.Command;
@@ -196,7 +197,7 @@ final class LearnCommand implements Callable<Integer> {
             try (Stream<Path> inside =
                     FileNames.path(given).filter(Files::isDirectory).isPresent() ? Files.list(Path.of(given)) : Stream.empty()) {
                 Map<Boolean, List<String>> found = inside.filter(file -> !file.getFileName().toString().startsWith(".")).map(FileNames::of)
-                        .sorted().collect(Collectors.partitioningBy(file -> file.matches("(?i).*[.](ya?ml|quorate)")));
+                        .sorted().collect(Collectors.partitioningBy(DesignNames::matches));
                 List<String> answers = found.getOrDefault(true, List.of());
                 all.addAll(answers.isEmpty() ? List.of(given) : answers);
                 found.getOrDefault(false, List.of()).stream().filter(_ -> !answers.isEmpty()).forEach(file -> streams.err()

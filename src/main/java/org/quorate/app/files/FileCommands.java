@@ -25,11 +25,14 @@ import org.quorate.importing.RecordedTimes;
 import org.quorate.importing.source.RunningCluster;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
+import org.quorate.platform.DesignNames;
+import org.quorate.platform.OperatingSystem;
 
 /// New, open, import, save: what the file menu does.
 public final class FileCommands {
 
-    private static final List<Dialogs.FileKind> DESIGNS = List.of(new Dialogs.FileKind("Designs", List.of("*.yaml", "*.yml")), new Dialogs.FileKind("All files", List.of("*")));
+    private static final List<Dialogs.FileKind> DESIGNS = List.of(new Dialogs.FileKind("Designs", DesignNames.patterns(OperatingSystem.current())),
+            new Dialogs.FileKind("All files", List.of("*")));
 
     private final DesignSession session;
     private final DesignStore store;
@@ -342,8 +345,9 @@ public final class FileCommands {
     }
 
     private Optional<Path> target(String title) {
-        String name = store.path().map(file -> file.getFileName().toString()).orElse(store.nameBeside(".yaml"));
-        return dialogs.saveFile(title, name, DESIGNS, store.folder()).map(file -> file.getFileName().toString().contains(".") ? file : file.resolveSibling(file.getFileName() + ".yaml"));
+        String extension = DesignNames.extension(OperatingSystem.current());
+        String name = store.path().map(file -> file.getFileName().toString()).orElse(store.nameBeside(extension));
+        return dialogs.saveFile(title, name, DESIGNS, store.folder()).map(file -> file.getFileName().toString().contains(".") ? file : file.resolveSibling(file.getFileName() + extension));
     }
 
     private boolean write(Path file) {

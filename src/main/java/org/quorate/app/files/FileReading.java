@@ -15,6 +15,8 @@ import org.quorate.importing.Imported;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.importing.source.Source;
+import org.quorate.platform.DesignNames;
+import org.quorate.platform.OperatingSystem;
 import org.quorate.spreadsheet.Sheet;
 
 /// Reads what a user opens, away from the JavaFX thread. What a file is, is seen from its content.
@@ -22,7 +24,8 @@ public final class FileReading {
 
     /// What can be opened.
     public static final List<Dialogs.FileKind> KINDS = List.of(
-            new Dialogs.FileKind("Designs and cluster files", List.of("*.yaml", "*.yml", "*.bak", "*.xml", "*.conf", "*.txt", "*.csv", "*.tsv", "*.tar*", "*.tgz", "*.txz", "*.zip")),
+            new Dialogs.FileKind("Designs and cluster files", Stream.concat(DesignNames.patterns(OperatingSystem.current()).stream(),
+                    Stream.of("*.bak", "*.xml", "*.conf", "*.txt", "*.csv", "*.tsv", "*.tar*", "*.tgz", "*.txz", "*.zip")).toList()),
             new Dialogs.FileKind("All files", List.of("*")));
 
     private FileReading() {

@@ -20,6 +20,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Clusters;
 import org.quorate.importing.Form;
 import org.quorate.importing.NamedText;
+import org.quorate.platform.DesignNames;
 import org.quorate.platform.FileNames;
 
 /// What a file, a folder or a stream brings.
@@ -41,7 +42,7 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
     /// Whether it is a design, or means to be one by its name.
     public boolean isDesign() {
         Form form = Form.of(files.getFirst().text());
-        return form == Form.DESIGN || !form.isOfCluster() && files.getFirst().name().matches(".*\\.ya?ml");
+        return form == Form.DESIGN || !form.isOfCluster() && DesignNames.matches(files.getFirst().name());
     }
 
     /// @param name a path, or `ssh:HOST` for a running cluster
