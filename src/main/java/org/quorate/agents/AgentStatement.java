@@ -53,7 +53,7 @@ record AgentStatement(Verb verb, List<String> words, List<Condition> conditions)
 
     private static AgentStatement parse(List<String> all) {
         require(all.getFirst(), VERBS);
-        Verb verb = Verb.valueOf(all.getFirst().toUpperCase(Locale.ROOT));
+        Verb verb = Verb.valueOf(all.getFirst().toUpperCase(Locale.ROOT).replace('-', '_'));
         int end = 1;
         while (end < all.size() && !isConjunction(all.get(end))) {
             end++;
@@ -65,7 +65,7 @@ record AgentStatement(Verb verb, List<String> words, List<Condition> conditions)
         switch (verb) {
             case IS -> words.forEach(word -> require(word, verb.choices()));
             case CUTS, CLOUD -> require(String.join(" ", words), verb.choices());
-            case OWNS, PROVIDES, USES, SCORE, RECORDS -> require(words.getFirst(), verb.choices());
+            case OWNS, PROVIDES, USES, SCORE, RECORDS, TARGET_LIST -> require(words.getFirst(), verb.choices());
             case REPLICATION -> {
                 require(words.getFirst(), verb.choices());
                 if (words.getFirst().equals("mode")) {

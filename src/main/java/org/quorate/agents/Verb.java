@@ -51,7 +51,9 @@ public enum Verb {
     /// a package that the agent needs
     PACKAGE(1),
     /// an agent whose built-in statements apply too
-    LIKE(1);
+    LIKE(1),
+    /// a property of a parameter that names targets; only in the built-in catalogue
+    TARGET_LIST(2, List.of("single", "binding", "node:vm", "node=vm"));
 
     private final int least;
     @SuppressWarnings("ImmutableEnumChecker")

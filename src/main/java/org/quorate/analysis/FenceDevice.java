@@ -14,6 +14,7 @@ import org.quorate.agents.AgentDescription;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.model.Primitive;
 
 /// A fence device with what its parameters say of its targets.
@@ -36,6 +37,11 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
 
     public AgentBehaviour behaviour() {
         return description.of(primitive);
+    }
+
+    /// The parameters that name the targets.
+    FenceTargets lists() {
+        return FenceTargets.of(primitive, description);
     }
 
     /// The ports that `pcmk_host_map` gives for a node, ignoring case; empty: none.

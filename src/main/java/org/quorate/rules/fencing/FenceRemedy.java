@@ -1,11 +1,7 @@
 package org.quorate.rules.fencing;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
@@ -33,16 +29,10 @@ public final class FenceRemedy {
     private FenceRemedy() {
     }
 
-    /// Adds a node to a device's `pcmk_host_list`.
-    public static Edit addTarget(FenceDevice device, String node) {
-        return targets("Add " + node + " to the targets of " + device.name(), device, names -> Stream.concat(names, Stream.of(node)),
-                map -> map);
-    }
-
     /// Offers to take a name from a device's targets. The last device stays, since nothing starts without one; while a cluster node has
     /// no other device, or a node has only a last resort, a person decides whether this one goes or was meant for that node.
     public static Problem offerRemoval(Problem problem, Facts facts, FenceDevice device, String name) {
-        Edit removal = removeTarget(device, name);
+        Edit removal = TargetRemedy.remove(device, name);
         boolean goes = isOnlyTarget(device, name);
         if (goes && facts.fencing().devices().size() == 1 && !facts.fencing().isByWatchdog()) {
             return problem;
@@ -91,61 +81,14 @@ public final class FenceRemedy {
     }
 
     private static boolean isOnlyTarget(FenceDevice device, String node) {
-        return device.targets().stream().allMatch(node::equalsIgnoreCase);
-    }
-
-    /// Removes the device with its last target: a device without a list may answer for every node.
-    public static Edit removeTarget(FenceDevice device, String node) {
-        if (isOnlyTarget(device, node)) {
-            return Edit.remove("Remove %s, whose only target is %s".formatted(device.name(), node), List.of(device.primitive().id()));
-        }
-        Predicate<String> other = entry -> !nodeOf(entry).equalsIgnoreCase(node);
-        return targets("Remove " + node + " from the targets of " + device.name(), device, names -> names.filter(other), map -> map
-                .filter(other));
-    }
-
-    public static Edit replaceTarget(FenceDevice device, String old, String node) {
-        UnaryOperator<String> swap = entry -> nodeOf(entry).equalsIgnoreCase(old) ? node + entry.substring(nodeOf(entry).length()) : entry;
-        String parameters = Stream.of("pcmk_host_list", "pcmk_host_map").filter(name -> entries(device.primitive(), name, "[\\s,;]+")
-                .map(FenceRemedy::nodeOf).anyMatch(old::equalsIgnoreCase)).collect(Collectors.joining(" and "));
-        return targets("Change " + old + " to " + node + " in " + parameters, device, names -> names.map(swap), map -> map
-                .map(swap));
-    }
-
-    /// Maps a node to other ports in a device's `pcmk_host_map`.
-    public static Edit setPorts(FenceDevice device, String node, List<String> ports) {
-        String entry = node + ":" + String.join(",", ports);
-        return targets("Map " + node + " to outlet " + String.join(", ", ports) + " in " + device.name(), device, names -> names,
-                map -> map.map(each -> nodeOf(each).equalsIgnoreCase(node) ? entry : each).distinct());
-    }
-
-    private static String nodeOf(String entry) {
-        return entry.split("[:=]", 2)[0];
-    }
-
-    private static Edit targets(String label, FenceDevice device, UnaryOperator<Stream<String>> list, UnaryOperator<Stream<String>> map) {
-        return Remedy.change(label, device.primitive().id(), Primitive.class, each -> {
-            boolean mapOnly = each.parameter("pcmk_host_list").isEmpty() && each.parameter("pcmk_host_map").isPresent();
-            Primitive listed = mapOnly ? each : with(each, "pcmk_host_list", ",", list.apply(entries(each, "pcmk_host_list", "[\\s,;]+")));
-            return each.parameter("pcmk_host_map").isEmpty() ? listed
-                    : with(listed, "pcmk_host_map", ";", map.apply(entries(each, "pcmk_host_map", "[\\s;]+")));
-        });
-    }
-
-    private static Stream<String> entries(Primitive device, String parameter, String separator) {
-        return Arrays.stream(device.parameter(parameter).orElse("").split(separator)).filter(entry -> !entry.isEmpty());
-    }
-
-    private static Primitive with(Primitive device, String parameter, String separator, Stream<String> entries) {
-        Optional<Value> value = Optional.of(entries.collect(Collectors.joining(separator))).filter(text -> !text.isEmpty()).map(Value::of);
-        return device.withInstanceAttributes(NvSet.with(device.instanceAttributes(), parameter, value));
+        return TargetRemedy.targets(device).remove(node).isEmpty();
     }
 
     /// What would cover a node: a device that takes further names, or a new device like one that works on a management
     /// controller, where the address of the node's own controller is known.
     public static List<Edit> cover(Facts facts, Node node) {
         Stream<Edit> lists = facts.fencing().devices().stream().filter(device -> device.enabled() && takesNames(device, node))
-                .map(device -> addTarget(device, node.name()));
+                .flatMap(device -> TargetRemedy.add(device, node.name()).stream());
         Optional<String> address = facts.fencePaths().wiring().controllerAddress(node)
                 .filter(free -> facts.fencing().devices().stream().noneMatch(device -> device.address().filter(free::equals).isPresent()));
         Stream<Edit> copies = facts.fencing().devices().stream()
@@ -162,8 +105,8 @@ public final class FenceRemedy {
         return facts.fencing().device(Fencing.WATCHDOG)
                 .filter(device -> has && device.agent() == FenceAgent.WATCHDOG && device.enabled() && facts.fencing().isByWatchdog()
                         && device.reach(node.name()) == FenceDevice.Reach.NO && device.targets().containsAll(like.targets()))
-                .map(device -> Edit.of(copy.label() + ", and add the node to the watchdog device",
-                        copy.then(addTarget(device, node.name()))::apply)).orElse(copy);
+                .flatMap(device -> TargetRemedy.add(device, node.name()))
+                .map(adding -> Edit.of(copy.label() + ", and add the node to the watchdog device", copy.then(adding)::apply)).orElse(copy);
     }
 
     private static boolean takesNames(FenceDevice device, Node node) {
@@ -172,7 +115,7 @@ public final class FenceRemedy {
             case FABRIC -> node.isClusterNode();
             case CONTROLLER, CHASSIS, OUTLET, WATCHDOG, KDUMP, SOFTWARE, PRETENCE, OTHER -> false;
         };
-        return several && device.listed() && device.ports().isEmpty();
+        return several && device.listed();
     }
 
     private static Edit copy(FenceDevice device, String node, String address) {
@@ -182,9 +125,8 @@ public final class FenceRemedy {
             List<String> taken = elements.of(Resource.class).map(Resource::name).toList();
             String name = Remedy.free(taken, "fence-" + node);
             String parameter = device.primitive().parameter("ipaddr").isPresent() ? "ipaddr" : "ip";
-            List<NvSet> attributes = NvSet.with(NvSet.with(NvSet.with(device.primitive().instanceAttributes(), "pcmk_host_map",
-                    Optional.empty()),
-                    "pcmk_host_list", Optional.of(Value.of(node))), parameter, Optional.of(Value.of(address)));
+            List<NvSet> attributes = NvSet.with(TargetRemedy.targets(device).retarget(node).instanceAttributes(), parameter,
+                    Optional.of(Value.of(address)));
             Primitive copy = Primitive.of(NaturalId.free(elements, Primitive.class, name), name, device.primitive().agent());
             return Edit.put(label, copy.withInstanceAttributes(withoutIds(attributes))
                     .withMetaAttributes(withoutIds(device.primitive().metaAttributes()))

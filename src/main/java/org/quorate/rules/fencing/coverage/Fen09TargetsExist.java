@@ -17,6 +17,7 @@ import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
+import org.quorate.rules.fencing.TargetRemedy;
 
 final class Fen09TargetsExist implements Rule {
 
@@ -56,14 +57,14 @@ final class Fen09TargetsExist implements Rule {
                         .orElse("If the name is misspelt, the device cannot fence the intended node."));
         List<String> choices = meant.isEmpty() ? NearestName.of(name, possible(facts, device, name).toList()).stream().toList() : meant;
         if (sure.isPresent() || choices.isEmpty()) {
-            return FenceRemedy.offerRemoval(sure.map(node -> problem.fix(FenceRemedy.replaceTarget(device, name, node))).orElse(problem),
+            return FenceRemedy.offerRemoval(sure.map(node -> problem.fix(TargetRemedy.replace(device, name, node))).orElse(problem),
                     facts, device, name);
         }
         Problem open = device.agent() != FenceAgent.CONTROLLER ? problem
                 : problem.because(
                         "Choose a node only if this is its own BMC. The BMC of a hypervisor powers off all its virtual machines.");
         for (String node : NearestName.likeliestFirst(name, choices)) {
-            open = open.choice(FenceRemedy.replaceTarget(device, name, node));
+            open = open.choice(TargetRemedy.replace(device, name, node));
         }
         return FenceRemedy.offerRemoval(open, facts, device, name);
     }

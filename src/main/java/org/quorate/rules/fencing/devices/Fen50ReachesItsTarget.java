@@ -24,6 +24,7 @@ import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
+import org.quorate.rules.fencing.TargetRemedy;
 
 final class Fen50ReachesItsTarget implements Rule {
 
@@ -70,7 +71,7 @@ final class Fen50ReachesItsTarget implements Rule {
                 .map(address -> ResourceRemedy.setParameter(device.primitive(), device.addressParameter(), address));
         if (facts.fencePaths().wiring().behind(device, node.name()).isPresent()) {
             Problem corrected = own.map(problem::fix).orElse(problem);
-            return others.isEmpty() ? corrected : corrected.choice(FenceRemedy.removeTarget(device, node.name()));
+            return others.isEmpty() ? corrected : corrected.choice(TargetRemedy.remove(device, node.name()));
         }
         if (isOutsideItsNetwork(facts, host, device.address().orElseThrow())) {
             return own.map(problem::fix).orElse(problem);
@@ -95,10 +96,11 @@ final class Fen50ReachesItsTarget implements Rule {
         }
         List<PowerSupply> fed = host.supplies().stream().filter(supply -> supply.source().equals(wiring.pdu(device).map(Pdu::id))).toList();
         if (fed.isEmpty()) {
-            return others.isEmpty() ? problem : problem.choice(FenceRemedy.removeTarget(device, node.name()));
+            return others.isEmpty() ? problem : problem.choice(TargetRemedy.remove(device, node.name()));
         }
         Problem mapped =
-                problem.choice(FenceRemedy.setPorts(device, node.name(), fed.stream().flatMap(each -> each.outlet().stream()).toList()));
+                TargetRemedy.setOutlets(device, node.name(), fed.stream().flatMap(each -> each.outlet().stream()).toList())
+                        .map(problem::choice).orElse(problem);
         List<String> ports = device.ports(node.name());
         return fed.size() != 1 || ports.size() != 1 ? mapped
                 : mapped.choice(Remedy.change("Connect %s to outlet %s".formatted(host.name(), ports.getFirst()), host.id(), Host.class,

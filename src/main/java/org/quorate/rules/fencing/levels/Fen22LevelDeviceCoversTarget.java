@@ -9,6 +9,7 @@ import org.quorate.model.FencingLevel;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
+import org.quorate.rules.fencing.TargetRemedy;
 
 final class Fen22LevelDeviceCoversTarget implements Rule {
 
@@ -30,8 +31,7 @@ final class Fen22LevelDeviceCoversTarget implements Rule {
         Problem problem = Problem.of("Fencing level %s uses %s, which does not target %s.".formatted(level.name(), device.name(), node),
                 level.id(), device.primitive().id()).atValue(device.name())
                 .because("The level always fails for this node.");
-        Problem extended = device.agent().isSingleTarget() || !device.ports().isEmpty() ? problem : problem
-                .fix(FenceRemedy.addTarget(device, node));
+        Problem extended = TargetRemedy.add(device, node).map(problem::fix).orElse(problem);
         boolean forOne = level.target() instanceof FencingLevel.NodeTarget;
         return forOne ? FenceRemedy.offerRemoval(extended, facts, level, device.name()) : extended;
     }
