@@ -44,7 +44,7 @@ public final class RealTool {
         return new RealTool(found.orElseThrow());
     }
 
-    private static Optional<Path> find(String name) {
+    static Optional<Path> find(String name) {
         String path = System.getenv().getOrDefault("PATH", "") + ":/usr/sbin:/sbin";
         return Stream.of(path.split(":")).filter(folder -> !folder.isEmpty()).map(folder -> Path.of(folder, name))
                 .filter(Files::isExecutable).findFirst();

@@ -1,6 +1,7 @@
 # Needs the Python files of the runner in the current directory.
 # Builds guarded.xml and new.xml by the two styles of a script. Then the guarded one plans against the second, and against exported.xml.
 set -euo pipefail
+export PCS_RESULTS=$PWD    # see preloaded.py
 
 bash guarded.bash --offline guarded.xml
 

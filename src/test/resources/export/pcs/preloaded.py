@@ -1,65 +1,84 @@
-"""Runs a command in which `pcs` starts at once: its modules are loaded here, and each call is a fork of this process.
+"""Serves a `pcs` that starts at once: the modules of the installed pcs are loaded here, and each call is a fork of this process.
 
-It is the installed pcs that does the work. Loading it takes five times as long as a command on a file does. The same command on
-a file with the same content is not run twice: the two styles of a script have most of their commands in common.
+Loading pcs takes five times as long as a command on a file does. The fork gets the caller's streams, folder, umask and environment.
+Usage: preloaded.py INSTALLED-PCS. Prints the folder of the quick `pcs`, and ends when standard input is closed.
 """
-import gc, os, re, subprocess, sys, tempfile, traceback
+import gc, hashlib, marshal, os, re, select, shutil, socket, sys, tempfile, traceback
 from pathlib import Path
 from pcs import app
 
-CLIENT = """#!/bin/bash
-printf '%%s\\0' "$PWD" "$@" >"${0%%/*}/arguments"
-echo >&%d
-read -ru %d status
-printf '%%s\\n' "$(<"${0%%/*}/said")"
-exit "$status"
+CLIENT = """#!{python} -IS
+import _socket, _struct, marshal, os, sys
+if not set(sys.argv) & set(["-f", "--corosync_conf", "--version"]) and "CIB_file" not in os.environ:
+    os.execv({installed!r}, sys.argv)
+server = _socket.socket(_socket.AF_UNIX)
+server.connect({address!r})
+server.sendmsg([b"."], [(_socket.SOL_SOCKET, _socket.SCM_RIGHTS, _struct.pack("3i", 0, 1, 2))])
+server.sendall(marshal.dumps((os.getcwd(), os.umask(0), dict(os.environ), sys.argv)))
+server.shutdown(_socket.SHUT_WR)
+sys.exit(server.recv(1)[0])
 """
 
 
-def call(folder, place, arguments):
-    said = os.open(folder + "/said", os.O_WRONLY | os.O_CREAT | os.O_TRUNC)
-    os.dup2(said, 1)
-    os.dup2(said, 2)
-    os.chdir(place)
-    tempfile.tempdir = folder
+def run(arguments):
     try:
         app.main(arguments)
         return 0
     except SystemExit as end:
-        return 1 if end.code else 0
-    except Exception:
-        traceback.print_exc()
-        return 1
-    finally:
-        sys.stdout.flush()
+        if isinstance(end.code, str):
+            print(end.code, file=sys.stderr)
+            return 1
+        return end.code or 0
 
 
-def answer(folder, done):
-    place, *arguments = Path(folder, "arguments").read_text().split("\0")[:-1]
-    file = Path(place, arguments[1]) if arguments[0] == "-f" else None
-    key = file and (re.sub(rb' cib-last-written="[^"]*"', b"", file.read_bytes()), *arguments[2:])
-    if key in done:
-        file.write_bytes(done[key][0])
-        Path(folder, "said").write_bytes(done[key][1])
+def run_once(arguments, results):
+    """Reuses the result of the same command on the same content: the two styles of a script have most of their commands in common."""
+    file = Path(arguments[1])
+    key = repr((re.sub(rb' cib-last-written="[^"]*"', b"", file.read_bytes()), arguments[2:]))
+    result = Path(results, hashlib.sha256(key.encode()).hexdigest())
+    if result.exists():
+        shutil.copyfile(result, file)
         return 0
-    child = os.fork()
-    if not child:
-        os._exit(call(folder, place, arguments))
-    status = os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])
-    if file and not status:
-        done[key] = file.read_bytes(), Path(folder, "said").read_bytes()
+    status = run(arguments)
+    if not status:
+        shutil.copyfile(file, result)
     return status
 
 
+def answer(client):
+    for number, stream in enumerate(socket.recv_fds(client, 1, 3)[1]):
+        os.dup2(stream, number)
+    folder, umask, environment, sys.argv = marshal.load(client.makefile("rb"))
+    os.chdir(folder)
+    os.umask(umask)
+    os.environ.clear()
+    os.environ.update(environment)
+    arguments, results = sys.argv[1:], environment.get("PCS_RESULTS")
+    status = run_once(arguments, results) if results and arguments[0] == "-f" else run(arguments)
+    sys.stdout.flush()
+    sys.stderr.flush()
+    client.sendall(bytes([status]))
+
+
+def serve(server):
+    while sys.stdin not in select.select([sys.stdin, server], [], [])[0]:
+        with server.accept()[0] as client:
+            if not os.fork():
+                try:
+                    answer(client)
+                except Exception:
+                    traceback.print_exc()
+                finally:
+                    os._exit(0)
+        os.waitpid(-1, os.WNOHANG)  # collects an earlier fork
+
+
 gc.freeze()
-with tempfile.TemporaryDirectory() as folder:
-    (calls, calling), (answers, answering) = os.pipe(), os.pipe()
-    with open(folder + "/pcs", "w") as client:
-        client.write(CLIENT % (calling, answers))
-    os.chmod(client.name, 0o700)
-    command = subprocess.Popen(sys.argv[1:], pass_fds=(calling, answers), env=dict(os.environ, PATH=folder + ":" + os.environ["PATH"]))
-    os.close(calling)
-    done = {}
-    while os.read(calls, 1):
-        os.write(answering, b"%d\n" % answer(folder, done))
-    sys.exit(command.wait())
+with tempfile.TemporaryDirectory() as tempfile.tempdir, socket.socket(socket.AF_UNIX) as listener:
+    listener.bind(tempfile.tempdir + "/socket")
+    listener.listen()
+    command = Path(tempfile.tempdir, "pcs")
+    command.write_text(CLIENT.format(python=sys.executable, installed=sys.argv[1], address=listener.getsockname()))
+    command.chmod(0o700)
+    print(tempfile.tempdir, flush=True)
+    serve(listener)

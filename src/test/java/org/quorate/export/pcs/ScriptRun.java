@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import org.assertj.core.api.Assertions;
+import org.quorate.PreloadedPcs;
 import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 
@@ -35,16 +36,14 @@ final class ScriptRun {
         return script;
     }
 
+    /// Uses the preloaded pcs, unless the test sets its own `PATH`.
     Outcome run(Map<String, String> environment, String... arguments) {
-        return start(environment, List.of(), arguments);
+        return environment.containsKey("PATH") ? start(environment, List.of(), arguments) : withPcsLoaded(environment, arguments);
     }
 
-    /// Quicker, for many commands on files; see `preloaded.py`.
-    Outcome withPcsLoaded(Map<String, String> environment, String... arguments) throws IOException {
-        String interpreter = Files.readAllLines(RealTool.require("pcs").program()).getFirst().substring("#!".length()).strip();
-        List<String> python = new ArrayList<>(List.of(interpreter.split(" +")));
-        python.add(Path.of("src/test/resources/export/pcs/preloaded.py").toAbsolutePath().toString());
-        return start(environment, python, arguments);
+    Outcome withPcsLoaded(Map<String, String> environment, String... arguments) {
+        RealTool.require("bash");
+        return start(environment, List.of("env", "PATH=" + PreloadedPcs.searchPath()), arguments);
     }
 
     /// At a terminal that answers by itself; see `src/test/realcluster/terminal`.
