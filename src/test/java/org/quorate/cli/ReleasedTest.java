@@ -18,19 +18,25 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.PreloadedPcs;
+import org.quorate.RealTool;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 
 /// Holds the program against each release. A release's folder has designs that it wrote, and `calls.txt`: calls, and below each what a
-/// script could rely on in the release's answer. More may be answered now, and nothing less.
+/// script could rely on in the release's answer. More may be answered now, and nothing less. In a call with `&&`, the answer is
+/// that of the exported script.
 @Tag("slow")
 class ReleasedTest {
 
     private static final Path RELEASES = Path.of("src/test/resources/releases");
+    private static final Path VERSION_0_2_0 = RELEASES.resolve("85b3ee16");
     private static final String CALLS = "calls.txt";
+    private static final String THEN = " && ";
     private static final Pattern WORD = Pattern.compile("\"[^\"]*\"|\\S+");
     private static final Pattern OPTION = Pattern.compile("(?<= )(--[a-z-]+|-[a-zA-Z])\\b");
 
@@ -45,11 +51,26 @@ class ReleasedTest {
         /// Copies the release's files, since some calls change them.
         List<String> argumentsIn(Path folder) throws IOException {
             PathUtils.copyDirectory(release, folder);
-            return WORD.matcher(line).results().skip(1).map(word -> word.group().replace("\"", ""))
-                    .map(word -> word.matches(".*\\.(yaml|xml|conf|sh|d)") ? folder.resolve(word).toString() : word).toList();
+            return words(line.split(THEN)[0], folder).skip(1).toList();
         }
 
-        Set<String> promisesIn(int code, String out) throws IOException {
+        private static Stream<String> words(String command, Path folder) {
+            return WORD.matcher(command).results().map(word -> word.group().replace("\"", ""))
+                    .map(word -> word.matches(".*\\.(yaml|xml|conf|sh|csv|d)|.*/") ? folder.resolve(word).toString() : word);
+        }
+
+        Set<String> promisesAfter(int code, String out, Path folder) throws IOException {
+            if (!line.contains(THEN)) {
+                return promisesIn(code, out);
+            }
+            assertThat(code).as("exit code of the export").isZero();
+            RealTool.require("pcs");
+            Stream<String> shell = Stream.of("HOME=" + folder, "PATH=" + PreloadedPcs.searchPath(), "bash");
+            RealTool.Outcome script = RealTool.require("env").run(folder, Stream.concat(shell, words(line.split(THEN)[1], folder)).toList());
+            return promisesIn(script.exit(), script.output());
+        }
+
+        private Set<String> promisesIn(int code, String out) throws IOException {
             Set<String> found = new TreeSet<>(Set.of("exit " + code));
             if (line.endsWith("--help")) {
                 OPTION.matcher(out).results().forEach(option -> found.add("option " + option.group()));
@@ -105,7 +126,7 @@ class ReleasedTest {
         CommandsTest.Outcome answer = CommandsTest.run(call.argumentsIn(folder).toArray(String[]::new));
 
         assertThat(call.promises()).isNotEmpty();
-        assertThat(call.promisesIn(answer.code(), answer.out())).as(answer.err()).containsAll(call.promises());
+        assertThat(call.promisesAfter(answer.code(), answer.out(), folder)).as(answer.err()).containsAll(call.promises());
     }
 
     @ParameterizedTest
@@ -121,6 +142,49 @@ class ReleasedTest {
                 .isEqualTo(yaml.readTree(Files.exists(expanded) ? Files.readString(expanded) : text));
     }
 
+    static List<Path> exportedCibs() throws IOException {
+        return files(".xml").stream().filter(file -> file.getParent().endsWith("exported")).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("exportedCibs")
+    void aFencingShortFormExportsTheSameCib(Path cib) throws IOException {
+        Path design = cib.getParent().resolveSibling(cib.getFileName().toString().replace(".xml", ".yaml"));
+
+        assertThat(CommandsTest.run("export", design.toString(), "--format", "cib").out()).isEqualTo(Files.readString(cib));
+    }
+
+    @Test
+    void aHostTableCreatesTheSameHardwareAndNodes() throws IOException {
+        JsonNode released = new YAMLMapper().readTree(VERSION_0_2_0.resolve("created/from-table.yaml").toFile());
+
+        JsonNode created = created("import", VERSION_0_2_0.resolve("hosts.csv").toString(), "-o", "-");
+
+        assertThat(created.at("/topology")).isNotEmpty().isEqualTo(released.at("/topology"));
+        assertThat(created.at("/cluster/nodes")).isNotEmpty().isEqualTo(released.at("/cluster/nodes"));
+    }
+
+    @Test
+    void aBlueprintFileCreatesTheSameWorkload() throws IOException {
+        JsonNode released = new YAMLMapper().readTree(VERSION_0_2_0.resolve("created/from-blueprint.yaml").toFile());
+
+        JsonNode created = created("new", "--template", VERSION_0_2_0.resolve("blueprints/shop.yaml").toString(), "-o", "-");
+
+        assertThat(services(created)).isNotEmpty().isEqualTo(services(released));
+        assertThat(created.at("/cluster/resourceDefaults")).isNotEmpty().isEqualTo(released.at("/cluster/resourceDefaults"));
+        assertThat(created.at("/scenarios")).isNotEmpty().isEqualTo(released.at("/scenarios"));
+    }
+
+    private static JsonNode created(String... arguments) throws IOException {
+        CommandsTest.Outcome answer = CommandsTest.run(arguments);
+        assertThat(answer.code()).as(answer.err()).isZero();
+        return new YAMLMapper().readTree(answer.out());
+    }
+
+    private static List<JsonNode> services(JsonNode design) {
+        return design.at("/cluster/resources").valueStream().filter(item -> !item.path("agent").asText().startsWith("stonith:")).toList();
+    }
+
     /// Writes what a release answers below its calls.
     ///
     /// @param arguments the release's name, and its launcher
@@ -133,7 +197,7 @@ class ReleasedTest {
                     .redirectError(ProcessBuilder.Redirect.DISCARD).start();
             String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             lines.add(call.line());
-            call.promisesIn(process.waitFor(), out).forEach(promise -> lines.add("    " + promise));
+            call.promisesAfter(process.waitFor(), out, folder).forEach(promise -> lines.add("    " + promise));
             PathUtils.deleteDirectory(folder);
         }
         Files.write(release.resolve(CALLS), lines);

@@ -1,11 +1,11 @@
-# yaml-language-server: $schema=../src/main/resources/schema/quorate-design-2.schema.json
+# yaml-language-server: $schema=../src/main/resources/schema/quorate-design-3.schema.json
 
-quorate: 2
+quorate: 1
 
 design:
-  title: Two nodes and an arbiter
+  title: Two nodes and a quorum device
   revision: 1
-  notes: "Either node can fail, or the link between them: the quorum device says who goes on."
+  notes: The cluster survives the failure of either node or of the link between them. The quorum device decides which node keeps quorum.
 
 intentions:
   survive: 1
@@ -51,7 +51,7 @@ topology:
       outlets: 24
       amperes: 16
   networks:
-    - {name: ring0, purpose: cluster, subnet: 10.0.0.0/24, openPorts: [22/tcp, high-availability]}
+    - {name: ring0, purpose: cluster, subnet: 10.0.0.0/24}
     - {name: ring1, purpose: cluster, subnet: 10.0.1.0/24}
     - {name: management, purpose: management, subnet: 10.0.9.0/24}
   switches:
@@ -99,9 +99,9 @@ cluster:
     - {name: qnetd-1, place: office, net: {algorithm: ffsplit, host: 10.0.5.5}, options: {votes: 1}}
   sbd: {options: {SBD_WATCHDOG_DEV: /dev/watchdog, SBD_WATCHDOG_TIMEOUT: 35}}
   nodes:
-    - {node: node1, nodeId: 1, machine: node1, addresses: [10.0.0.11, 10.0.1.11], platform: RHEL 9.6}
-    - {node: node2, nodeId: 2, machine: node2, addresses: [10.0.0.12, 10.0.1.12], platform: RHEL 9.6, deviations: [totem.token]}
-  properties: {stonith-enabled: "true", stonith-watchdog-timeout: 70s}
+    - {node: node1, nodeId: 1, machine: node1, addresses: [10.0.0.11, 10.0.1.11]}
+    - {node: node2, nodeId: 2, machine: node2, addresses: [10.0.0.12, 10.0.1.12]}
+  properties: {stonith-enabled: "true", stonith-watchdog-timeout: 70s, stonith-timeout: 120s}
   resourceDefaults: {resource-stickiness: 1}
   resources:
     - primitive: fence-node1
@@ -192,43 +192,35 @@ cluster:
     - {level: fl-node2-2, node: node2, index: 2, devices: [fence-pdu-b1, fence-pdu-b2]}
     - {level: fl-node2-3, node: node2, index: 3, devices: [watchdog]}
 scenarios:
-  - scenario: A node dies
-    description: The vote of the quorum device makes two of three; the dead node is fenced before the database starts elsewhere.
+  - scenario: A node fails
+    description: The remaining node and the quorum device have two of three votes. The failed node is fenced before the database starts on the other node.
     steps: [[host:node2]]
-    expect: {quorate: true, runs: {fs-db1: any, ip-db1: any, db1: any}, fenced: [node2], within: 120}
+    expect: {quorate: true, runs: {fs-db1: any, ip-db1: any, db1: any}, fenced: [node2]}
   - scenario: Both links between the nodes are cut
-    description: "Each node believes that the other is dead. The quorum device gives its vote to the lower node id, and the other is fenced."
+    description: "Each node assumes that the other has failed. The quorum device votes for the node with the lower node ID, which fences the other node."
     steps: [[split:node1/node2]]
     expect: {quorate: true, runs: {fs-db1: any, ip-db1: any, db1: any}, fenced: [node2]}
   - scenario: A rack loses its power
-    description: "The management controller is dark, too: level 1 and 2 of fencing fail, and the watchdog has to be waited for."
+    description: "The BMC also loses power. Fencing levels 1 and 2 fail, so the cluster waits for the watchdog timeout."
     steps: [[pdu-b1, pdu-b2]]
     expect: {quorate: true, runs: {fs-db1: any, ip-db1: any, db1: any}, fenced: [node2]}
-  - scenario: "The quorum device dies, then a node"
-    description: "Without the arbiter two votes of three are left, and all of them are needed: the next failure stops everything."
+  - scenario: "The quorum device fails, then a node"
+    description: "Without the quorum device, two of three votes remain, and both are required. The next failure stops all services."
     steps: [[qnetd-1], [host:node2]]
     expect: {quorate: false, stopped: [fs-db1, ip-db1, db1]}
-  - scenario: "A node is shut down for service, the other dies"
-    description: "A planned shutdown leaves the cluster without a reserve, although nothing has failed yet."
+  - scenario: "A node is shut down for maintenance, then the other fails"
+    description: "After a planned shutdown, the cluster has no redundancy, although nothing has failed yet."
     steps: [[shutdown:node2], [host:node1]]
     expect: {quorate: false, stopped: [fs-db1, ip-db1, db1]}
-  - scenario: A node dies and comes back
-    description: It joins again as soon as it has started; what moved stays where it is.
+  - scenario: A node fails and rejoins
+    description: The node rejoins the cluster as soon as it has started. Resources that moved do not move back.
     steps: [[host:node2], [return:host:node2]]
-    expect: {quorate: true, runs: {fs-db1: any, ip-db1: any, db1: any}, nobodyFenced: true}
-  - scenario: "A management controller dies, then its host"
-    description: "Only its fence device's monitor tells of the first failure, nothing moves. At the second, fencing goes on to level 2 and cuts the power."
+    expect: {quorate: true, runs: {fs-db1: any, ip-db1: any, db1: any}}
+  - scenario: "A BMC fails, then its host"
+    description: "Only the fence device's monitor detects the BMC failure, and no service moves. When the host fails, fencing level 2 powers it off through the PDUs."
     steps: [[host:node2/bmc], [host:node2]]
     expect: {quorate: true, runs: {fs-db1: any, ip-db1: any, db1: any}, fenced: [node2]}
   - scenario: "A cluster switch fails, then the other"
-    description: The second ring carries on alone. Without it no node hears the other or the quorum device.
+    description: "Corosync continues on the second link. When that link also fails, neither node can reach the other node or the quorum device."
     steps: [[sw-1], [sw-2]]
     expect: {quorate: false, stopped: [fs-db1, ip-db1, db1]}
-
-settings:
-  profile: profiles/team.yaml
-  waivers:
-    - {rule: NOD-15, object: node2, reason: The change is under way., by: storage team, until: 2099-03-01}
-
-diagram:
-  rack-a: {at: [40, 40], lanes: {power: [1]}, bends: {power: [1.4]}}

@@ -1,0 +1,48 @@
+quorate: 1
+
+topology:
+  pdus:
+    - {name: pdu-a, address: 10.0.9.21}
+    - {name: pdu-b, address: 10.0.9.22}
+  networks:
+    - {name: ring0, purpose: cluster, subnet: 10.0.0.0/24}
+  hosts:
+    - name: node1
+      watchdog: /dev/watchdog
+      controller: {address: 10.0.9.11}
+      supplies: [{source: pdu-a, outlet: 1}, {source: pdu-b, outlet: 1}]
+      ports: [{network: ring0, address: 10.0.0.11}]
+    - name: node2
+      watchdog: /dev/watchdog
+      controller: {address: 10.0.9.12}
+      supplies: [{source: pdu-a, outlet: 2}, {source: pdu-b, outlet: 2}]
+      ports: [{network: ring0, address: 10.0.0.12}]
+
+cluster:
+  name: shop
+  corosync:
+    links: [{number: 0, network: ring0}]
+  quorumDevices:
+    - {name: qdevice, net: {host: qnetd.example.com, algorithm: ffsplit}, options: {votes: 1}}
+  nodes:
+    - {node: node1, nodeId: 1, machine: node1, addresses: [10.0.0.11]}
+    - {node: node2, nodeId: 2, machine: node2, addresses: [10.0.0.12]}
+  resources:
+    - primitive: fence-node1
+      agent: stonith:fence_ipmilan
+      parameters:
+        ip: 10.0.9.11
+        lanplus: 1
+        username: fencing
+        password: {secret: fencing-password}
+        pcmk_host_list: node1
+      operations: [{name: monitor, interval: 60s}]
+    - primitive: fence-node2
+      agent: stonith:fence_ipmilan
+      parameters:
+        ip: 10.0.9.12
+        lanplus: 1
+        username: fencing
+        password: {secret: fencing-password}
+        pcmk_host_list: node2
+      operations: [{name: monitor, interval: 60s}]

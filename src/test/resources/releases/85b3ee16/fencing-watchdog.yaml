@@ -1,0 +1,22 @@
+quorate: 2
+
+topology:
+  pdus:
+    - {name: pdu-a, address: 10.0.9.21}
+    - {name: pdu-b, address: 10.0.9.22}
+  networks:
+    - {name: ring0, purpose: cluster, subnet: 10.0.0.0/24}
+  hosts:
+    - name: node1..node3
+      watchdog: /dev/watchdog
+      controller: {address: "10.0.9.{n+10}"}
+      supplies: [{source: pdu-a, outlet: "{n}"}, {source: pdu-b, outlet: "{n}"}]
+      ports: [{network: ring0, address: "10.0.0.{n+10}"}]
+
+cluster:
+  name: shop
+  nodes:
+    - {node: node1..node3}
+  sbd: {options: {SBD_WATCHDOG_TIMEOUT: 5}}
+  properties: {stonith-watchdog-timeout: 10s}
+  fencing: {by: [watchdog]}

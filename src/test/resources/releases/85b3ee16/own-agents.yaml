@@ -1,0 +1,69 @@
+quorate: 1
+
+topology:
+  pdus:
+    - {name: pdu-a, address: 10.0.9.21}
+    - {name: pdu-b, address: 10.0.9.22}
+  networks:
+    - {name: ring0, purpose: cluster, subnet: 10.0.0.0/24}
+  hosts:
+    - name: node1
+      watchdog: /dev/watchdog
+      controller: {address: 10.0.9.11}
+      supplies: [{source: pdu-a, outlet: 1}, {source: pdu-b, outlet: 1}]
+      ports: [{network: ring0, address: 10.0.0.11}]
+    - name: node2
+      watchdog: /dev/watchdog
+      controller: {address: 10.0.9.12}
+      supplies: [{source: pdu-a, outlet: 2}, {source: pdu-b, outlet: 2}]
+      ports: [{network: ring0, address: 10.0.0.12}]
+    - name: node3
+      watchdog: /dev/watchdog
+      controller: {address: 10.0.9.13}
+      supplies: [{source: pdu-a, outlet: 3}, {source: pdu-b, outlet: 3}]
+      ports: [{network: ring0, address: 10.0.0.13}]
+
+cluster:
+  name: shop
+  corosync:
+    links: [{number: 0, network: ring0}]
+  nodes:
+    - {node: node1, nodeId: 1, machine: node1, addresses: [10.0.0.11]}
+    - {node: node2, nodeId: 2, machine: node2, addresses: [10.0.0.12]}
+    - {node: node3, nodeId: 3, machine: node3, addresses: [10.0.0.13]}
+  resources:
+    - primitive: fence-node1
+      agent: stonith:fence_ipmilan
+      parameters:
+        ip: 10.0.9.11
+        lanplus: 1
+        username: fencing
+        password: {secret: fencing-password}
+        pcmk_host_list: node1
+      operations: [{name: monitor, interval: 60s}]
+    - primitive: fence-node2
+      agent: stonith:fence_ipmilan
+      parameters:
+        ip: 10.0.9.12
+        lanplus: 1
+        username: fencing
+        password: {secret: fencing-password}
+        pcmk_host_list: node2
+      operations: [{name: monitor, interval: 60s}]
+    - primitive: fence-node3
+      agent: stonith:fence_ipmilan
+      parameters:
+        ip: 10.0.9.13
+        lanplus: 1
+        username: fencing
+        password: {secret: fencing-password}
+        pcmk_host_list: node3
+      operations: [{name: monitor, interval: 60s}]
+    - primitive: vip1
+      agent: ocf:shop:vip
+      parameters: {address: 10.0.0.80}
+      operations: [{name: monitor, interval: 10s}]
+    - primitive: vip2
+      agent: ocf:shop:vip
+      parameters: {address: 10.0.0.80}
+      operations: [{name: monitor, interval: 10s}]
