@@ -11,7 +11,7 @@ public final class SecretParameters {
     private static final String WORDS = "password|passwd|passphrase|passcode|pass|pwd|secret|secret[_-]?key|private[_-]?key"
             + "|api[_-]?key|token";
 
-    private static final Pattern NAME = Pattern.compile("(?i)(.*[_-])?(" + WORDS + "|community|hexadecimal_kg)|.*(password|passwd)");
+    private static final Pattern NAME = Pattern.compile("(?i)(.*[_-])?(" + WORDS + "|community|hexadecimal[_-]kg)|.*(password|passwd)");
 
     /// `password=x` in options, `-e DB_PASS=x` for a container, `"password": "x"` in JSON, `--password x` for a program
     private static final Pattern WITHIN = Pattern.compile("(?i)(?<![A-Za-z0-9])(?:[A-Za-z0-9]+[_-])*(?:" + WORDS

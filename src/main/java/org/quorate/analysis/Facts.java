@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentTrait;
+import org.quorate.fencing.ParameterSpelling;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Distribution;
 import org.quorate.model.Primitive;
@@ -111,7 +112,7 @@ public final class Facts {
     private static Facts of(Topology topology, Optional<Observed> observed, boolean wantsFixes) {
         List<ClusterNode> strays = CibOnlyNodes.in(topology);
         Topology effective = Distribution.withInitialDefaults(Effective.of(CibOnlyNodes.without(strays, topology)));
-        return new Facts(HostsByName.in(effective), strays, topology, observed, wantsFixes);
+        return new Facts(HostsByName.in(ParameterSpelling.normalised(effective)), strays, topology, observed, wantsFixes);
     }
 
     /// See [#withoutFixes].

@@ -1,10 +1,6 @@
 package org.quorate.analysis;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -13,15 +9,15 @@ import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentDescription;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentTrait;
-import org.quorate.agents.Verb;
+import org.quorate.fencing.FenceEndpoint;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.model.Primitive;
 
 /// A fence device with what its parameters say of its targets.
 ///
 /// @param agent   how its agent works
-/// @param targets node names of `pcmk_host_list` and `pcmk_host_map`, in their order; for an agent of cluster-glue also those of its own parameter
-/// @param ports   from `pcmk_host_map`: node name to ports
+/// @param targets see [FenceTargets#nodes()]
+/// @param ports   see [FenceTargets#ports()]
 /// @param listed  whether the parameters name targets at all; if not, the device decides by asking itself (or takes any)
 /// @param hostCheck how Pacemaker finds out which nodes the device can fence: `pcmk_host_check`, or what follows from the agent and the other parameters
 /// @param enabled not `target-role=Stopped`
@@ -39,11 +35,6 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
         return description.of(primitive);
     }
 
-    /// The parameters that name the targets.
-    FenceTargets lists() {
-        return FenceTargets.of(primitive, description);
-    }
-
     /// The ports that `pcmk_host_map` gives for a node, ignoring case; empty: none.
     public List<String> ports(String node) {
         return ports.entrySet().stream().filter(entry -> entry.getKey().equalsIgnoreCase(node)).findFirst()
@@ -58,39 +49,11 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
 
     static FenceDevice of(Primitive primitive, Optional<String> targetRole, AgentDescription description) {
         AgentBehaviour behaviour = description.of(primitive);
-        Map<String, List<String>> ports = mapped(primitive.parameter("pcmk_host_map").orElse(""));
-        boolean told = Stream.of("pcmk_host_list", "pcmk_host_map").anyMatch(name -> primitive.parameter(name).filter(text -> !text.isBlank()).isPresent());
-        Set<String> targets = new LinkedHashSet<>(listed(primitive.parameter("pcmk_host_list").orElse("")));
-        targets.addAll(ports.keySet());
-        behaviour.words(Verb.TARGETS).stream().flatMap(name -> primitive.parameter(name).stream())
-                .flatMap(names -> Stream.of(names.split("[\\s,;]+"))).filter(name -> !name.isEmpty()).forEach(targets::add);
+        FenceTargets targets = FenceTargets.of(primitive, description);
         boolean enabled = targetRole.filter("Stopped"::equalsIgnoreCase).isEmpty();
         FenceAgent agent = FenceAgent.of(behaviour);
-        return new FenceDevice(primitive, agent, java.util.Collections.unmodifiableSet(targets),
-                java.util.Collections.unmodifiableMap(ports), !targets.isEmpty(),
-                hostCheck(primitive, isOnlyForOne(behaviour, agent), told || !targets.isEmpty()), enabled, description);
-    }
-
-    /// A name ends at the first character that is no letter, digit, underscore, dash or dot; a line break separates nothing.
-    ///
-    /// Source: Pacemaker lib/fencing/st_client.c (`parse_list_line`); pacemaker-fenced 2.1.5, tried with each separator
-    private static List<String> listed(String list) {
-        return Stream.of(list.split("[ \\t,;]+")).map(entry -> entry.replaceFirst("(?s)[^A-Za-z0-9_.-].*", "")).filter(name -> !name.isEmpty()).toList();
-    }
-
-    /// `node:port[,port];node:port`, separated by semicolons, spaces or tabs that no backslash stands before; `=` does for the colon. What
-    /// has another form is left out, and is a finding. A name stands between the last two colons.
-    ///
-    /// Source: Pacemaker daemons/fenced/fenced_commands.c (`build_port_aliases`); pacemaker-fenced 2.1.5, tried with each separator
-    private static Map<String, List<String>> mapped(String map) {
-        Map<String, List<String>> ports = new LinkedHashMap<>();
-        for (String entry : map.split("(?<!\\\\)[; \\t]+")) {
-            List<String> parts = List.of(entry.split("(?<!\\\\)[:=]", -1));
-            if (parts.size() > 1 && !parts.getLast().isEmpty() && !parts.get(parts.size() - 2).isEmpty()) {
-                ports.computeIfAbsent(parts.get(parts.size() - 2), _ -> new ArrayList<>()).addAll(List.of(parts.getLast().replace("\\", "").split(",")));
-            }
-        }
-        return ports;
+        return new FenceDevice(primitive, agent, targets.nodes(), targets.ports(), !targets.named().isEmpty(),
+                hostCheck(targets, isOnlyForOne(behaviour, agent)), enabled, description);
     }
 
     /// Whether `pcmk_host_map` gives a node a port that another node has too: fencing the one switches off the other.
@@ -121,6 +84,11 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
         return primitive.parameter("ip").or(() -> primitive.parameter("ipaddr")).or(() -> primitive.parameter("ipaddress"));
     }
 
+    /// The address, with the network port unless that is the agent's default.
+    public Optional<String> endpoint() {
+        return address().map(address -> address + FenceEndpoint.port(primitive).map(port -> ":" + port).orElse(""));
+    }
+
     /// The parameter that has this address.
     public String addressParameter() {
         return Stream.of("ip", "ipaddr", "ipaddress").filter(name -> primitive.parameter(name).isPresent()).findFirst().orElse("ip");
@@ -148,9 +116,8 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
         };
     }
 
-    private static String hostCheck(Primitive primitive, boolean isOnlyForOne, boolean listed) {
-        return primitive.parameter("pcmk_host_check").map(check -> check.strip().toLowerCase(Locale.ROOT))
-                .orElse(listed ? "static-list" : isOnlyForOne ? "status" : "dynamic-list");
+    private static String hostCheck(FenceTargets targets, boolean isOnlyForOne) {
+        return targets.isClosed() ? "static-list" : targets.hostCheck().orElse(isOnlyForOne ? "status" : "dynamic-list");
     }
 
     private static boolean isOnlyForOne(AgentBehaviour behaviour, FenceAgent agent) {

@@ -10,6 +10,7 @@ import org.quorate.agents.AgentMetadata;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Parameter;
 import org.quorate.agents.Verb;
+import org.quorate.fencing.ParameterSpelling;
 import org.quorate.model.AgentName;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -40,7 +41,7 @@ public enum FenceLogin {
 
     /// What a device's agent needs and none of the device's parameters says; nothing where its template is not known.
     public static List<FenceLogin> lacking(Primitive device) {
-        return lacking(device, AgentDescriptions.bundled().of(device));
+        return lacking(ParameterSpelling.normalised(device), AgentDescriptions.bundled().of(device));
     }
 
     public static List<FenceLogin> lacking(FenceDevice device) {

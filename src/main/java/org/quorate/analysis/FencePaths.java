@@ -102,7 +102,7 @@ public final class FencePaths {
 
     /// Whether a device is the management controller of a node's host.
     public boolean isBehind(FenceDevice device, Node node) {
-        return device.address().isPresent() && wiring.controllerAddress(node).equals(device.address());
+        return wiring.identifyingAddress(device).isPresent() && wiring.controllerAddress(node).equals(device.address());
     }
 
     private Verdict execution(FenceDevice device, Node node) {
@@ -251,8 +251,8 @@ public final class FencePaths {
     /// What the devices of one try do together: one of them has to switch something off, and outlets must take every supply of the host.
     Stream<Verdict> together(List<String> names, Node node) {
         if (fencing.isPretence(names)) {
-            return Stream.of(Verdict.of(Cause.PRETENCE, "%s is already down (%s reports success without fencing)"
-                    .formatted(node.name(), String.join(" and ", names))));
+            return Stream.of(Verdict.of(Cause.PRETENCE, "%s is already down (%s %s success without fencing)"
+                    .formatted(node.name(), String.join(" and ", names), Count.form(names.size(), "reports", "report"))));
         }
         List<FenceDevice> devices = names.stream().flatMap(name -> fencing.device(name).stream()).toList();
         boolean outletsOnly = !devices.isEmpty() && devices.stream().allMatch(device -> device.agent() == FenceAgent.OUTLET);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.Verb;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 
@@ -11,9 +12,6 @@ import org.quorate.model.Primitive;
 ///
 /// Source: fence-agents agents/pve, aws, aliyun, openstack and mpath (`--plug`); Pacemaker lib/fencing/st_actions.c (`make_args`)
 public record FencePlug(String words) {
-
-    /// each of them counts instead of the host map
-    private static final List<String> FIXED = List.of("uuid", "key", "plug", "port");
 
     /// What the agent wants, if it is known to be handed something else for a node.
     public static Optional<FencePlug> missed(FenceDevice device, String node) {
@@ -31,7 +29,7 @@ public record FencePlug(String words) {
                 || primitive.instanceAttributes().stream().anyMatch(set -> set.rule().isPresent())) {
             return List.of();
         }
-        return FIXED.stream().filter(name -> NvSet.names(primitive.instanceAttributes(), name))
+        return FenceTargets.FIXED_PORTS.stream().filter(name -> NvSet.names(primitive.instanceAttributes(), name))
                 .map(primitive::parameter).filter(value -> !value.equals(Optional.of("dynamic"))).findFirst()
                 .map(value -> value.map(text -> List.of(text.split(","))).orElse(List.of()))
                 .orElseGet(() -> device.ports(node).isEmpty() ? List.of(node) : device.ports(node));

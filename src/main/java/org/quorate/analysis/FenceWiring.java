@@ -1,14 +1,18 @@
 package org.quorate.analysis;
 
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.fencing.FenceEndpoint;
 import org.quorate.model.Corosync;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
-import org.quorate.model.Machine;
 import org.quorate.model.Ipv4;
+import org.quorate.model.Machine;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
@@ -24,10 +28,23 @@ public final class FenceWiring {
 
     private final Topology topology;
     private final Power power;
+    /// For each address of a fence device, the BMCs and the network ports that devices select there.
+    private final Map<String, Set<List<String>>> bmcsByAddress = new HashMap<>();
+    private final Map<String, Set<Optional<String>>> portsByAddress = new HashMap<>();
 
     FenceWiring(Topology topology) {
         this.topology = topology;
         power = new Power(topology);
+        topology.fenceDevices().forEach(device -> FenceDevice.addressOf(device).ifPresent(address -> {
+            bmcsByAddress.computeIfAbsent(address, _ -> new HashSet<>()).add(FenceEndpoint.bmcSelector(device));
+            portsByAddress.computeIfAbsent(address, _ -> new HashSet<>()).add(FenceEndpoint.port(device));
+        }));
+    }
+
+    /// The address of a device, unless several BMCs or PDUs share it.
+    Optional<String> identifyingAddress(FenceDevice device) {
+        Map<String, ? extends Set<?>> units = device.agent() == FenceAgent.CONTROLLER ? bmcsByAddress : portsByAddress;
+        return device.address().filter(address -> !units.containsKey(address) || units.get(address).size() == 1);
     }
 
     Power power() {
@@ -42,7 +59,7 @@ public final class FenceWiring {
     /// The PDU that a device switches: the one it is wired to, or else the one with its address.
     public Optional<Pdu> pdu(FenceDevice device) {
         return topology.find(device.primitive().wiring().flatMap(Primitive.Wiring::unit), Pdu.class)
-                .or(() -> device.address()
+                .or(() -> identifyingAddress(device)
                         .flatMap(address -> topology.all(Pdu.class).filter(pdu -> pdu.address().equals(Optional.of(address))).findFirst()));
     }
 
@@ -62,7 +79,7 @@ public final class FenceWiring {
     /// The host that a device switches off when it is asked for a name, which need not be a node's: the one whose management controller has the
     /// device's address, or whose power supplies are on the mapped outlets. Empty: not known.
     public Optional<Host> behind(FenceDevice device, String name) {
-        Optional<String> address = device.address();
+        Optional<String> address = identifyingAddress(device);
         List<Host> hosts = topology.all(Host.class).filter(host -> switch (device.agent()) {
             case CONTROLLER -> address.isPresent() && host.controller().flatMap(ManagementController::address).equals(address);
             case OUTLET -> !device.ports(name).isEmpty() && cut(device, name, host).stream().anyMatch(supply -> supply.outlet().isPresent());

@@ -134,10 +134,21 @@ public final class Fencing {
         return watchdogWithList.get().map(device -> device.targets().contains(node) || device.targets().stream().anyMatch(node::equalsIgnoreCase)).orElse(true);
     }
 
-    /// Whether devices that are used together report that a node is fenced, and none of them switches anything off.
+    /// Whether devices that are used together report that a node is fenced, and leave it running.
     ///
     /// Source: cluster-glue lib/plugins/stonith/null.c; Pacemaker cts/support/fence_dummy.in; fence-agents agents/heuristics_ping
     public boolean isPretence(List<String> names) {
+        return onlyReport(names) || !defeatingActions(names).isEmpty();
+    }
+
+    /// The replaced actions because of which devices that are used together report success and leave the node running.
+    public List<FenceActions.Substitution> defeatingActions(List<String> names) {
+        List<FenceDevice> level = names.stream().flatMap(name -> device(name).stream()).toList();
+        return level.size() < names.size() ? List.of() : new FenceActions(level, topology.cluster()).defeating();
+    }
+
+    /// Whether the agents of all these devices only report success.
+    public boolean onlyReport(List<String> names) {
         return !names.isEmpty() && names.stream().allMatch(name -> device(name).filter(device -> device.agent() == FenceAgent.PRETENCE).isPresent());
     }
 

@@ -45,8 +45,8 @@ public record FencingMatrix(List<Row> rows) {
         List<Way> ways = new ArrayList<>();
         for (Fencing.Step step : fencing.steps(node.name())) {
             List<Cell> cells = step.devices().stream().map(device -> new Cell(device, paths.verdict(device, node))).toList();
-            ways.add(new Way(step.level(), cells,
-                    Verdict.all(Stream.concat(cells.stream().map(Cell::verdict), paths.together(step.devices(), node)))));
+            Verdict verdict = Verdict.all(Stream.concat(cells.stream().map(Cell::verdict), paths.together(step.devices(), node)));
+            ways.add(new Way(step.level(), cells, verdict.has(Verdict.Cause.PRETENCE) ? withoutUnknownHardware(verdict) : verdict));
         }
         boolean named = ways.stream().anyMatch(way -> way.uses(Fencing.WATCHDOG));
         if (fencing.isByWatchdog(node) && !named) {
@@ -54,6 +54,12 @@ public record FencingMatrix(List<Row> rows) {
             ways.add(new Way(Optional.empty(), List.of(watchdog), watchdog.verdict()));
         }
         return List.copyOf(ways);
+    }
+
+    /// Unknown hardware must not hide that a level is known to leave the node running.
+    private static Verdict withoutUnknownHardware(Verdict verdict) {
+        return new Verdict(verdict.reasons().stream()
+                .filter(reason -> reason.cause().kind() != Verdict.Kind.UNKNOWN || reason.cause() == Verdict.Cause.TARGETS_UNKNOWN).toList());
     }
 
     private static Row withHost(Node guest, Optional<Primitive> vm, List<Row> hosts, Locations locations) {
@@ -193,6 +199,10 @@ public record FencingMatrix(List<Row> rows) {
 
         public Way {
             cells = List.copyOf(cells);
+        }
+
+        public List<String> devices() {
+            return cells.stream().map(Cell::device).toList();
         }
 
         public boolean uses(String device) {

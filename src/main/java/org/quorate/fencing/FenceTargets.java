@@ -91,6 +91,13 @@ public final class FenceTargets {
         return Collections.unmodifiableSet(namesIn(lists()));
     }
 
+    /// The names that Pacemaker or the agent compares with the name of the node to fence.
+    public Set<String> compared() {
+        Set<String> names = namesIn(List.of(hostList, hostMap));
+        names.addAll(namesIn(ownLists.stream().filter(list -> is("binding", list) || selectingLists().contains(list)).toList()));
+        return Collections.unmodifiableSet(names);
+    }
+
     /// The parameters that name a node.
     public List<String> parametersNaming(String node) {
         return lists().stream().filter(list -> list.has(node)).map(NodeList::parameter).toList();
@@ -124,7 +131,8 @@ public final class FenceTargets {
             case "" -> hasPacemakerList() || !ownLists.isEmpty();
             case STATIC -> true;
             case DYNAMIC -> !ownLists.isEmpty();
-            default -> ownLists.stream().anyMatch(list -> is("binding", list));
+            case "none", "status" -> ownLists.stream().anyMatch(list -> is("binding", list));
+            default -> false;
         };
     }
 
@@ -171,10 +179,16 @@ public final class FenceTargets {
         if (!targets.isEmpty() && targets.stream().allMatch(isRemoved) && (isClosed() || controlsOneHost())) {
             return Optional.empty();
         }
+        return Optional.of(without(nodes));
+    }
+
+    /// Removes nodes, even the last ones in Pacemaker's lists.
+    public Primitive without(Collection<String> nodes) {
+        Predicate<String> isRemoved = among(nodes);
         // A plugin needs its own list, also where Pacemaker's list selects the targets.
         List<NodeList> edited = listsAndDelays().map(list -> list.without(isRemoved))
                 .filter(list -> list.isSet() || !agent.words(Verb.TARGETS).contains(list.parameter())).toList();
-        return Optional.of(writing(edited).stored);
+        return writing(edited).stored;
     }
 
     /// Renames a node. It keeps its ports and its delay.
@@ -281,7 +295,8 @@ public final class FenceTargets {
                 .anyMatch(name -> NvSet.names(device.instanceAttributes(), name) && text(name).isEmpty());
     }
 
-    private boolean hasPacemakerList() {
+    /// Whether `pcmk_host_list` or `pcmk_host_map` is set.
+    public boolean hasPacemakerList() {
         return hostList.isSet() || hostMap.isSet();
     }
 

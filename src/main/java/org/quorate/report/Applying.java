@@ -17,6 +17,7 @@ import org.quorate.diff.Hazard;
 import org.quorate.diff.ResourceMove;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.pcs.ChangeScript;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.finding.Finding;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.Placement;
@@ -28,7 +29,7 @@ import org.quorate.text.Ranges;
 /// @param refuted what those files show, and the design says is not so on the machines
 record Applying(Comparison comparison, List<String> sources, List<Finding> refuted) {
 
-    private static final Set<String> TARGETS = Set.of("pcmk_host_map", "pcmk_host_list", "plug", "port", "ip", "ipaddr");
+    private static final Set<String> TARGETS = Set.of(FenceTargets.HOST_MAP, FenceTargets.HOST_LIST, "plug", "port", "ip", "ipaddr");
 
     /// @param doubts the rules whose findings put the prediction in doubt
     List<Html> section(Optional<String> doubts) {

@@ -3,6 +3,7 @@ package org.quorate.rules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.fencing.ParameterSpelling;
 import org.quorate.model.CibRule;
 import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;
@@ -44,7 +45,7 @@ public final class ResourceRemedy {
 
     private static Edit parameter(String label, Primitive primitive, String name, Optional<Value> value) {
         return Remedy.change(label, primitive.id(), Primitive.class, each ->
-                each.withInstanceAttributes(NvSet.with(each.instanceAttributes(), name, value)));
+                each.withInstanceAttributes(NvSet.with(each.instanceAttributes(), ParameterSpelling.asWritten(each, name), value)));
     }
 
     /// Takes a resource out of its group; a group that would be empty goes.

@@ -8,7 +8,7 @@ HIDDEN_NAMES_FILE = "hidden"
 SHORTEST_SECRET_WITHIN = 8
 
 SECRET_WORDS = r"password|passwd|passphrase|passcode|pass|pwd|secret|secret[_-]?key|private[_-]?key|api[_-]?key|token"
-SECRET_NAME = re.compile(r"(?i)(.*[_-])?(" + SECRET_WORDS + r"|community|hexadecimal_kg)|.*(password|passwd)")
+SECRET_NAME = re.compile(r"(?i)(.*[_-])?(" + SECRET_WORDS + r"|community|hexadecimal[_-]kg)|.*(password|passwd)")
 SECRET_VALUE = re.compile(
     "|".join(
         [

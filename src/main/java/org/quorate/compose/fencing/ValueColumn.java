@@ -8,6 +8,7 @@ import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Node;
 import org.quorate.compose.fencing.NodeValues.Outlet;
 import org.quorate.compose.table.Table;
+import org.quorate.fencing.FenceEndpoint;
 import org.quorate.model.Numbers;
 import org.quorate.model.Pdu;
 import org.quorate.text.Count;
@@ -99,7 +100,8 @@ record ValueColumn(Kind kind, int supply) {
     Optional<List<Object>> uniqueKey(FencingSetup setup, Node node) {
         NodeValues values = setup.values(node);
         Optional<List<Object>> key = switch (kind) {
-            case BMC -> Optional.of(List.of(kind, values.bmc()));
+            case BMC -> Optional.of(List.of(kind, values.bmc(),
+                    setup.existing().bmcDevice(node).map(device -> FenceEndpoint.bmcSelector(device.primitive())).orElse(List.of())));
             case OUTLET -> Optional.of(List.of(kind, values.outlet(supply).pdu(), values.outlet(supply).number()));
             case VM -> Optional.of(List.of(kind, values.vm(), "at " + values.hypervisor()));
             case PDU, PDU_ADDRESS, HYPERVISOR, WATCHDOG -> Optional.empty();

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.fencing.FenceEndpoint;
 import org.quorate.model.PowerSupply;
 
 /// Finds BMC addresses, link addresses and outlets that an earlier row already has.
@@ -27,10 +28,14 @@ final class Conflicts {
     private static Optional<List<Object>> key(MachineRow row, MachineColumn column) {
         return switch (column.field()) {
             case ADDRESS, BMC_ADDRESS -> Optional.of(row.text(column)).filter(text -> !text.isEmpty() && !text.equalsIgnoreCase("dhcp"))
-                    .map(text -> List.of(column.field(), text));
+                    .map(text -> List.of(column.field(), text, column.field() == MachineField.BMC_ADDRESS ? bmcSelector(row) : List.of()));
             case OUTLET -> row.pdu(column.index())
                     .flatMap(pdu -> row.supply(column.index()).flatMap(PowerSupply::outlet).map(outlet -> List.of(pdu.id(), outlet)));
             default -> Optional.empty();
         };
+    }
+
+    private static List<String> bmcSelector(MachineRow row) {
+        return row.bmcDevice().map(FenceEndpoint::bmcSelector).orElse(List.of());
     }
 }

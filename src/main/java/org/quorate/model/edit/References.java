@@ -121,7 +121,7 @@ final class References {
 
     /// A fence device without its last target would be asked to fence anybody. That of a PDU stays with the PDU, for its next hosts.
     private boolean isIdle(Primitive primitive) {
-        return !nodes.isEmpty() && primitive.isFenceDevice() && HostLists.namesOnly(primitive, nodes)
+        return !nodes.isEmpty() && primitive.isFenceDevice() && FenceTargetEditor.INSTANCE.targetsOnly(primitive, nodes)
                 && primitive.wiring().flatMap(wiring -> kept(wiring.unit())).filter(units::contains).isEmpty();
     }
 
@@ -167,7 +167,7 @@ final class References {
                     storage.luns().stream().map(lun -> lun.withUsers(kept(lun.users()))).toList(),
                     keptSupplies(storage.supplies()), keptPorts(storage.ports()));
             case QuorumDevice device -> device.withPlace(kept(device.place()));
-            case Primitive primitive -> (primitive.isFenceDevice() && !nodes.isEmpty() ? HostLists.without(primitive, nodes) : primitive).withWiring(primitive.wiring().map(wiring ->
+            case Primitive primitive -> (primitive.isFenceDevice() && !nodes.isEmpty() ? FenceTargetEditor.INSTANCE.without(primitive, nodes) : primitive).withWiring(primitive.wiring().map(wiring ->
                     new Primitive.Wiring(kept(wiring.unit()), kept(wiring.power()), keptPort(wiring.port()))));
             case Group group -> group.withMembers(keptNames(group.members()));
             case Clone clone -> clone.withReplicas(clone.replicas().stream().filter(each -> !nodes.contains(each.node())).toList());

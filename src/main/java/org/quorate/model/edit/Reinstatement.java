@@ -66,7 +66,7 @@ public final class Reinstatement {
     private static Element merged(Element before, Element after, Element now) {
         Element merged = (Element) components((Record) before, (Record) after, (Record) now);
         return before instanceof Primitive was && after instanceof Primitive left && merged instanceof Primitive device
-                ? HostLists.withReturned(was, left, device) : merged;
+                && device.isFenceDevice() ? FenceTargetEditor.INSTANCE.restored(was, left, device) : merged;
     }
 
     /// What the removal changed and nobody else has is as before; what it took out of a list is in it again.

@@ -33,7 +33,7 @@ import org.quorate.model.Value;
 /// Giving an element another name wherever it is spoken of.
 ///
 /// A resource's name stands in groups, clones, bundles, constraints, tags, ACLs and fencing levels, a template's in primitives and constraints; a node's name in location constraints and
-/// their `#uname` expressions, fencing levels, node entries, and in fence devices' [HostLists].
+/// their `#uname` expressions, fencing levels, node entries, and in fence devices' targets.
 /// Scenarios speak of anything by its name. The resource of a remote node has the node's name, so renaming it does both.
 public final class Renaming {
 
@@ -154,9 +154,16 @@ public final class Renaming {
                     level.withTarget(new FencingLevel.NodeTarget(name));
             case Clone clone -> clone.withReplicas(clone.replicas().stream().map(each -> each.node().equals(old) ? each.withNode(name) : each).toList());
             case RemoteNodeEntry entry when entry.name().equals(old) -> entry.withName(name);
-            case Primitive primitive when primitive.isFenceDevice() -> HostLists.renamed(primitive, old, name);
+            case Primitive primitive when primitive.isFenceDevice() -> FenceTargetEditor.INSTANCE.renamed(primitive, old, name);
+            case Template template -> targetsRenamed(template, old, name);
             default -> element;
         };
+    }
+
+    private static Template targetsRenamed(Template template, String old, String name) {
+        Primitive device = Primitive.of(template.id(), template.name(), template.agent()).withInstanceAttributes(template.instanceAttributes());
+        return !device.isFenceDevice() ? template
+                : Components.with(template, "instanceAttributes", FenceTargetEditor.INSTANCE.renamed(device, old, name).instanceAttributes());
     }
 
     private static LocationConstraint.Place placeRenamed(LocationConstraint.Place place, String old, String name) {

@@ -40,6 +40,14 @@ public final class TargetRemedy {
         return change(label, device, targets -> Optional.of(targets.rename(old, node)));
     }
 
+    /// Gives a device without a list its only target.
+    public static Edit limitTo(FenceDevice device, String node) {
+        Primitive limited = targets(device).set(List.of(node));
+        String parameter = FenceTargets.of(limited, device.description()).parametersNaming(node).stream().findFirst()
+                .orElse(FenceTargets.HOST_LIST);
+        return change("Set %s=%s on %s".formatted(parameter, node, device.name()), device, targets -> Optional.of(targets.set(List.of(node))));
+    }
+
     private static Optional<Edit> ifPossible(String label, FenceDevice device, Function<FenceTargets, Optional<Primitive>> edit) {
         return edit.apply(targets(device)).filter(edited -> !edited.equals(device.primitive())).map(_ -> change(label, device, edit));
     }

@@ -26,6 +26,7 @@ import org.quorate.app.inspector.parameter.KnownOptions;
 import org.quorate.app.inspector.parameter.KnownParameters;
 import org.quorate.app.inspector.parameter.ValueText;
 import org.quorate.app.words.XmlMask;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.model.Clone;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
@@ -54,7 +55,7 @@ final class ClusterForms {
 
     private static final String[] META = {"target-role", "is-managed", "maintenance", "migration-threshold", "failure-timeout", "resource-stickiness",
         "priority", "multiple-active", "allow-migrate", "remote-node", "remote-addr", "remote-port", "remote-connect-timeout", "critical"};
-    private static final String[] FENCE = {"ip", "username", "password", "plug", "lanplus", "pcmk_host_list", "pcmk_host_map", "pcmk_host_check",
+    private static final String[] FENCE = {"ip", "username", "password", "plug", "lanplus", FenceTargets.HOST_LIST, FenceTargets.HOST_MAP, "pcmk_host_check",
         "pcmk_delay_base", "pcmk_delay_max", "pcmk_reboot_action", "pcmk_reboot_timeout", "pcmk_action_limit"};
     static final String DESCRIPTION = "Free text that describes this object. Pacemaker ignores it.";
     static final Field NAME = Field.of("name", "Name", Editors.required("A name")).help("Name in the cluster configuration. Renaming also updates all references.");

@@ -12,6 +12,7 @@ import org.quorate.agents.OptionCatalogue;
 import org.quorate.agents.Parameter;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceLogin;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.model.AgentName;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -55,8 +56,8 @@ public final class KnownOptions {
 
     /// What a fence device cannot do without, unless another parameter says it.
     private static boolean isNeeded(Primitive device, String name) {
-        if (name.equals("pcmk_host_list")) {
-            return FenceAgent.of(device.agent().type()).isSingleTarget() && !NvSet.names(device.instanceAttributes(), "pcmk_host_map");
+        if (name.equals(FenceTargets.HOST_LIST)) {
+            return FenceAgent.of(device.agent().type()).isSingleTarget() && !NvSet.names(device.instanceAttributes(), FenceTargets.HOST_MAP);
         }
         return Stream.of(FenceLogin.values()).anyMatch(need -> need.parameter().equals(name))
                 && FenceLogin.lacking(device.withInstanceAttributes(NvSet.with(device.instanceAttributes(), name, Optional.empty())))

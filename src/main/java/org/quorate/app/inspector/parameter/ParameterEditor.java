@@ -14,6 +14,7 @@ import org.quorate.app.inspector.editor.Controls;
 import org.quorate.app.inspector.editor.EditorType;
 import org.quorate.app.inspector.editor.Editors;
 import org.quorate.app.inspector.editor.TextEditor;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
 
@@ -64,7 +65,7 @@ public final class ParameterEditor {
             case TIME -> Editors.line(codec(TIME, TIME_EXPECTED), prompt);
             case PERCENTAGE -> Editors.line(codec(PERCENTAGE, "Enter a percentage, such as 80%."), prompt);
             case SCORE -> Editors.line(codec(SCORE, "Enter a score: a whole number, INFINITY or -INFINITY."), prompt);
-            case STRING -> parameter.name().equals("pcmk_host_list") ? Editors.naming(codec(_ -> true, ""), prompt, ParameterEditor::nodes)
+            case STRING -> parameter.name().equals(FenceTargets.HOST_LIST) ? Editors.naming(codec(_ -> true, ""), prompt, ParameterEditor::nodes)
                     : parameter.required() ? TextEditor.needed(codec(_ -> true, ""), prompt) : Editors.line(codec(_ -> true, ""), prompt);
         };
     }

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.quorate.agents.Parameter;
 import org.quorate.agents.ParameterLabels;
 import org.quorate.agents.ParameterType;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.model.Primitive;
 
 /// What people call the usual parameters, and where a form has them.
@@ -14,7 +15,7 @@ public final class ParameterWords {
 
     /// what has a field from the start, in its order, with what is usually needed
     private static final List<String> FIRST =
-            List.of("pcmk_host_list", "ip", "username", "password", "lanplus", "method", "pcmk_delay_base",
+            List.of(FenceTargets.HOST_LIST, "ip", "username", "password", "lanplus", "method", "pcmk_delay_base",
                     "cidr_netmask", "nic", "device", "directory", "fstype", "config", "hypervisor", "server", "reconnect_interval");
     private static final Set<String> ACCESS = Set.of("ip", "ipaddr", "ipport", "username", "login", "password", "passwd", "lanplus",
             "community", "identity_file", "ssl", "ssl_insecure", "snmp_version", "secure", "ssh");

@@ -32,7 +32,8 @@ final class Fen02AnyDevice implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.fencing().hasMeans() || !facts.fencing().isEnabled() || facts.nodes().clusterNodes().isEmpty() ? Stream.empty()
+        boolean isEmpty = facts.nodes().clusterNodes().isEmpty() && facts.resources().all().findAny().isEmpty();
+        return facts.fencing().hasMeans() || !facts.fencing().isEnabled() || isEmpty ? Stream.empty()
                 : Stream.of(Problem.of("Fencing is enabled, but no fence device is configured.")
                         .because("Pacemaker starts no resources until a fence device or SBD is configured."));
     }

@@ -1,9 +1,11 @@
 package org.quorate.rules.fencing.coverage;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.ManagementNode;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
@@ -37,8 +39,9 @@ final class Fen03ClusterNodesCovered implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        List<FenceDevice> withOwnList = ListConflict.candidates(facts);
         return facts.nodes().clusterNodes().stream().filter(facts.fencing()::leavesOut).filter(_ -> !ManagementNode.runsNoService(facts))
-                .map(node -> problem(facts, node));
+                .map(node -> ListConflict.explain(problem(facts, node), withOwnList, node.name()));
     }
 
     @Override

@@ -41,7 +41,7 @@ final class Fen09TargetsExist implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.fencing().devices().stream().flatMap(device -> device.targets().stream()
+        return facts.fencing().devices().stream().flatMap(device -> TargetRemedy.targets(device).compared().stream()
                 .filter(name -> NAME.matcher(name).matches())
                 .filter(name -> facts.nodes().all().stream().noneMatch(node -> node.name().equalsIgnoreCase(name)))
                 .map(name -> problem(facts, device, name)));

@@ -1,5 +1,6 @@
 package org.quorate.rules.fencing.coverage;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -9,9 +10,9 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
+import org.quorate.rules.fencing.TargetRemedy;
 
 final class Fen13SingleTargetNamed implements Rule {
 
@@ -45,16 +46,21 @@ final class Fen13SingleTargetNamed implements Rule {
         Problem problem = Problem.of(device.name() + " has no pcmk_host_list or pcmk_host_map, and its agent cannot list its targets.",
                 device.primitive().id())
                 .because(IMPACT);
-        return facts.nodes().all().stream().filter(node -> isBehind(facts, device, node)).findFirst()
-                .map(node -> ResourceRemedy.setParameter(device.primitive(), "pcmk_host_list", node.name()))
-                .map(named -> device.primitive().parameter("pcmk_host_check").isEmpty() ? named
-                        : Remedy.both(named, ResourceRemedy.removeParameter(device.primitive(), "pcmk_host_check"))).map(problem::fix).orElse(problem);
+        return nodeBehind(facts, device).map(node -> problem.fix(TargetRemedy.limitTo(device, node.name()))).orElse(problem);
     }
 
-    /// by the address of the node's management controller, or else by the device's name
-    private static boolean isBehind(Facts facts, FenceDevice device, Node node) {
+    /// The only node whose BMC has the device's address, or else the only one that the device is named after.
+    static Optional<Node> nodeBehind(Facts facts, FenceDevice device) {
+        List<Node> nodes = facts.nodes().all().stream().filter(node -> facts.fencePaths().isBehind(device, node)).toList();
+        if (nodes.size() != 1) {
+            nodes = facts.nodes().all().stream().filter(node -> isNamedAfter(facts, device, node)).toList();
+        }
+        return nodes.size() == 1 ? Optional.of(nodes.getFirst()) : Optional.empty();
+    }
+
+    private static boolean isNamedAfter(Facts facts, FenceDevice device, Node node) {
         Optional<String> address = facts.fencePaths().wiring().controllerAddress(node);
-        return address.isPresent() && device.address().equals(address)
-                || address.isEmpty() && device.name().matches("(?i)(.*[-_.])?" + Pattern.quote(node.name()) + "([-_.].*)?");
+        return (address.isEmpty() || device.address().equals(address))
+                && device.name().matches("(?i)(.*[-_.])?" + Pattern.quote(node.name()) + "([-_.].*)?");
     }
 }

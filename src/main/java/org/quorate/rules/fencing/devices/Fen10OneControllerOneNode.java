@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.fencing.FenceEndpoint;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterPart;
-import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
@@ -57,11 +57,7 @@ final class Fen10OneControllerOneNode implements Rule {
     }
 
     private static String controller(FenceDevice device) {
-        Primitive primitive = device.primitive();
-        return String.join(" ", device.address().orElseThrow(), primitive.parameter("ipport").orElse(""), primitive.parameter("target")
-                .orElse(""),
-                primitive.parameter("systems_uri").orElse(""), primitive.parameter("plug").or(() -> primitive.parameter("port"))
-                        .orElse(""));
+        return device.address().orElseThrow() + FenceEndpoint.bmcSelector(device.primitive());
     }
 
     private static Problem problem(Facts facts, List<FenceDevice> same) {
@@ -73,8 +69,7 @@ final class Fen10OneControllerOneNode implements Rule {
                 .because("Fencing one of these nodes powers off the wrong host.");
         for (FenceDevice device : same) {
             for (String drawn : drawnAddress(facts, device).filter(other -> !other.equals(address)).stream().toList()) {
-                String parameter = device.primitive().parameter("ip").isPresent() ? "ip" : "ipaddr";
-                problem = problem.fix(ResourceRemedy.setParameter(device.primitive(), parameter, drawn));
+                problem = problem.fix(ResourceRemedy.setParameter(device.primitive(), device.addressParameter(), drawn));
             }
         }
         return problem;

@@ -17,6 +17,7 @@ import org.quorate.model.ElementId;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
+import org.quorate.rules.fencing.TargetRemedy;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -44,11 +45,14 @@ final class Fen11OneOutletOneNode implements Rule {
     public Stream<Problem> check(Facts facts) {
         Map<Place, Set<String>> nodesOfPort = new LinkedHashMap<>();
         Map<Place, Set<ElementId>> devicesOfPort = new LinkedHashMap<>();
-        facts.fencing().devices().forEach(device -> device.ports().forEach((node, ports) -> ports.forEach(port -> {
-            Place place = new Place("port", "pcmk_host_map", "port", port, device.address().orElse(device.name()));
-            nodesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(node);
-            devicesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(device.primitive().id());
-        })));
+        for (FenceDevice device : facts.fencing().devices()) {
+            String option = TargetRemedy.targets(device).portParameter();
+            device.ports().forEach((node, ports) -> ports.forEach(port -> {
+                Place place = new Place("port", option, "port", port, device.endpoint().orElse(device.name()));
+                nodesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(node);
+                devicesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(device.primitive().id());
+            }));
+        }
         facts.fencing().devices()
                 .forEach(device -> device.key().ifPresent(key -> {
                     Place place = new Place("reservation-key", "key", "reservation key", key, "");
@@ -56,7 +60,7 @@ final class Fen11OneOutletOneNode implements Rule {
                     devicesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(device.primitive().id());
                 }));
         facts.fencing().devices().forEach(device -> plug(device).ifPresent(plug -> {
-            Place place = new Place("plug", "plug", "plug", plug, device.address().orElse(device.name()));
+            Place place = new Place("plug", "plug", "plug", plug, device.endpoint().orElse(device.name()));
             nodesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).addAll(device.targets().stream()
                     .filter(target -> facts.nodes().find(target).isPresent()).toList());
             devicesOfPort.computeIfAbsent(place, _ -> new LinkedHashSet<>()).add(device.primitive().id());

@@ -5,6 +5,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
@@ -14,8 +15,8 @@ import org.quorate.rules.Rule;
 
 final class Fen12HostMapSyntax implements Rule {
 
-    private static final String MAP = "pcmk_host_map";
-    private static final String LIST = "pcmk_host_list";
+    private static final String MAP = FenceTargets.HOST_MAP;
+    private static final String LIST = FenceTargets.HOST_LIST;
 
     // Both are possessive, because backtracking overflows the stack with a thousand nodes.
     private static final Pattern FORM = Pattern.compile("[; \\t]*(?:[\\w.-]+[:=](?:[^:=;\\s\\\\\"]|\\\\.)+(?<!,)(?:[; \\t]+|$))*+");

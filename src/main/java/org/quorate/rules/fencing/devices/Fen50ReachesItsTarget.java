@@ -12,6 +12,7 @@ import org.quorate.analysis.FenceWiring;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.analysis.Verdict.Cause;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.finding.Trait;
 import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
@@ -50,7 +51,7 @@ final class Fen50ReachesItsTarget implements Rule {
     private static Problem problem(Facts facts, FenceDevice device, Node node, Verdict.Reason reason) {
         Problem problem = Problem.of("%s does not power off the host of its target, %s.".formatted(device.name(), node.name()),
                 device.primitive().id(), node.element())
-                .at(device.agent() == FenceAgent.CONTROLLER ? device.addressParameter() : "pcmk_host_map")
+                .at(device.agent() == FenceAgent.CONTROLLER ? device.addressParameter() : FenceTargets.HOST_MAP)
                 .because("Fencing can power off the wrong host while the node keeps running.").because(reason.text() + ".");
         Host host = facts.topology().find(node.machine(), Host.class).orElseThrow();
         List<FenceDevice> others = facts.fencing().covering(node.name())

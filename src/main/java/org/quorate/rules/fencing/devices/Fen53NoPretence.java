@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Verdict.Cause;
+import org.quorate.finding.Severity;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -18,12 +20,32 @@ final class Fen53NoPretence implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.fencingMatrix().byDevice().filter(FencingMatrix.ByDevice::enabled).flatMap(Fen53NoPretence::check);
+        List<FencingMatrix.ByDevice> rows = facts.fencingMatrix().byDevice().filter(FencingMatrix.ByDevice::enabled).toList();
+        Stream<Problem> possible = rows.stream().flatMap(row -> reporting(facts, row).filter(way -> isUncertain(row, way)))
+                .flatMap(way -> way.devices().stream()).distinct().flatMap(name -> facts.fencing().device(name).stream())
+                .map(Fen53NoPretence::withUnknownTargets);
+        return Stream.concat(rows.stream().flatMap(row -> check(facts, row)), possible);
     }
 
-    private static Stream<Problem> check(FencingMatrix.ByDevice row) {
-        List<FencingMatrix.Way> ways = row.possible();
-        String pretending = ways.stream().filter(way -> way.verdict().has(Cause.PRETENCE)).flatMap(way -> way.cells().stream())
+    private static Stream<FencingMatrix.Way> reporting(Facts facts, FencingMatrix.ByDevice row) {
+        return row.possible().stream().filter(way -> facts.fencing().onlyReport(way.devices()));
+    }
+
+    /// Whether the node is fenced properly unless the agent lists it at run time.
+    private static boolean isUncertain(FencingMatrix.ByDevice row, FencingMatrix.Way way) {
+        return way.level().isEmpty() && way.verdict().has(Cause.TARGETS_UNKNOWN) && !row.dependsOn(Cause.PRETENCE);
+    }
+
+    private static Problem withUnknownTargets(FenceDevice device) {
+        Problem problem = Problem.of("%s only reports success, and its targets are unknown.".formatted(device.name()), device.primitive().id())
+                .withCase("unknown-targets")
+                .because("If the agent accepts a node that has no fencing levels, Pacemaker can skip the node's real fence device.");
+        // With pcmk_host_check=none, Pacemaker does not ask the agent.
+        return device.hostCheck().equals("none") ? problem : problem.as(Severity.WARNING);
+    }
+
+    private static Stream<Problem> check(Facts facts, FencingMatrix.ByDevice row) {
+        String pretending = reporting(facts, row).filter(way -> !isUncertain(row, way)).flatMap(way -> way.cells().stream())
                 .map(FencingMatrix.Cell::device).distinct().collect(Collectors.joining(" and "));
         if (pretending.isEmpty()) {
             return Stream.empty();

@@ -53,7 +53,7 @@ final class Fen54MeasuredMonitors implements Rule {
         Stream<Problem> hurried = devices.stream().flatMap(device -> device.agent() == FenceAgent.SBD && disks(facts) > 1
                 ? onDisks(device.primitive(), disks(facts)) : hurried(facts, device.primitive()));
         Map<String, List<Primitive>> units = devices.stream().filter(device -> isFragile(device.agent()))
-                .collect(Collectors.groupingBy(device -> device.address().orElse(device.name()), LinkedHashMap::new,
+                .collect(Collectors.groupingBy(device -> device.endpoint().orElse(device.name()), LinkedHashMap::new,
                         Collectors.mapping(FenceDevice::primitive, Collectors.toList())));
         return Stream.concat(hurried, units.values().stream().flatMap(Fen54MeasuredMonitors::overrun));
     }

@@ -8,12 +8,14 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FencePlug;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Platform;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.VirtualMachine;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
+import org.quorate.rules.fencing.TargetRemedy;
 import org.quorate.text.Names;
 
 final class Fen57TargetsByTheirId implements Rule {
@@ -40,8 +42,13 @@ final class Fen57TargetsByTheirId implements Rule {
                 || facts.topology().all(VirtualMachine.class).findAny().isEmpty())
                 && targets(facts, device).anyMatch(node -> device.asksForNameOf(node) && !isNamedCloudVm(facts, node)))
                 .findFirst().filter(_ -> check(facts).findAny().isEmpty())
-                .map(device -> "It is unknown whether the virtual machines have the names of their nodes. If not, %s needs pcmk_host_map."
-                        .formatted(device.name()));
+                .map(device -> "It is unknown whether the virtual machines have the names of their nodes. If not, %s needs %s."
+                        .formatted(device.name(), whereToMap(device)));
+    }
+
+    private static String whereToMap(FenceDevice device) {
+        String parameter = TargetRemedy.targets(device).portParameter();
+        return parameter.equals(FenceTargets.HOST_MAP) ? parameter : "their names in " + parameter;
     }
 
     private static boolean isNamedCloudVm(Facts facts, String node) {
@@ -58,7 +65,7 @@ final class Fen57TargetsByTheirId implements Rule {
                 .filter(node -> Platform.of(device.behaviour()).isPresent()).toList();
         return nodes.isEmpty() ? Optional.empty()
                 : Optional.of(Problem.of("%s probably cannot fence %s: the agent searches for a virtual machine with the node's full name."
-                        .formatted(device.name(), Names.listed(nodes, 3)), device.primitive().id()).as(Severity.WARNING).at("pcmk_host_map")
+                        .formatted(device.name(), Names.listed(nodes, 3)), device.primitive().id()).as(Severity.WARNING).at(FenceTargets.HOST_MAP)
                         .because("The node name includes a domain, and pcmk_host_map does not map it to another name."));
     }
 

@@ -31,6 +31,7 @@ public final class FenceDeviceRules {
                 new Fen57TargetsByTheirId(),
                 new Fen58AgentsAcceptTheirValues(),
                 new Fen59DevicesAnswer(),
-                new Fen63NotByAFloatingAddress());
+                new Fen63NotByAFloatingAddress(),
+                new Fen64ActionsStopTheNode());
     }
 }

@@ -21,4 +21,16 @@ class Fen14StaticListHasListTest {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("vc", "fence_vmware_rest", "node1")
                 .param("vc", "pcmk_host_check", "static-list")).findsNothing();
     }
+
+    @Test
+    void noFixLetsABmcAnswerForEveryNode() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(3).fence("f", "fence_ipmilan").param("f", "pcmk_host_check", "static-list"))
+                .about("f").offersNothing();
+    }
+
+    @Test
+    void thePluginsOwnListDoesNotCount() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(3).fence("f", "external/ipmi").param("f", "hostname", "node1")
+                .param("f", "pcmk_host_check", "static-list")).about("f").everyFixRemoves();
+    }
 }
