@@ -31,8 +31,8 @@ public final class AgentDescriptions {
     /// @param pattern of the last two forms
     private record Line(String name, Optional<AgentPattern> pattern, List<AgentStatement> statements) {
 
-        static Stream<Line> parse(String names, String text) {
-            List<AgentStatement> statements = AgentStatement.parseAll(text);
+        static Stream<Line> parse(String names, String text, List<String> verbs) {
+            List<AgentStatement> statements = AgentStatement.parseAll(text, verbs);
             return Stream.of(names.split(", ", -1)).map(String::strip).map(name -> new Line(name,
                     name.endsWith("/") && name.indexOf('/') < name.length() - 1
                             ? Optional.of(AgentPattern.of(name.substring(name.indexOf('/') + 1, name.length() - 1)))
@@ -72,7 +72,7 @@ public final class AgentDescriptions {
         if (own.isEmpty()) {
             return this;
         }
-        Stream<Line> added = own.entrySet().stream().flatMap(entry -> Line.parse(entry.getKey(), entry.getValue()))
+        Stream<Line> added = own.entrySet().stream().flatMap(entry -> Line.parse(entry.getKey(), entry.getValue(), Verb.ofProfiles()))
                 .map(line -> new Line(line.name(), line.pattern(), line.statements().stream().flatMap(this::expanded).toList()));
         return new AgentDescriptions(Stream.concat(added, lines.stream()).toList());
     }
@@ -114,9 +114,10 @@ public final class AgentDescriptions {
     private static List<Line> read() {
         try (InputStream stream = Objects.requireNonNull(AgentDescriptions.class.getResourceAsStream("/agents/catalogue.txt"))) {
             List<Line> lines = new ArrayList<>();
+            List<String> verbs = Verb.words(Verb.values());
             new String(stream.readAllBytes(), StandardCharsets.UTF_8).replace("\n ", " ").lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#")).map(line -> line.split(": ", 2))
-                    .forEach(parts -> Line.parse(parts[0], parts[1]).forEach(lines::add));
+                    .forEach(parts -> Line.parse(parts[0], parts[1], verbs).forEach(lines::add));
             return List.copyOf(lines);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);

@@ -10,7 +10,6 @@ import org.quorate.model.CibBoolean;
 /// One fact about an agent: a verb, its words, and the conditions under which it applies.
 record AgentStatement(Verb verb, List<String> words, List<Condition> conditions) {
 
-    private static final List<String> VERBS = Verb.words(Verb.values());
     private static final Pattern SPACES = Pattern.compile("\\s+");
 
     /// `if NAME=PATTERN`, `if NAME` for a Boolean, or the same with `unless`.
@@ -41,18 +40,18 @@ record AgentStatement(Verb verb, List<String> words, List<Condition> conditions)
     /// Parses statements that semicolons separate.
     ///
     /// @throws IllegalArgumentException with a sentence for users
-    static List<AgentStatement> parseAll(String text) {
+    static List<AgentStatement> parseAll(String text, List<String> verbs) {
         List<AgentStatement> statements = new ArrayList<>();
         for (String each : text.split(";", -1)) {
             if (!each.isBlank()) {
-                statements.add(parse(List.of(SPACES.split(each.strip(), -1))));
+                statements.add(parse(List.of(SPACES.split(each.strip(), -1)), verbs));
             }
         }
         return statements;
     }
 
-    private static AgentStatement parse(List<String> all) {
-        require(all.getFirst(), VERBS);
+    private static AgentStatement parse(List<String> all, List<String> verbs) {
+        require(all.getFirst(), verbs);
         Verb verb = Verb.valueOf(all.getFirst().toUpperCase(Locale.ROOT).replace('-', '_'));
         int end = 1;
         while (end < all.size() && !isConjunction(all.get(end))) {
@@ -64,7 +63,7 @@ record AgentStatement(Verb verb, List<String> words, List<Condition> conditions)
         }
         switch (verb) {
             case IS -> words.forEach(word -> require(word, verb.choices()));
-            case CUTS, CLOUD -> require(String.join(" ", words), verb.choices());
+            case CUTS, CLOUD, SNMP -> require(String.join(" ", words), verb.choices());
             case OWNS, PROVIDES, USES, SCORE, RECORDS, TARGET_LIST -> require(words.getFirst(), verb.choices());
             case REPLICATION -> {
                 require(words.getFirst(), verb.choices());

@@ -53,7 +53,9 @@ public enum Verb {
     /// an agent whose built-in statements apply too
     LIKE(1),
     /// a property of a parameter that names targets; only in the built-in catalogue
-    TARGET_LIST(2, List.of("single", "binding", "node:vm", "node=vm"));
+    TARGET_LIST(2, List.of("single", "binding", "node:vm", "node=vm")),
+    /// the SNMP version that a fence agent uses by default; only in the built-in catalogue
+    SNMP(1, List.of("1", "2c", "3", "unset"));
 
     private final int least;
     @SuppressWarnings("ImmutableEnumChecker")
@@ -85,5 +87,10 @@ public enum Verb {
     /// The values of the fixed part of a statement. Empty: there is no fixed part.
     List<String> choices() {
         return choices;
+    }
+
+    /// The verbs of the profile format.
+    static List<String> ofProfiles() {
+        return Stream.of(values()).filter(verb -> verb != TARGET_LIST && verb != SNMP).map(Verb::word).toList();
     }
 }

@@ -1,7 +1,19 @@
 package org.quorate.fencing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
+import org.quorate.compose.fencing.FencingSetup;
+import org.quorate.compose.fencing.FencingTable;
+import org.quorate.compose.fencing.SetupNotice;
+import org.quorate.compose.hosts.MachineTable;
+import org.quorate.compose.table.DesignTable;
+import org.quorate.compose.table.Table;
+import org.quorate.compose.table.Table.Position;
 import org.quorate.model.Network;
 import org.quorate.rules.RuleVerdict;
 
@@ -26,6 +38,18 @@ class FenceEndpointTest {
                 .network("bmc", Network.Purpose.MANAGEMENT).switches("sw", "bmc").controller("h1", "192.0.2.1", "bmc", "sw");
 
         RuleVerdict.of("FEN-50", design.design()).findsNothing();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"623, true", "6231, false"})
+    void theTablesCompareThePortToo(String port, boolean conflicts) {
+        Designs design = atOneAddress("fence_ipmilan", port).host("h1").host("h2").on("node1", "h1").on("node2", "h2");
+        DesignTable hosts = MachineTable.hosts(design.design(), design.facts());
+        int column = hosts.columns().stream().map(Table.Column::id).toList().indexOf("bmc-address");
+        List<SetupNotice> notices = SetupNotice.of(FencingTable.of(FencingSetup.of(design.design(), design.facts())));
+
+        assertThat(hosts.cell(new Position(1, column)).state() == Table.State.ERROR).isEqualTo(conflicts);
+        assertThat(notices.stream().anyMatch(notice -> notice.kind() == SetupNotice.Kind.CONFLICT)).isEqualTo(conflicts);
     }
 
     private static Designs atOneAddress(String agent, String secondPort) {

@@ -1,6 +1,7 @@
 package org.quorate.fencing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.agents.AgentDescriptions;
 import org.quorate.model.AgentName;
 import org.quorate.model.ElementId;
 import org.quorate.model.Nv;
@@ -110,6 +112,11 @@ class FenceTargetsTest {
         assertThat(text(targets("fence_sbd", "x=1").set(List.of("a", "b")))).isEqualTo("x=1&@list=a,b");
         assertThat(text(targets("fence_apc", "x=1").set(Map.of("a", List.of("1", "2"))))).isEqualTo("x=1&@map=a:1,2");
         assertThat(text(targets("external/libvirt", "x=1").set(Map.of("a", List.of("vm"))))).isEqualTo("x=1&hostlist=a:vm");
+    }
+
+    @Test
+    void theProfileFormatHasNoListSyntax() {
+        assertThatIllegalArgumentException().isThrownBy(() -> AgentDescriptions.bundled().with(Map.of("fence_x", "target-list single x")));
     }
 
     private static FenceTargets targets(String agent, String parameters) {

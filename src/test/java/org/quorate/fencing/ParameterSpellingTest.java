@@ -8,8 +8,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
+import org.quorate.agents.SecretParameters;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
+import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.RuleVerdict;
 
 class ParameterSpellingTest {
@@ -31,11 +33,13 @@ class ParameterSpellingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"snmp-priv-passwd", "hexadecimal-kg"})
-    void aFixReplacesTheSecretWhereItIsWritten(String parameter) {
+    void aSecretIsFoundAndReplacedWhereItIsWritten(String parameter) {
         Design design = Designs.cluster().nodes(3).fence("f", "fence_ipdu").param("f", parameter, "c0ffee").design();
 
-        Design fixed = RuleVerdict.of("OPS-10", design).first().fixes().getFirst().edit().apply(design);
+        Primitive device = design.topology().fenceDevices().findFirst().orElseThrow();
+        Design fixed = ResourceRemedy.nameSecret(device, parameter.replace('-', '_'), "key").apply(design);
 
+        assertThat(SecretParameters.isSecret(parameter)).isTrue();
         assertThat(fixed.topology().fenceDevices().toList().toString()).contains(parameter).doesNotContain("c0ffee");
     }
 }

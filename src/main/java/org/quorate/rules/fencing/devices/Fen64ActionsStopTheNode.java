@@ -9,8 +9,10 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceActions.Substitution;
 import org.quorate.analysis.FencingMatrix;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 import org.quorate.text.Names;
@@ -20,6 +22,11 @@ final class Fen64ActionsStopTheNode implements Rule {
     @Override
     public String id() {
         return "FEN-64";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS, ClusterPart.FENCING_LEVELS);
     }
 
     @Override
