@@ -83,8 +83,7 @@ final class SheetInput {
             List<Integer> positions = mapping.positions(header);
             if (positions.size() != 1) {
                 throw new Refusal(positions.isEmpty()
-                        ? "%s has no column %s. Its headers are: %s.".formatted(sheet.file(), header,
-                                String.join(", ", sheet.header().cells()))
+                        ? "%s has no column %s. Use a header of line %d.".formatted(sheet.file(), header, sheet.header().number())
                         : "%s has %d columns %s. Give them different headers.".formatted(sheet.file(), positions.size(), header));
             }
             mapping = mapping.with(positions.getFirst(), column(assignment.substring(header.length() + 1).strip()));

@@ -11,7 +11,6 @@ import org.quorate.compose.hosts.MachineKind;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.spreadsheet.TableWords.Header;
-import org.quorate.text.Names;
 
 /// Assigns the columns of a sheet to those of the host or VM table.
 ///
@@ -73,6 +72,15 @@ public record ColumnMapping(Sheet sheet, List<Optional<MachineColumn>> targets) 
                 .filter(title -> !title.isEmpty()).toList();
     }
 
+    /// The first value of each column. Passwords, and rows in which one may have moved, are omitted.
+    public List<String> examples() {
+        RowShape shape = new RowShape(this);
+        List<Sheet.Line> rows = sheet.rows().stream().filter(row -> shape.problem(row).isEmpty()).toList();
+        List<Integer> secrets = sheet.secretColumns();
+        return IntStream.range(0, targets.size()).mapToObj(at -> secrets.contains(at) ? ""
+                : rows.stream().map(row -> row.cell(at)).flatMap(String::lines).findFirst().orElse("")).toList();
+    }
+
     /// Only the table of VMs has the columns Fixed host and Cloud zone.
     public MachineKind kind() {
         return position(MachineField.RUNS_ON) < 0 && position(MachineField.ZONE) < 0 ? MachineKind.HOST : MachineKind.VM;
@@ -89,8 +97,7 @@ public record ColumnMapping(Sheet sheet, List<Optional<MachineColumn>> targets) 
         Sheet.Line header = sheet.header();
         if (position(MachineField.NAME) < 0) {
             problems.add(new FileProblem(Severity.ERROR, header.number(), 0,
-                    "No column contains the names. The headers are %s. Add a header row with Name, or map a column to Name."
-                            .formatted(Names.listed(header.cells().stream().map(cell -> '"' + cell + '"').toList(), 6))));
+                    "No column contains the names. Add a header row with Name, or map a header of this row to Name."));
         }
         for (int at = 0; at < targets.size(); at++) {
             int first = targets.indexOf(targets.get(at));

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.TextEncoding;
 import org.quorate.finding.FileProblem;
@@ -20,7 +21,7 @@ import org.quorate.platform.FileNames;
 ///
 /// @param file  the name for messages
 /// @param notes what was assumed about the file
-public record Sheet(String file, Line header, List<Line> rows, List<FileProblem> notes) {
+public record Sheet(String file, char separator, Line header, List<Line> rows, List<FileProblem> notes) {
 
     public static final int MOST_BYTES = 5_000_000;
     public static final int MOST_ROWS = 5000;
@@ -33,7 +34,8 @@ public record Sheet(String file, Line header, List<Line> rows, List<FileProblem>
 
     /// @param number of the line in the file on which the row starts, from 1
     /// @param cells  without the empty ones at the end
-    public record Line(int number, List<String> cells) {
+    /// @param width  the number of cells, with those
+    public record Line(int number, List<String> cells, int width) {
 
         public Line {
             cells = List.copyOf(cells);
@@ -46,6 +48,11 @@ public record Sheet(String file, Line header, List<Line> rows, List<FileProblem>
         long filled() {
             return cells.stream().filter(cell -> !cell.isEmpty()).count();
         }
+    }
+
+    /// The positions of the columns for passwords.
+    List<Integer> secretColumns() {
+        return IntStream.range(0, header.cells().size()).filter(at -> TableWords.BUNDLED.isSecret(header.cell(at))).boxed().toList();
     }
 
     public static boolean hasSheetName(Path file) {

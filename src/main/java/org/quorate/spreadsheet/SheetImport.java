@@ -63,8 +63,11 @@ public record SheetImport(Design before, Design design, MachineKind kind, List<F
         Sheet.Line line = rows.line(first.row());
         int at = mapping.targets().indexOf(Optional.of(first.column()));
         List<String> others = same.stream().skip(1).map(each -> Integer.toString(rows.line(each.row()).number())).toList();
+        // An invalid value can be a password in the wrong column.
+        boolean mayQuote = mapping.sheet().secretColumns().isEmpty();
+        String value = mayQuote ? " \"" + line.cell(at).replaceFirst("(?s)^(.{60}).+", "$1…") + "\"" : "";
         return new FileProblem(first.invalid() ? Severity.ERROR : Severity.WARNING, line.number(), at + 1,
-                "%s \"%s\" %s. %s%s".formatted(mapping.sheet().header().cell(at), line.cell(at).replaceFirst("(?s)^(.{60}).+", "$1…"),
+                "%s%s %s. %s%s".formatted(mapping.sheet().header().cell(at), value,
                         first.invalid() ? "cannot be imported" : "was skipped", first.reason(), others.isEmpty() ? ""
                                 : " The same applies to %s %s.".formatted(Count.form(others.size(), "line", "lines"),
                                         Names.listed(others, 5))));

@@ -28,6 +28,7 @@ final class SheetReader {
     private static final int TOP = 50;
     /// Excel's way to keep a value as text.
     private static final Pattern TEXT_FORMULA = Pattern.compile("=\"([^\"]*)\"");
+    private static final Pattern IPV4_ADDRESS = Pattern.compile("\\d{1,3}(?:\\.\\d{1,3}){3}");
     private static final Pattern MARGINS = Pattern.compile("^[\\h\\s\\u200B\\uFEFF]+|(?<![\\h\\s\\u200B\\uFEFF])[\\h\\s\\u200B\\uFEFF]+$");
 
     /// @param brokenLine the line of a quotation mark that is never closed; 0: there is none
@@ -45,7 +46,8 @@ final class SheetReader {
 
     static Sheet read(String file, String text, Set<String> ownHeaders, List<FileProblem> notes) throws UnusableFileException {
         Optional<Candidate> best = header(text, ownHeaders.stream().map(TableWords::key).collect(Collectors.toSet()));
-        Split split = split(text, best.map(Candidate::separator).orElse(','), Sheet.MOST_ROWS + TOP + 1);
+        char separator = best.map(Candidate::separator).orElse(',');
+        Split split = split(text, separator, Sheet.MOST_ROWS + TOP + 1);
         if (split.brokenLine() > 0) {
             throw Sheet.unusable(file, split.brokenLine(), "A quotation mark in this row is never closed. Close it, or remove it.");
         }
@@ -56,7 +58,18 @@ final class SheetReader {
             throw Sheet.unusable(file, 0, "The table exceeds the limit of %d rows and %d columns. Split it, or remove what is not needed."
                     .formatted(Sheet.MOST_ROWS, Sheet.MOST_COLUMNS));
         }
-        return new Sheet(file, header, rows, notes);
+        if (isData(header, rows)) {
+            throw Sheet.unusable(file, header.number(),
+                    "This row contains values, but no header was found above it. Add a header row with Name and the same separator.");
+        }
+        return new Sheet(file, separator, header, rows, notes);
+    }
+
+    /// Messages quote headers, so a row of values must not count as one. A role such as `node` is also a header, but the next row repeats it.
+    private static boolean isData(Line header, List<Line> rows) {
+        boolean repeatsName = known(header, Set.of()) == 1 && !rows.isEmpty() && known(rows.getFirst(), Set.of()) == 1
+                && header.cells().stream().anyMatch(cell -> TableWords.BUNDLED.role(cell).isPresent() && rows.getFirst().cells().contains(cell));
+        return repeatsName || header.cells().stream().anyMatch(IPV4_ADDRESS.asMatchPredicate());
     }
 
     /// The row with the most known headers. Without any, the first row that is wide enough to be more than a title.
@@ -85,11 +98,12 @@ final class SheetReader {
         try (CSVParser parser = CSVParser.parse(text, format)) {
             for (Iterator<CSVRecord> records = parser.iterator(); lines.size() < most && records.hasNext();) {
                 List<String> cells = records.next().stream().map(SheetReader::cleaned).collect(Collectors.toCollection(ArrayList::new));
+                int width = cells.size();
                 while (!cells.isEmpty() && cells.getLast().isEmpty()) {
                     cells.removeLast();
                 }
                 if (!cells.isEmpty()) {
-                    lines.add(new Line(number, cells));
+                    lines.add(new Line(number, cells, width));
                 }
                 number = (int) parser.getCurrentLineNumber() + 1;
             }

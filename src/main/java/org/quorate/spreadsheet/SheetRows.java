@@ -29,6 +29,7 @@ final class SheetRows {
     private final MachineTable table;
     private final MachineKind kind;
     private final RowMatcher matcher;
+    private final RowShape shape;
     /// The line of each row number of the table, and of each new name.
     private final Map<Object, Integer> seen = new HashMap<>();
     private final List<MachineEdit.Row> rows = new ArrayList<>();
@@ -40,6 +41,7 @@ final class SheetRows {
         this.table = table;
         this.kind = kind;
         matcher = new RowMatcher(table);
+        shape = new RowShape(mapping);
         mapping.sheet().rows().stream().filter(line -> !line.cells().equals(mapping.sheet().header().cells())).forEach(this::read);
     }
 
@@ -59,12 +61,11 @@ final class SheetRows {
     private void read(Line line) {
         String name = line.cell(mapping.position(MachineField.NAME));
         Set<Integer> matches = matcher.rows(name);
+        Optional<String> misshapen = shape.problem(line);
         if (matches.isEmpty() && isRemark(line, name)) {
             report(Severity.WARNING, line, "This row is a total or a remark, and was skipped.");
-        } else if (line.cells().size() > mapping.targets().size()) {
-            report(Severity.ERROR, line,
-                    "This row has %d cells, but the header has %d. Add the header, or quote cells that contain the separator."
-                            .formatted(line.cells().size(), mapping.targets().size()));
+        } else if (misshapen.isPresent()) {
+            report(Severity.ERROR, line, misshapen.get());
         } else if (name.isEmpty()) {
             report(Severity.ERROR, line, "This row has no name. Enter the name, or delete the row.");
         } else if (matches.size() > 1) {
@@ -83,7 +84,8 @@ final class SheetRows {
     }
 
     private boolean isRemark(Line line, String name) {
-        boolean isSentence = line.filled() == 1 && line.cell(0).contains(" ") && mapping.sheet().header().filled() > 1;
+        boolean isSentence = line.filled() == 1 && line.cell(0).contains(" ") && mapping.sheet().header().filled() > 1
+                && !shape.isWholeRow(line.cell(0));
         boolean isDivider = line.cells().stream().flatMapToInt(String::codePoints).noneMatch(Character::isLetterOrDigit);
         return isSentence || isDivider || line.cell(0).startsWith("# ") || TableWords.BUNDLED.isTotal(name.isEmpty() ? line.cell(0) : name);
     }

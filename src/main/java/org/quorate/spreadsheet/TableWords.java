@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.agents.SecretParameters;
 import org.quorate.compose.hosts.MachineColumn;
 import org.quorate.compose.hosts.MachineField;
 import org.quorate.compose.hosts.Role;
@@ -30,6 +31,7 @@ final class TableWords {
     private final Map<String, Header> headers = new HashMap<>();
     private final Map<String, Role> roles = new HashMap<>();
     private final Set<String> unknown = new HashSet<>();
+    private final Set<String> secrets = new HashSet<>();
     private final Set<String> totals = new HashSet<>();
 
     /// @param index empty: the header has no link number or supply letter
@@ -42,6 +44,7 @@ final class TableWords {
                         switch (parts[0]) {
                             case "header" -> addHeader(MachineField.valueOf(parts[1]), word);
                             case "role" -> roles.put(key(word), Role.valueOf(parts[1]));
+                            case "secret" -> secrets.add(key(word));
                             default -> (parts[1].equals("TOTAL") ? totals : unknown).add(key(word));
                         }
                     }));
@@ -83,6 +86,10 @@ final class TableWords {
 
     boolean isUnknown(String cell) {
         return key(cell).isEmpty() || unknown.contains(key(cell));
+    }
+
+    boolean isSecret(String header) {
+        return Stream.of(header.split("\\P{L}+")).anyMatch(word -> SecretParameters.isSecret(word) || secrets.contains(key(word)));
     }
 
     boolean isTotal(String name) {

@@ -35,6 +35,7 @@ import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Rules;
+import org.quorate.spreadsheet.ColumnMapping;
 import org.quorate.spreadsheet.CsvText;
 import org.quorate.spreadsheet.Sheet;
 
@@ -181,6 +182,46 @@ class HostTableCommandTest {
         assertThat(answer.code()).isEqualTo(2);
         assertThat(answer.err()).contains("hosts.csv" + place, cause);
         assertThat(design()).doesNotExist();
+    }
+
+    static Stream<String> misplacedPasswords() {
+        Stream<String> rows = Stream.of("n1;192.0.2.1;fencer;Xyzzy;r1", "n1; 192.0.2.1; fencer; Xyzzy; r1", "n1\tbmc1\tfencer\tXyzzy",
+                "n1|bmc1|fencer|Xyzzy,,,,", "n1 192.0.2.1 fencer Xyzzy", "n1:bmc1:fencer:Xyzzy,,,,", "\"n1,192.0.2.1,fencer,Xyzzy,r1\"",
+                "n1;bmc1;fencer;Xyzzy,Xyzzy", "n1,192.0.2.1;fencer;Xyzzy", "n1,192.0.2.1,fencer Xyzzy,,r1", "n1,192.0.2.1,fencer/Xyzzy,,r1",
+                "n1,192.0.2.1,Xyzzy,r1", "n1,192.0.2.1,fencer,a,Xyzzy,", "n1,192.0.2.1,fencer,\nXyzzy,r1", "n1,Xyzzy!,fencer,192.0.2.1,r1",
+                "n1,192.0.2.1,fencer,a,\"r1\nn2,192.0.2.2,fencer,Xyzzy,r2\"");
+        return Stream.concat(rows.map(row -> "Name,BMC,BMC user,Password (BMC),Rack\n" + row),
+                Stream.of("# host | bmc | bmc user | bmc password\nn1,192.0.2.101,fencer,Xyzzy", "n1,192.0.2.1,fencer,Xyzzy",
+                        "n1,bmc1,fencer,Xyzzy", "n1,node,fencer,Xyzzy\nn2,node,fencer,Xyzzy2", "Name\nn1 192.0.2.1 fencer Xyzzy",
+                        "Name\nn1,Xyzzy", "Name;BMC;Login data\nn1,bmc1,Xyzzy", "host bmc password\nn1,bmc1,Xyzzy",
+                        "Name,CPUs,RAM,Role,IP,PW\nn1,Xyzzy,Xyzzy,Xyzzy,Xyzzy!,8"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("misplacedPasswords")
+    void aMisplacedPasswordIsNeitherKeptNorPrinted(String table) throws IOException {
+        Answer refused = imported(table);
+        Answer mapped = imported(table, "--column", "Asset=name");
+        Answer partly = imported(table, "--partly", "--verbose");
+
+        assertThat(refused.code()).isEqualTo(2);
+        assertThat(refused.err() + mapped.err() + partly.err() + partly.out()).doesNotContainIgnoringCase("Xyzzy");
+        assertThat(Files.exists(design()) ? Files.readString(design()) : "").doesNotContainIgnoringCase("Xyzzy");
+    }
+
+    @Test
+    void aRowWithAnotherSeparatorIsRefusedWithBothSeparators() throws IOException {
+        assertThat(imported("Name|BMC\nn1,192.0.2.1").err()).contains("hosts.csv:2:", "\",\"", "\"|\"");
+    }
+
+    @Test
+    void aPasswordColumnIsIgnoredAndNotPreviewed() throws IOException, UnusableFileException {
+        assertThat(imported("Name;Site;RAM;Password\nn1;Köln, hall 1;1,5;\"Xyzzy;,|\";\nn2;;1,5;\nAs of May, by storage").code()).isZero();
+
+        assertThat(read().topology().all(Host.class)).extracting(Host::name).containsExactly("n1", "n2");
+        assertThat(design()).content().doesNotContain("Xyzzy");
+        assertThat(ColumnMapping.of(Sheet.read(folder.resolve("hosts.csv"), Set.of())).examples())
+                .containsExactly("n1", "Köln, hall 1", "1,5", "");
     }
 
     @Test

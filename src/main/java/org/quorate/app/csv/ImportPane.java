@@ -99,6 +99,7 @@ final class ImportPane extends HBox {
         grid.getColumnConstraints().addAll(new ColumnConstraints(116), new ColumnConstraints(104), new ColumnConstraints(150));
         grid.addRow(0, Labels.of("Column", "strong"), Labels.of("First value", "strong"), Labels.of("Import as", "strong"));
         Sheet sheet = mapping.sheet();
+        List<String> examples = mapping.examples();
         for (int position = 0; position < mapping.targets().size(); position++) {
             int at = position;
             ComboBox<Target> choice = new ComboBox<>(FXCollections.observableArrayList(targets));
@@ -113,8 +114,7 @@ final class ImportPane extends HBox {
                 }
             });
             choices.add(choice);
-            String first = sheet.rows().stream().map(row -> row.cell(at)).flatMap(String::lines).findFirst().orElse("");
-            grid.addRow(at + 1, new Label(sheet.header().cell(at)), Labels.of(first, "muted"), choice);
+            grid.addRow(at + 1, new Label(sheet.header().cell(at)), Labels.of(examples.get(at), "muted"), choice);
         }
         ScrollPane scroll = new ScrollPane(grid);
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);

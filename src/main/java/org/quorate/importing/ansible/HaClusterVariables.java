@@ -30,7 +30,7 @@ public final class HaClusterVariables {
         }
         Playbook playbook = new Playbook(documents.roots(), usage);
         usage.attempt(Set.of(), () -> draft.name(playbook.variable("cluster_name").text()));
-        Members members = new Members(playbook, usage);
+        Members members = new Members(playbook, new ClusterHosts(documents.roots(), playbook, usage), usage);
         if (members.names().isEmpty()) {
             draft.lacks(ClusterPart.NODES);
         }

@@ -24,17 +24,18 @@ final class Members {
     /// The settings of each node. Those from `ha_cluster_node_options` come first, because they override the inventory.
     private final Map<String, List<Variable>> nodes = new LinkedHashMap<>();
 
-    Members(Playbook playbook, Usage usage) {
+    Members(Playbook playbook, ClusterHosts hosts, Usage usage) {
         this.playbook = playbook;
         this.usage = usage;
         Set<ClusterPart> affected = Set.of(ClusterPart.NODES, ClusterPart.NODE_ATTRIBUTES);
-        playbook.hosts().forEach((host, settings) -> usage.attempt(affected, () -> {
+        hosts.settings().forEach((host, settings) -> usage.attempt(affected, () -> {
             // A file of host variables does not contain the name of its host.
             Variable name = host.contains(" ") ? settings.required("node_name") : settings.get("node_name");
             add(name.exists() ? name.text() : host, settings);
         }));
         usage.attempt(affected, () -> playbook.variable("node_options").items()
                 .forEach(settings -> usage.attempt(affected, settings, () -> add(settings.required("node_name").text(), settings))));
+        hosts.listedBeside(names()).forEach(this::add);
     }
 
     private void add(String name, Variable settings) {

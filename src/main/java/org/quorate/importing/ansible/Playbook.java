@@ -10,9 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.quorate.model.ClusterPart;
 
-/// Finds the variables of the role, the hosts, and the other variables that templates can refer to, in playbooks, inventories and
+/// Finds the variables of the role, and the other variables that templates can refer to, in playbooks, inventories and
 /// variable files.
 final class Playbook {
 
@@ -27,7 +26,6 @@ final class Playbook {
 
     private final Usage usage;
     private final Map<String, Definition> roleVariables = new LinkedHashMap<>();
-    private final Map<String, Variable> hosts = new LinkedHashMap<>();
     private final Map<String, List<YamlNode.Entry>> definitions = new HashMap<>();
     private final Set<String> facts = new HashSet<>();
     private final Map<List<YamlNode>, Templates> templates = new HashMap<>();
@@ -52,11 +50,6 @@ final class Playbook {
                 definition.map(Definition::scopes).orElse(List.of()));
     }
 
-    /// Returns the hosts of the inventory, each with its variable `ha_cluster`.
-    Map<String, Variable> hosts() {
-        return hosts;
-    }
-
     /// Warns about the variables that were not read.
     void warnOfUnknownVariables() {
         roleVariables.forEach((name, definition) -> {
@@ -67,7 +60,7 @@ final class Playbook {
         });
     }
 
-    private Variable variable(String name, Optional<YamlNode> value, List<YamlNode> scopes) {
+    Variable variable(String name, Optional<YamlNode> value, List<YamlNode> scopes) {
         return new Variable(name, value, templates.computeIfAbsent(scopes, _ -> new Templates(other -> lookUp(other, scopes))), usage);
     }
 
@@ -105,14 +98,8 @@ final class Playbook {
         if (key.endsWith("set_fact")) {
             facts.addAll(node.entries().keySet());
         }
-        if (node.get("vars").filter(vars -> hasRoleVariables(vars) && !removesCluster(vars)).isPresent()) {
-            addHosts(node);
-        }
         node.entries().forEach((name, entry) -> {
-            if (name.equals("ha_cluster") && entry.value().get("hosts").isEmpty()) {
-                entry.key().use();
-                hosts.put(key.isEmpty() ? "line " + entry.key().line() : key, variable(name, Optional.of(entry.value()), scopes));
-            } else if (name.startsWith(PREFIX) && !name.equals(PREFIX + "facts") && entry.value().get("hosts").isEmpty()) {
+            if (name.startsWith(PREFIX) && !name.equals(PREFIX + "facts") && !Inventory.isGroup(entry.value())) {
                 addRoleVariable(name.substring(PREFIX.length()), new Definition(entry, scopes, inPlay));
             } else {
                 collect(entry.value(), name, scopes, inPlay);
@@ -138,27 +125,12 @@ final class Playbook {
         }
     }
 
-    /// Adds the hosts of an inventory group and of its child groups.
-    private void addHosts(YamlNode group) {
-        group.get("hosts").ifPresent(members -> members.entries().forEach((name, entry) -> {
-            if (name.contains("[")) {
-                usage.reject(new UnreadableException(entry.key().line(), "Ranges of hosts are not supported. List each host."),
-                        Set.of(ClusterPart.NODES));
-            } else if (!removesCluster(entry.value())) {
-                entry.key().use();
-                hosts.putIfAbsent(name, variable(name, Optional.empty(), List.of()));
-            }
-        }));
-        group.get("children").ifPresent(children -> children.entries().values().stream().map(YamlNode.Entry::value)
-                .filter(child -> child.get("vars").filter(Playbook::removesCluster).isEmpty()).forEach(this::addHosts));
-    }
-
-    private static boolean hasRoleVariables(YamlNode node) {
+    static boolean hasRoleVariables(YamlNode node) {
         return node.entries().keySet().stream().anyMatch(name -> name.startsWith(PREFIX));
     }
 
     /// Such variables are typical for the qnetd host, which is not a cluster node.
-    private static boolean removesCluster(YamlNode variables) {
+    static boolean removesCluster(YamlNode variables) {
         return variables.get(PREFIX + "cluster_present").filter(present -> present.text().equals("False")).isPresent();
     }
 }

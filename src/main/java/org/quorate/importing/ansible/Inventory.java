@@ -1,0 +1,123 @@
+package org.quorate.importing.ansible;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Holds the groups and hosts of YAML inventories. A group or host can be defined in several places.
+final class Inventory {
+
+    private static final String ALL = "all";
+
+    private final Map<String, Group> groups = new LinkedHashMap<>();
+    private final Map<String, List<YamlNode.Entry>> hosts = new LinkedHashMap<>();
+    private final Map<String, Set<String>> hostsByGroup = new HashMap<>();
+    private final Map<String, Set<String>> descendantsByGroup = new HashMap<>();
+
+    private record Group(Set<String> hosts, Set<String> children, List<YamlNode> variables) {}
+
+    Inventory(List<YamlNode> documents) {
+        Group all = group(ALL);
+        documents.forEach(document -> document.entries().forEach((name, entry) -> {
+            if (isGroup(entry.value())) {
+                read(name, entry.value());
+            }
+        }));
+        all.children().addAll(groups.keySet().stream()
+                .filter(name -> groups.values().stream().noneMatch(parent -> parent.children().contains(name))).toList());
+    }
+
+    static boolean isGroup(YamlNode node) {
+        return Stream.of("hosts", "children", "vars").anyMatch(key -> node.get(key).isPresent());
+    }
+
+    private void read(String name, YamlNode definition) {
+        Group group = group(name);
+        definition.get("vars").ifPresent(group.variables()::addFirst);
+        entries(definition, "hosts").forEach((written, entry) -> {
+            String host = written.replaceFirst("^([^:]+):\\d+$", "$1"); // without the SSH port
+            group.hosts().add(host);
+            hosts.computeIfAbsent(host, _ -> new ArrayList<>()).addFirst(entry);
+        });
+        entries(definition, "children").forEach((child, entry) -> {
+            group.children().add(child);
+            read(child, entry.value());
+        });
+    }
+
+    /// Ansible also accepts a single name instead of a mapping.
+    private static Map<String, YamlNode.Entry> entries(YamlNode group, String key) {
+        return group.get(key)
+                .map(node -> node.kind() == YamlNode.Kind.STRING ? Map.of(node.text(), new YamlNode.Entry(node, node)) : node.entries())
+                .orElse(Map.of());
+    }
+
+    private Group group(String name) {
+        return groups.computeIfAbsent(name, _ -> new Group(new LinkedHashSet<>(), new LinkedHashSet<>(), new ArrayList<>()));
+    }
+
+    Set<String> hosts() {
+        return hosts.keySet();
+    }
+
+    /// The places where a host is listed, the last one first.
+    List<YamlNode.Entry> entriesOf(String host) {
+        return hosts.getOrDefault(host, List.of());
+    }
+
+    void refuseRange(String host) {
+        if (host.contains("[")) {
+            throw new UnreadableException(entriesOf(host).getFirst().key().line(), "Ranges of hosts are not supported. List each host.");
+        }
+    }
+
+    /// The hosts of the groups with such a name, then the hosts with such a name.
+    List<String> named(Predicate<String> name) {
+        Stream<String> members = groups.keySet().stream().filter(name).map(this::hostsOf).flatMap(Collection::stream);
+        return Stream.concat(members, hosts.keySet().stream().filter(name)).distinct().toList();
+    }
+
+    /// The hosts of each group that has such variables, or that lists a host with such variables.
+    List<String> inGroupsWith(Predicate<YamlNode> variables) {
+        List<String> byGroup = groups.keySet().stream().filter(name -> group(name).variables().stream().anyMatch(variables))
+                .flatMap(name -> hostsOf(name).stream()).toList();
+        Predicate<String> hasOwn = host -> !byGroup.contains(host) && entriesOf(host).stream().map(YamlNode.Entry::value).anyMatch(variables);
+        Stream<String> byHost = groups.values().stream().map(Group::hosts).filter(listed -> listed.stream().anyMatch(hasOwn))
+                .flatMap(Set::stream);
+        return Stream.concat(byGroup.stream(), byHost).distinct().toList();
+    }
+
+    /// The mappings of variables that apply to a host, by precedence: its own, then child groups before their parents.
+    List<YamlNode> variablesOf(String host) {
+        List<String> own = groups.keySet().stream().filter(name -> hostsOf(name).contains(host)).toList();
+        Comparator<String> byDepth = Comparator.comparingLong(name -> own.stream().filter(other -> descendants(other).contains(name)).count());
+        Stream<YamlNode> inherited = own.stream().sorted(byDepth.thenComparing(Comparator.naturalOrder()).reversed())
+                .flatMap(name -> group(name).variables().stream());
+        return Stream.concat(entriesOf(host).stream().map(YamlNode.Entry::value), inherited).toList();
+    }
+
+    private Set<String> hostsOf(String name) {
+        return hostsByGroup.computeIfAbsent(name,
+                _ -> new LinkedHashSet<>(descendants(name).stream().flatMap(each -> group(each).hosts().stream()).toList()));
+    }
+
+    /// Starts with the group itself and continues level by level, which is Ansible's order.
+    private Set<String> descendants(String name) {
+        return descendantsByGroup.computeIfAbsent(name, _ -> {
+            Set<String> found = new LinkedHashSet<>();
+            List<String> level = List.of(name);
+            while (found.addAll(level)) {
+                level = level.stream().flatMap(each -> group(each).children().stream()).distinct().toList();
+            }
+            return found;
+        });
+    }
+}
