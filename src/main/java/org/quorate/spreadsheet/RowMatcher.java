@@ -2,11 +2,11 @@ package org.quorate.spreadsheet;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.compose.hosts.CellValues;
 import org.quorate.compose.hosts.MachineColumn;
 import org.quorate.compose.hosts.MachineField;
 import org.quorate.compose.hosts.MachineTable;
@@ -45,6 +45,6 @@ final class RowMatcher {
     }
 
     private static String lower(String name) {
-        return name.toLowerCase(Locale.ROOT);
+        return CellValues.nameKey(name);
     }
 }

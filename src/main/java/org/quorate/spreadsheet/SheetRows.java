@@ -3,11 +3,11 @@ package org.quorate.spreadsheet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.quorate.compose.hosts.CellValues;
 import org.quorate.compose.hosts.MachineColumn;
 import org.quorate.compose.hosts.MachineEdit;
 import org.quorate.compose.hosts.MachineField;
@@ -73,7 +73,7 @@ final class SheetRows {
                     .formatted(name, matches.size(), kind.noun()));
         } else {
             Optional<Integer> row = matches.stream().findFirst();
-            Integer first = seen.putIfAbsent(row.isPresent() ? row.get() : name.toLowerCase(Locale.ROOT), line.number());
+            Integer first = seen.putIfAbsent(row.isPresent() ? row.get() : CellValues.nameKey(name), line.number());
             if (first != null) {
                 report(Severity.ERROR, line, "%s is already listed on line %d. Keep one row for it.".formatted(name, first));
             } else {

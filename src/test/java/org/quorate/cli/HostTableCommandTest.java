@@ -225,6 +225,13 @@ class HostTableCommandTest {
     }
 
     @Test
+    void namesThatLookTheSameAreOneRack() throws IOException, UnusableFileException {
+        imported("Name,Rack,Site\na,Köln 1,Süd\nb,Ko\u0308ln 1,Su\u0308d\nc,Köln\u00a01,Süd\nd,Köln  1,Süd");
+
+        assertThat(read().topology().all(Rack.class)).extracting(Rack::name).containsExactly("Köln 1");
+    }
+
+    @Test
     void mergingShowsTheChangesAndDeletesNothing() throws IOException, UnusableFileException {
         imported(PLAIN);
         Answer answer = imported("Name,Role,Rack,CPUs\nNODE1.example.com,None,,8\nnode3,,r2,");

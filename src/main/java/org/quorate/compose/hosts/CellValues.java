@@ -1,6 +1,7 @@
 package org.quorate.compose.hosts;
 
 import java.math.BigDecimal;
+import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,9 +21,19 @@ public final class CellValues {
     private static final Pattern GROUPED_OR_DECIMAL = Pattern.compile("[1-9]\\d{0,2}[.,]\\d{3}");
     private static final Pattern WHOLE = Pattern.compile("(\\d{1,9})(?:[.,]0{1,2})?");
     private static final Pattern OUTLET = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+    private static final Pattern SPACES = Pattern.compile("\\h+");
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
 
     private CellValues() {
+    }
+
+    /// Gives names that look the same one key: letter case, the kind and number of spaces, and the encoding of accents do not count.
+    public static String nameKey(String name) {
+        return SPACES.matcher(Normalizer.normalize(name, Normalizer.Form.NFC)).replaceAll(" ").toLowerCase(Locale.ROOT);
+    }
+
+    static boolean isSameName(String one, String other) {
+        return nameKey(one).equals(nameKey(other));
     }
 
     static void require(boolean holds, String expected) {

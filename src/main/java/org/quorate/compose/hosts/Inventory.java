@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -138,7 +137,7 @@ final class Inventory {
     /// Prefers the exact name to one in another letter case.
     <E extends Element> Optional<E> named(Class<E> type, String name) {
         return find(Optional.ofNullable(byName.get(List.of(type, name)))
-                .or(() -> Optional.ofNullable(byName.get(List.of(name.toLowerCase(Locale.ROOT), type)))), type);
+                .or(() -> Optional.ofNullable(byName.get(List.of(CellValues.nameKey(name), type)))), type);
     }
 
     /// The object with a name; it is created if there is none.
@@ -157,7 +156,7 @@ final class Inventory {
     void put(Element element) {
         if (elements.put(element.id(), element) == null) {
             byName.putIfAbsent(List.of(element.getClass(), element.name()), element.id());
-            byName.putIfAbsent(List.of(element.name().toLowerCase(Locale.ROOT), element.getClass()), element.id());
+            byName.putIfAbsent(List.of(CellValues.nameKey(element.name()), element.getClass()), element.id());
         }
     }
 

@@ -26,10 +26,10 @@ final class SharedValues {
         boolean joined = before.flatMap(each -> owner(each, column)).filter(each -> each.id().equals(id)).isEmpty()
                 && row.inventory().original().elements().contains(id);
         String present = row.text(column);
-        CellValues.require(!joined || present.isEmpty() || present.equalsIgnoreCase(text),
+        CellValues.require(!joined || present.isEmpty() || CellValues.isSameName(present, text),
                 "%s already has the %s %s.".formatted(owner.get().name(), noun, present));
         String earlier = given.computeIfAbsent(List.of(id, column.field()), _ -> text);
-        CellValues.require(earlier.equalsIgnoreCase(text), "An earlier row gives %s %s. Use the same value, or another %s name.".formatted(
+        CellValues.require(CellValues.isSameName(earlier, text), "An earlier row gives %s %s. Use the same value, or another %s name.".formatted(
                 owner.get().name(), earlier.isEmpty() ? "no " + noun : "the " + noun + " " + earlier,
                 owner.get() instanceof Rack ? "rack" : "PDU"));
     }
