@@ -7,11 +7,20 @@ packages=(pcs crmsh pacemaker pacemaker-cli-utils pacemaker-resource-agents coro
 
 tools=(pcs crm ansible-playbook fish zsh crm_verify crm_simulate cibadmin crm_diff corosync corosync-quorumtool corosync-vqsim shellcheck shfmt black flake8 sshd xmllint xvfb-run java mvn)
 
+finished_steps=()
+
 step() {
-    local name=$1
+    local name=$1 start=$SECONDS
     shift
     printf '\n== %s ==\n' "$name"
     "$@"
+    finished_steps+=("$((SECONDS - start)) s: $name")
+    echo "== ${finished_steps[-1]} =="
+}
+
+step_times() {
+    printf '\n== the time of each step ==\n'
+    printf '%s\n' "${finished_steps[@]}" "$SECONDS s in total"
 }
 
 # Packages start no service while they are installed: a machine that tests is no cluster node.
@@ -68,6 +77,6 @@ require_tools() {
 # The test classes that took longest, from the reports of all runs since these were last deleted.
 slowest() {
     [[ -d target/surefire-reports ]] || return 0
-    printf '\n== the ten slowest test classes, in seconds ==\n'
-    find target/surefire-reports -name 'TEST-*.xml' -exec sed -n 's/.*<testsuite .* name="\([^"]*\)" time="\([^"]*\)".*/\2 \1/p' {} + | tr -d , | sort -rn | sed -n 1,10p
+    printf '\n== the 30 slowest test classes, in seconds ==\n'
+    find target/surefire-reports -name 'TEST-*.xml' -exec sed -n 's/.*<testsuite .* name="\([^"]*\)" time="\([^"]*\)".*/\2 \1/p' {} + | tr -d , | sort -rn | sed -n 1,30p
 }

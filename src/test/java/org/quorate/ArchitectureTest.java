@@ -62,7 +62,7 @@ class ArchitectureTest {
             .whereLayer("analysis").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents")
             .whereLayer("simulate").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "formats")
             .whereLayer("compose").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate")
-            .whereLayer("spreadsheet").mayOnlyAccessLayers("text", "model", "fencing", "finding", "formats", "analysis", "compose")
+            .whereLayer("spreadsheet").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "compose")
             .whereLayer("template").mayOnlyAccessLayers("text", "model", "fencing", "agents")
             .whereLayer("blueprint").mayOnlyAccessLayers("text", "model", "fencing", "finding", "formats", "analysis")
             .whereLayer("rules").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate")

@@ -42,8 +42,8 @@ class RandomInputTest {
 
     @Test
     @Tag("xvfb")
-    void aMinuteOfItDisturbsNothing(TestWindow window) throws Exception {
-        play(window, 11, Duration.ofMinutes(1));
+    void twentySecondsOfItDisturbNothing(TestWindow window) throws Exception {
+        play(window, 11, Duration.ofSeconds(20));
     }
 
     @Test

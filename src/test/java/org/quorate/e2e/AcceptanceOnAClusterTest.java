@@ -44,6 +44,7 @@ import org.quorate.simulate.whatif.Play;
 /// namespaces, and a management controller does not answer as if it were unplugged. Machines take 10 s
 /// to start: one that is back before the others have heard of its fencing stays down.
 @Tag("realcluster")
+@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AcceptanceOnAClusterTest {
 

@@ -25,6 +25,7 @@ import org.quorate.model.Design;
 
 /// Which devices can fence a node, by Quorate's word and by that of the fencer of a real cluster (`stonith_admin --list`).
 @Tag("realcluster")
+@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FenceCoverageTest {
 

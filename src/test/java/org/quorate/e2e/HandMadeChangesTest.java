@@ -22,6 +22,7 @@ import org.quorate.model.Design;
 /// The changes by hand that `ChangesByHandTest` plans on a file, made on a running cluster, and what the guarded script does then. No run
 /// has a terminal.
 @Tag("realcluster")
+@Tag("full")
 class HandMadeChangesTest {
     private static final String SPECIFICATION = """
             {"cluster_name": "hand", "shim_fence": ["fence_ipmilan"], "corosync_conf": "corosync.conf",

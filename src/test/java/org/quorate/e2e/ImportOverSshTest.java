@@ -34,6 +34,7 @@ import org.quorate.model.Host;
 
 /// A running cluster is read through the real ssh, and a real sshd within each of its hosts. Nothing listens on a port.
 @Tag("realcluster")
+@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ImportOverSshTest {
 

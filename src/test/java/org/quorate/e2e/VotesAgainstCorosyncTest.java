@@ -35,6 +35,7 @@ import org.quorate.simulate.quorum.VoteState;
 /// each node after each event. What corosync-vqsim cannot show: the order in which nodes hear each other and decide, and what
 /// the quorum device gives its vote to.
 @Tag("realcluster")
+@Tag("full")
 class VotesAgainstCorosyncTest {
 
     private static final int NODES = 5;
@@ -72,13 +73,11 @@ class VotesAgainstCorosyncTest {
     }
 
     @Test
-    @Tag("full")
     void corosyncCountsAsPredictedInManyMoreCases() {
         assertThat(differences(IntStream.range(0, 32).mapToObj(seed -> any(seed, false)).toList(), NODES, false)).isEmpty();
     }
 
     @Test
-    @Tag("full")
     void qnetdGivesItsVoteAsPredictedInManyMoreCases() {
         assertThat(differences(IntStream.range(100, 128).mapToObj(seed -> any(seed, true)).toList(), NODES, true)).isEmpty();
     }

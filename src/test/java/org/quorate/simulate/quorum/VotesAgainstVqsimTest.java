@@ -48,7 +48,7 @@ class VotesAgainstVqsimTest {
 
     @Test
     void everyNodeIsQuorateWhenCorosyncSaysSo() throws Exception {
-        assertThat(differences(0, 200)).isEmpty();
+        assertThat(differences(0, 50)).isEmpty();
     }
 
     /// two nodes and one without a vote: what a node counts on its own word decides whether it waits for all from then on
@@ -60,7 +60,7 @@ class VotesAgainstVqsimTest {
     @Test
     @Tag("full")
     void andSoItIsInManyMoreCases() throws Exception {
-        assertThat(differences(200, 3000)).isEmpty();
+        assertThat(differences(0, 3000)).isEmpty();
     }
 
     private List<String> differences(int from, int to) throws IOException, InterruptedException, ExecutionException {

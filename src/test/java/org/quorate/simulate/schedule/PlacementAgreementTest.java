@@ -38,7 +38,7 @@ class PlacementAgreementTest {
 
     @Test
     void placesRandomClustersAsPacemakerDoes(@TempDir Path folder) throws IOException, InterruptedException {
-        assertThat(shareAlike(folder, IntStream.rangeClosed(1, 12))).isGreaterThanOrEqualTo(0.999);
+        assertThat(assertAgreement(folder, IntStream.rangeClosed(1, 12)).crashes()).isZero();
     }
 
     @Test
@@ -49,15 +49,22 @@ class PlacementAgreementTest {
     @Test
     @Tag("full")
     void placesAThousandRandomClustersAsPacemakerDoes(@TempDir Path folder) throws IOException, InterruptedException {
-        assertThat(shareAlike(folder, IntStream.rangeClosed(1, 1000))).isGreaterThanOrEqualTo(0.999);
+        assertThat(assertAgreement(folder, IntStream.rangeClosed(1, 1000))).as("the figures of the README")
+                .isEqualTo(new Figures(79_767, 183, 39, 1));
     }
 
-    private static double shareAlike(Path folder, IntStream seeds) throws IOException, InterruptedException {
+    /// @param identical instances
+    /// @param uncertain instances that are excluded, because their placement depends on hash table order
+    /// @param loops     cases that are excluded, because crm_simulate cannot execute its own plan
+    private record Figures(int identical, int uncertain, int loops, int crashes) {}
+
+    private static Figures assertAgreement(Path folder, IntStream seeds) throws IOException, InterruptedException {
         CrmSimulate tool = tool();
         Map<String, Map<String, String>> different = new LinkedHashMap<>();
         List<String> unanswered = new ArrayList<>();
         int alike = 0;
-        int all = 0;
+        int uncertain = 0;
+        int loops = 0;
         for (int seed : seeds.toArray()) {
             for (Question question : Question.random(seed)) {
                 Comparison comparison;
@@ -69,21 +76,19 @@ class PlacementAgreementTest {
                     continue;
                 }
                 if (!comparison.different().isEmpty() && question.hasConfirmedLoop(folder)) {
+                    loops++;
                     continue;
                 }
                 alike += comparison.same();
-                all += comparison.same() + comparison.different().size();
+                uncertain += comparison.uncertain().size();
                 if (!comparison.different().isEmpty()) {
                     different.put(question.name(), comparison.different());
                 }
             }
         }
-        assertThat(all).isPositive();
-        assertThat(unanswered).hasSizeLessThan(5);
-        if (!different.isEmpty()) {
-            System.err.println(different);
-        }
-        return alike / (double) all;
+        assertThat(alike).isPositive();
+        assertThat(different).isEmpty();
+        return new Figures(alike, uncertain, loops, unanswered.size());
     }
 
     private static Comparison compared(CrmSimulate tool, Question question) throws CrmSimulate.Failure {
