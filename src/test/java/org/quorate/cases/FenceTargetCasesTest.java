@@ -77,6 +77,7 @@ class FenceTargetCasesTest {
     @Test
     void resourcesNeedFencingAlsoIfNoClusterNodeIsNamed() {
         assertThat(CheckAnswer.to(CASES + "no-nodes-no-fencing.sh", "--assume", "rest=none").rules()).contains("FEN-02");
+        assertThat(CheckAnswer.to(CASES + "no-nodes-no-fencing.sh").code()).isZero();
     }
 
     @Test

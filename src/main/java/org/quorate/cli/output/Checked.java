@@ -8,6 +8,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
@@ -33,9 +35,14 @@ public record Checked(String name, Design design, Rules rules, CheckResult resul
     /// The findings that decide the exit code, each with the condition on which it holds.
     List<Finding> deciding() {
         return Stream.concat(result.findings().stream(), ifNothingElse.filter(_ -> isBuilt).stream()
-                .flatMap(whole -> whole.result.findings().stream())
+                .flatMap(whole -> whole.result.findings().stream()).filter(each -> !isExpectedOfFragment(each))
                 .map(each -> each.withMessage(each.message() + " (Applies if the cluster has nothing else.)")))
                 .toList();
+    }
+
+    /// Commands that name no cluster node add to an existing cluster, which usually has its fence devices already.
+    private boolean isExpectedOfFragment(Finding finding) {
+        return finding.traits().contains(Trait.NO_FENCE_DEVICE) && design.topology().all(ClusterNode.class).findAny().isEmpty();
     }
 
     public boolean reaches(Severity limit) {
