@@ -55,10 +55,25 @@ class FenceTargetCasesTest {
         Design design = design("plugin-list-with-vm-names");
         ClusterNode birch = design.topology().named(ClusterNode.class, "birch").orElseThrow();
 
-        assertThat(device(Edit.rename(birch.id(), "oak").apply(design), "kvm").parameter("hostlist")).contains("alder:vm1 oak:vm2 cedar:vm3");
+        assertThat(device(Edit.rename(birch.id(), "oak").apply(design), "kvm").parameter("hostlist"))
+                .contains("alder:vm1 oak:vm2 cedar:vm3");
         assertThat(device(Edit.remove("", List.of(birch.id())).apply(design), "kvm").parameter("hostlist")).contains("alder:vm1 cedar:vm3");
         Edit removeAll = Edit.remove("", design.topology().all(ClusterNode.class).map(ClusterNode::id).toList());
         assertThat(removeAll.apply(design).topology().fenceDevices()).isEmpty();
+    }
+
+    @Test
+    void renamingANodeUpdatesTheListOfATemplate() {
+        Design design = Listings.text("""
+                node 1: a
+                node 2: b
+                rsc_template virt stonith:external/libvirt params hostlist="a b"
+                primitive kvm @virt
+                """);
+
+        Design renamed = Edit.rename(design.topology().named(ClusterNode.class, "b").orElseThrow().id(), "c").apply(design);
+
+        assertThat(Facts.of(renamed.topology()).fencing().devices().getFirst().targets()).containsExactly("a", "c");
     }
 
     @Test

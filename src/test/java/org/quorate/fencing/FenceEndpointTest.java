@@ -27,7 +27,8 @@ class FenceEndpointTest {
 
     @Test
     void pdusAtDifferentPortsHaveTheirOwnOutlets() {
-        Designs design = atOneAddress("fence_apc_snmp", "1161").param("a", "pcmk_host_map", "node1:1").param("b", "pcmk_host_map", "node2:1");
+        Designs design =
+                atOneAddress("fence_apc_snmp", "1161").param("a", "pcmk_host_map", "node1:1").param("b", "pcmk_host_map", "node2:1");
 
         RuleVerdict.of("FEN-11", design.design()).findsNothing();
     }

@@ -45,7 +45,8 @@ public final class TargetRemedy {
         Primitive limited = targets(device).set(List.of(node));
         String parameter = FenceTargets.of(limited, device.description()).parametersNaming(node).stream().findFirst()
                 .orElse(FenceTargets.HOST_LIST);
-        return change("Set %s=%s on %s".formatted(parameter, node, device.name()), device, targets -> Optional.of(targets.set(List.of(node))));
+        return change("Set %s=%s on %s".formatted(parameter, node, device.name()), device,
+                targets -> Optional.of(targets.set(List.of(node))));
     }
 
     private static Optional<Edit> ifPossible(String label, FenceDevice device, Function<FenceTargets, Optional<Primitive>> edit) {

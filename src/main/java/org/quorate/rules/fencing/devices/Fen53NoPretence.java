@@ -37,8 +37,8 @@ final class Fen53NoPretence implements Rule {
     }
 
     private static Problem withUnknownTargets(FenceDevice device) {
-        Problem problem = Problem.of("%s only reports success, and its targets are unknown.".formatted(device.name()), device.primitive().id())
-                .withCase("unknown-targets")
+        String message = "%s only reports success, and its targets are unknown.".formatted(device.name());
+        Problem problem = Problem.of(message, device.primitive().id()).withCase("unknown-targets")
                 .because("If the agent accepts a node that has no fencing levels, Pacemaker can skip the node's real fence device.");
         // With pcmk_host_check=none, Pacemaker does not ask the agent.
         return device.hostCheck().equals("none") ? problem : problem.as(Severity.WARNING);

@@ -65,7 +65,8 @@ final class Fen57TargetsByTheirId implements Rule {
                 .filter(node -> Platform.of(device.behaviour()).isPresent()).toList();
         return nodes.isEmpty() ? Optional.empty()
                 : Optional.of(Problem.of("%s probably cannot fence %s: the agent searches for a virtual machine with the node's full name."
-                        .formatted(device.name(), Names.listed(nodes, 3)), device.primitive().id()).as(Severity.WARNING).at(FenceTargets.HOST_MAP)
+                        .formatted(device.name(), Names.listed(nodes, 3)), device.primitive().id()).as(Severity.WARNING)
+                        .at(FenceTargets.HOST_MAP)
                         .because("The node name includes a domain, and pcmk_host_map does not map it to another name."));
     }
 
