@@ -73,15 +73,24 @@ verify_cluster() {
     if grep -qE "$UNFINISHED" output; then
         stop 'An earlier run did not finish. Use --plan to see the remaining changes.'
     fi
+    require_watchdogs present "${WATCHED[@]}"
     show helper running state.xml state-before.xml
 }
 
+# Checks on the hosts whatever could stop the run later, or make its result unsafe.
+check_before_changes() {
+    if [[ -n $OFFLINE ]]; then return; fi
+    if [[ -n $FRESH ]] && phase setup; then check_forming; fi
+    if ! phase configure keys; then return; fi
+    check_new_nodes
+    require_watchdogs present "${WATCHED[@]}"
+    if [[ $MODE == --check && -z $BACK ]]; then show helper other-watchdogs new.xml "${WATCHED[@]}"; fi
+}
+
 apply() {
+    if phase configure keys; then require_approval; fi
+    check_before_changes
     if phase configure keys; then
-        require_approval
-        if ((${#JOINING[@]})) && ! is_authenticated "${JOINING[@]}"; then read_secret HACLUSTER_PASSWORD; fi
-        stop_if_missing
-        check_new_nodes
         if is_live; then require_same_plan; fi
         if [[ -z $OFFLINE ]]; then say "The log of this run is $RUN_DIR/log."; fi
     fi

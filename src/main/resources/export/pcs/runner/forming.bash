@@ -17,11 +17,22 @@ check_hosts() {
             MISSING+=("The quorum device at $QNETD_HOST does not answer on port 5403: \
 run 'pcs qdevice setup model net --enable --start' there.")
         fi
+        if [[ -n $QNETD_HOST ]] && ! port_answers "$QNETD_HOST" 2224; then
+            MISSING+=("pcsd of the qnetd host does not answer at $QNETD_HOST, port 2224. Start it there.")
+        fi
+        if [[ -n $QNETD_HOST ]] && phase setup && ! command -v corosync-qdevice-net-certutil >/dev/null; then
+            MISSING+=('corosync-qdevice is not installed here. Install it on every cluster node.')
+        fi
     elif phase setup; then
         present=$(sed -n 's/^[[:space:]]*cluster_name:[[:space:]]*//p' "$COROSYNC_CONF")
         [[ $present == "$CLUSTER" ]] ||
             MISSING+=("This host already belongs to the cluster ${present@Q} ($COROSYNC_CONF).")
     fi
+}
+
+# Succeeds if the administrator is to distribute a key that pcs has yet to create.
+pauses_for_key() {
+    [[ -n $FRESH && -n $KEYS_IN_PLACE ]] && phase keys
 }
 
 show_forming() {
@@ -31,6 +42,16 @@ show_forming() {
     if [[ -e $COROSYNC_CONF ]]; then
         say "  ! Replacing Debian's default corosync.conf needs --force. pcs checks the options without it first."
     fi
+    if pauses_for_key; then
+        say '  ! pcs creates a new key. This run only creates the cluster; then copy the key and run the script again.'
+    fi
+}
+
+# With the arguments of "pcs stonith sbd enable", changes want.conf as that command changes corosync.conf.
+# shellcheck disable=SC2317  # write_designed_conf calls it from an inner function
+break_ties_for_sbd() {
+    if [[ $* == *' device='* || -n $QNETD_HOST ]] || ((${#ADDRESSES[@]} % 2)); then return; fi
+    command pcs --corosync_conf want.conf quorum update auto_tie_breaker=1 || exit
 }
 
 # Runs form so that it only writes the corosync.conf of the design to want.conf.
@@ -41,18 +62,38 @@ write_designed_conf() (
             'cluster setup '* | '-- cluster setup '* | 'quorum device add '* | '-- quorum device add '*)
                 command pcs --corosync_conf want.conf "$@" || exit
                 ;;
+            'stonith sbd enable'* | '-- stonith sbd enable'*) break_ties_for_sbd "$@" ;;
         esac
     }
     sbd() { :; }
+    rm -f want.conf
     form
     [[ -e want.conf ]]
 )
+
+# shellcheck disable=SC2317  # form calls the inner functions
+write_sbd_arguments() (
+    pcs() {
+        if [[ $* =~ ^(-- )?'stonith sbd enable' ]]; then printf '%s\n' "$@" >sbd-arguments; fi
+    }
+    sbd() { :; }
+    form
+)
+
+check_forming() {
+    local index nodes=()
+    # Early releases of pcs 0.10 cannot write a corosync.conf to a file.
+    capture write_designed_conf || grep -q -e --corosync_conf output || stop "$(<output)"
+    write_sbd_arguments
+    for index in "${!ADDRESSES[@]}"; do nodes+=("${HOSTS[index]}" "${ADDRESSES[index]}"); done
+    show helper formable new.xml "$COROSYNC_CONF" "$MODE" "$QNETD_HOST" "${nodes[@]}"
+}
 
 # --force would also override invalid options and destroy another cluster, so both are ruled out first.
 check_forced_setup() {
     local host
     must write_designed_conf
-    for host in "${HOSTS[@]}"; do
+    for host in "${HOSTS[@]:0:${#ADDRESSES[@]}}"; do
         if capture pcs cluster corosync "$host" && ! is_fresh output; then
             stop "$host already belongs to a cluster."
         fi

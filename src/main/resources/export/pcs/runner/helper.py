@@ -5,11 +5,14 @@ import sys
 import agents
 import completion
 import corosync
+import hosts
 import joining
 import plan
 import prediction
+import reliance
 import removal
 import status
+import watchdog
 import workcopy
 
 # The result of a command is its exit status, or an error message.
@@ -31,6 +34,13 @@ COMMANDS = {
     "new-connections": joining.show_new_connections,
     "describe-node": joining.describe_node,
     "joining": joining.write_for_joining,
+    "booted-nodes": joining.show_booted_nodes,
+    "formable": hosts.require_formable,
+    "joinable": hosts.require_joinable,
+    "cluster-accepts": hosts.require_cluster_accepts,
+    "new-watchdogs": reliance.show_new,
+    "watchdogs": watchdog.require,
+    "other-watchdogs": watchdog.show_others,
     "corosync": corosync.show_differences,
     "inactive": status.require_inactive,
     "stopped": status.show_stopped,

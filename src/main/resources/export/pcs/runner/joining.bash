@@ -23,12 +23,12 @@ require_connections() {
     done <connections
 }
 
-# Sets NODE_KIND, NODE_ADDRESS, NODE_PORT, and JOIN_COMMAND to the arguments of the pcs command that adds the node.
+# Sets NODE_ADDRESS, NODE_PORT, and JOIN_COMMAND to the arguments of the pcs command that adds the node.
 read_joining_node() {
     local lines
     must helper describe-node new.xml "$1"
     mapfile -t lines <output
-    NODE_KIND=${lines[0]} NODE_ADDRESS=${lines[1]} NODE_PORT=${lines[2]} JOIN_COMMAND=("${lines[@]:3}")
+    NODE_ADDRESS=${lines[0]} NODE_PORT=${lines[1]} JOIN_COMMAND=("${lines[@]:2}")
 }
 
 # wait_for_port ADDRESS PORT SECONDS
@@ -53,16 +53,39 @@ Start it there, or copy the key, start pacemaker_remote (port $NODE_PORT) and us
     must_pass require_unblocked_port "$1" "$NODE_ADDRESS" "$NODE_PORT"
 }
 
-# Runs before the first change. A guest node that joins is checked later, when its VM runs.
-check_new_nodes() {
+# Lets pcs validate the commands that add the nodes, on a file.
+rehearse_joining() {
     local name
-    if [[ -n $OFFLINE ]]; then return; fi
-    # The key does not exist yet. This run stops after forming the cluster, and the next run checks the nodes.
-    if [[ -n $FRESH && -n $KEYS_IN_PLACE ]] && phase keys; then return; fi
+    must helper joining before.xml new.xml rehearsal.xml "${JOINING[@]}"
     for name in "${JOINING[@]}"; do
         read_joining_node "$name"
-        if [[ $NODE_KIND == remote ]]; then require_joinable "$name"; fi
+        capture pcs -f rehearsal.xml "${JOIN_COMMAND[@]}" || stop "pcs would refuse to add $name: $(<output)"
     done
+}
+
+# A guest node whose VM does not run yet is checked when it joins.
+check_joining_nodes() {
+    local name booted conf=want.conf
+    if is_live; then
+        conf=$COROSYNC_CONF
+        crm_mon -1r --output-as=xml >state.xml
+    fi
+    must helper cluster-accepts new.xml "$conf" "$FRESH$NEEDS_AUTH" "${JOINING[@]}"
+    must helper booted-nodes new.xml state.xml "${JOINING[@]}"
+    mapfile -t booted <output
+    for name in "${booted[@]}"; do
+        read_joining_node "$name"
+        require_joinable "$name"
+    done
+    if ! is_authenticated "${JOINING[@]}"; then read_secret HACLUSTER_PASSWORD; fi
+    stop_if_missing
+    show helper joinable new.xml "${booted[@]}"
+    rehearse_joining
+}
+
+check_new_nodes() {
+    if pauses_for_key; then return; fi
+    if ((${#JOINING[@]})); then check_joining_nodes; fi
     if phase configure; then require_connections new.xml "${JOINING[@]}"; fi
 }
 
@@ -83,6 +106,7 @@ join_nodes() {
         fi
         live_pcs "${JOIN_COMMAND[@]}"
         say "$name has joined. It runs no resources until the final push."
+        if [[ " ${WATCHED[*]} " == *" $name "* ]]; then require_watchdogs joined "$name"; fi
     done
     reread joining.xml "${JOINING[@]}"
     complete_copy

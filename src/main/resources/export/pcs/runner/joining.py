@@ -1,12 +1,17 @@
 """Finds the remote and guest nodes that join, and prepares the configuration for them."""
 import collections
+import itertools
 import os
+import socket
 import xml.etree.ElementTree as ET
 
 import cib
+import pcsd
+import sbd
 import status
 
 DEFAULT_PORT = "3121"
+PROBE_TIMEOUT = 3
 
 # resource is the connection of a remote node, or the VM of a guest node. command holds the arguments of pcs.
 Node = collections.namedtuple("Node", "kind resource address port is_enabled command")
@@ -47,13 +52,18 @@ def guest_node(primitive, meta):
     return Node("guest", primitive.get("id"), address, port, is_enabled(meta), command)
 
 
-def read_nodes(file):
-    """Returns the remote and guest nodes by name."""
-    configuration, nodes = cib.read_configuration(file), collections.OrderedDict()
+def primitives(configuration):
+    """Yields each primitive with the layers of its settings: its template, if any, and itself."""
     templates = {template.get("id"): template for template in configuration.iter("template")}
     for primitive in configuration.iter("primitive"):
         template = templates.get(primitive.get("template"))
-        layers = [primitive] if template is None else [template, primitive]
+        yield primitive, [primitive] if template is None else [template, primitive]
+
+
+def read_nodes(file):
+    """Returns the remote and guest nodes by name."""
+    nodes = collections.OrderedDict()
+    for primitive, layers in primitives(cib.read_configuration(file)):
         meta = values_of(layers, "meta_attributes")
         if (layers[0].get("provider"), layers[0].get("type")) == ("pacemaker", "remote"):
             nodes[primitive.get("id")] = remote_node(primitive, values_of(layers, "instance_attributes"), meta)
@@ -69,6 +79,29 @@ def show_new_nodes(old_file, new_file):
             print(name)
 
 
+def running_resources(state_file):
+    return status.active_resources(state_file) if os.path.exists(state_file) else set()
+
+
+def accepts_connections(node):
+    try:
+        socket.create_connection((node.address, node.port), PROBE_TIMEOUT).close()
+        return True
+    except (OSError, ValueError):
+        return False
+
+
+def show_booted_nodes(file, state_file, *names):
+    """Prints the nodes that can be checked now: remote nodes, and guest nodes whose VM runs, even outside the cluster."""
+    nodes, running = read_nodes(file), running_resources(state_file)
+
+    def is_booted(name):
+        return nodes[name].kind == "remote" or nodes[name].resource in running or accepts_connections(nodes[name])
+
+    for name in itertools.compress(names, pcsd.in_parallel(is_booted, names)):
+        print(name)
+
+
 def socket_of(node):
     return node and (node.address, node.port)
 
@@ -80,9 +113,9 @@ def show_new_connections(old_file, new_file, state_file, *ignored_nodes):
     be connected to the same daemon under another name or address: a second TLS client would end that connection.
     """
     old, new = read_nodes(old_file), read_nodes(new_file)
-    running = status.active_resources(state_file) if os.path.exists(state_file) else set()
+    running = running_resources(state_file)
     connected = {name: socket_of(node) for name, node in old.items() if node.resource in running}
-    all_remain = all(socket == socket_of(new.get(name)) for name, socket in connected.items())
+    all_remain = all(endpoint == socket_of(new.get(name)) for name, endpoint in connected.items())
     for name, node in new.items():
         is_new = socket_of(node) != socket_of(old.get(name)) or node.is_enabled and not old[name].is_enabled
         if is_new and name not in ignored_nodes and (node.kind == "remote" or node.resource in running):
@@ -92,7 +125,7 @@ def show_new_connections(old_file, new_file, state_file, *ignored_nodes):
 
 def describe_node(file, name):
     node = read_nodes(file)[name]
-    print(node.kind, node.address, node.port, *node.command, sep="\n")
+    print(node.address, node.port, *node.command, sep="\n")
 
 
 def needed_resources(new, nodes):
@@ -161,10 +194,20 @@ def keep_nodes_empty(present, nodes):
         ET.SubElement(rule, "expression", id=f"{name}-{number}", attribute="#uname", operation="eq", value=node)
 
 
+def postpone_watchdog_fencing(new):
+    """The fencing levels follow with the last push. Until then, Pacemaker would rely on every remote node's watchdog."""
+    for properties in new.findall("crm_config/*"):
+        properties[:] = [pair for pair in properties if pair.get("name") not in sbd.WAIT_PROPERTIES]
+    resources = cib.child(new, "resources")
+    resources[:] = [each for each in resources if (each.get("class"), each.get("id")) != ("stonith", sbd.DEVICE_ID)]
+
+
 def write_for_joining(old_file, new_file, result_file, *nodes):
     """Writes the present configuration with what the new nodes need to join, and a rule that keeps them empty."""
     tree, new = ET.parse(old_file), cib.read_configuration(new_file)
     present = tree.find("configuration")
+    if not sbd.fencing_wait(present) and any(node.kind == "remote" for node in read_nodes(old_file).values()):
+        postpone_watchdog_fencing(new)
     add_missing_settings(present, new)
     add_needed_resources(present, new, nodes)
     add_applicable_constraints(present, new)

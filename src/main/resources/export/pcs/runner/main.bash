@@ -64,7 +64,7 @@ show_whole_plan() {
 # shellcheck disable=SC2034  # other parts of the runner read the state of the run
 main() {
     IMPACT=$NO_CHANGE CURRENT_STEP='' CHANGED='' FRESH='' FORMING='' NEEDS_AUTH='' LEAVING=''
-    MISSING=() MISSING_AGENTS=() JOINING=() SALT=$RANDOM$RANDOM$RANDOM
+    MISSING=() MISSING_AGENTS=() JOINING=() WATCHED=() SALT=$RANDOM$RANDOM$RANDOM
     read_arguments "$@"
     if [[ $MODE == --dry-run ]]; then
         dry_run
@@ -75,10 +75,18 @@ main() {
     if phase configure keys; then
         build
         find_joining
-        if [[ $MODE == --check ]]; then check_new_nodes; else show_whole_plan; fi
+        if [[ $MODE != --check ]]; then show_whole_plan; fi
+        find_watched
     fi
     case $MODE in
-        --check) say 'All checks passed. --plan shows what would change.' ;;
+        --check)
+            check_before_changes
+            if [[ -e warned ]]; then
+                say 'No check stops the deployment, but read the warnings above. --plan shows what would change.'
+            else
+                say 'All checks passed. --plan shows what would change.'
+            fi
+            ;;
         --plan) if [[ $IMPACT != "$NO_CHANGE" || -n $FRESH || -s corosync-differences ]]; then return 3; fi ;;
         *)
             if ((IMPACT != NO_CHANGE)) || ! phase configure keys; then apply; fi

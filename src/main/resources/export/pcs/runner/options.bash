@@ -12,6 +12,9 @@ Builds the configuration on a copy, shows what would change, asks for approval, 
   --back FILE      restore this saved configuration instead of applying the design
   --offline FILE   work on a file instead of a cluster; a missing file is created
   --keys-in-place  remote and guest nodes already have Pacemaker's key and run pacemaker_remote
+  --confirm-watchdog[=NODE,...]
+                   you have checked the watchdog, its timeout and sbd_remote on the remote nodes that the script
+                   cannot verify over ssh. No other option confirms this, and none overrides a failed check
   --phase NAME     run only this phase: ${PHASES[*]}; may be repeated
   --check          check tools, passwords and hosts, and build the copy; change nothing
   --dry-run        print the commands; run nothing
@@ -39,7 +42,7 @@ phase() {
 
 # shellcheck disable=SC2034  # other parts of the runner read the options
 read_arguments() {
-    APPROVAL='' BACK='' OFFLINE='' MODE='' CHOSEN_PHASES='' KEYS_IN_PLACE=${REMOTE_KEYS-}
+    APPROVAL='' BACK='' OFFLINE='' MODE='' CHOSEN_PHASES='' KEYS_IN_PLACE=${REMOTE_KEYS-} CONFIRMED='' ALL_CONFIRMED=''
     while (($#)); do
         if [[ $1 =~ ^--(back|offline|phase)$ && -z ${2-} ]]; then wrong_usage "$1 needs a value."; fi
         case $1 in
@@ -59,6 +62,8 @@ read_arguments() {
                 shift
                 ;;
             --keys-in-place) KEYS_IN_PLACE=yes ;;
+            --confirm-watchdog) ALL_CONFIRMED=yes ;;
+            --confirm-watchdog=?*) CONFIRMED+=,${1#*=} ;;
             --phase)
                 phase "$2" || wrong_usage "This script has no phase $2. Use one of: ${PHASES[*]}"
                 CHOSEN_PHASES+=" $2"

@@ -77,7 +77,7 @@ require_approval() {
         ?*) stop "The plan has changed and no longer has the code $APPROVAL." ;;
         *)
             if [[ -t 0 ]]; then
-                ask_for "$word"
+                ask_for "$word" 'Apply this plan?'
             elif ((IMPACT == ONLY_ADDS)); then
                 say 'Continuing without a terminal: this plan is a first build or only adds.'
             else
@@ -87,9 +87,10 @@ require_approval() {
     esac
 }
 
+# ask_for WORD QUESTION
 ask_for() {
     local answer='' typed=''
-    printf 'Apply this plan? Type "%s" to continue: ' "$1" >&2
+    printf '%s Type "%s" to continue: ' "$2" "$1" >&2
     # bash notices a Ctrl-C that comes just before read only when read returns, so read has a timeout.
     until read -rt 2 typed || (($? <= 128)); do answer+=$typed; done
     [[ $answer$typed == "$1" ]] || stop 'Not changed.'
