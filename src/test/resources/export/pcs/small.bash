@@ -11,6 +11,9 @@
 #   - node1 and node2: pacemaker corosync pcs resource-agents fence-agents; ports 2224/tcp 5405/udp
 #   - remote1: pacemaker-remote pcs resource-agents; ports 2224/tcp 3121/tcp
 #   - guest1: pacemaker-remote pcs resource-agents; ports 2224/tcp 3121/tcp
+# On each new host, start pcsd and set the same password for hacluster.
+# On new remote nodes and in guest images, run 'systemctl disable --now pacemaker_remote': pcs starts it,
+# and refuses a node on which it runs. With --keys-in-place, it must run instead.
 # The script reads these secrets from the environment, or asks for them: SECRET_BMC.
 #
 # Errors in the design:

@@ -32,6 +32,9 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
     /// where the lock manager of cluster file systems listens
     public static final String LOCK_MANAGER = "21064/tcp";
 
+    /// The command that prepares a remote or guest node for pcs, which refuses a node on which the daemon runs.
+    public static final String STOP_REMOTE = "systemctl disable --now pacemaker_remote";
+
     private static final String PCSD = "2224/tcp";
     private static final String QNETD = "5403/tcp";
     private static final String WATCHDOG = "/dev/watchdog";
@@ -93,6 +96,13 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
         }
         items.add(new Item("Services", "enabled: " + String.join(", ", needs.services())
                 + (leftAlone.isEmpty() ? "" : "; disabled, because the cluster starts them: " + where(leftAlone))));
+        if (needs.ports().containsKey(PCSD)) {
+            items.add(new Item("Password", "set for hacluster, identical on all hosts"));
+            if (needs.kind() == Term.REMOTE_NODE || needs.kind() == Term.GUEST_NODE) {
+                items.add(new Item("Joining", "pacemaker_remote is stopped (" + STOP_REMOTE + "), because pcs copies the key and starts "
+                        + "it. Enable it only if you copy the key yourself, as with --keys-in-place"));
+            }
+        }
         items.add(new Item("Open ports", needs.ports().entrySet().stream()
                 .map(port -> "%s (%s)".formatted(port.getKey(), port.getValue())).collect(Collectors.joining(", "))));
         needs.watchdog().ifPresent(device -> items.add(new Item("Watchdog",
@@ -190,7 +200,7 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
         facts.remotes().stream().filter(remote -> remote.node().equals(node))
                 .forEach(remote -> ports.put(remote.port() + "/tcp", "pacemaker_remote"));
         List<String> packages = packages(resources(facts, node), "pacemaker-remote", tool.program());
-        List<String> services = joined(tool.services(), "pacemaker_remote");
+        List<String> services = tool.services().isEmpty() ? List.of("pacemaker_remote") : tool.services();
         boolean sbd = node.kind() == Node.Kind.REMOTE && facts.fencing().isByWatchdog(node);
         return new Needs(node.kind() == Node.Kind.REMOTE ? Term.REMOTE_NODE : Term.GUEST_NODE, sbd ? joined(packages, "sbd") : packages,
                 sbd ? joined(services, "sbd_remote") : services, ports, sbd ? Optional.of(watchdog(facts, node)) : Optional.empty(),

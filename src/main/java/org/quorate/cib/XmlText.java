@@ -70,6 +70,11 @@ public final class XmlText {
         return element;
     }
 
+    /// Returns a comment. XML allows no two hyphens in a row there.
+    public static String comment(String text) {
+        return "<!-- " + text.replaceAll("-(?=-)", "- ") + " -->";
+    }
+
     /// Whether XML can have an element or attribute of that name.
     public static boolean isName(String name) {
         return NAME.matcher(name).matches();

@@ -14,6 +14,7 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.export.change.SbdValues;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
@@ -71,7 +72,7 @@ public final class Comparison {
     ///
     /// @param status how it stands, if its CIB says so
     public static Comparison of(Design before, Design after, Optional<Observed> status, Checker checker) {
-        return new Comparison(before, after, status, checker);
+        return new Comparison(SbdValues.withTieBreakerOf(after, before), SbdValues.withTieBreakerOf(before, after), status, checker);
     }
 
     /// How the cluster of the earlier design stands, if its CIB says so.

@@ -26,6 +26,13 @@ public record ExportResult(String text, List<LeftOut> leftOut, List<Origin> orig
         return new ExportResult(text, leftOut, origins, newWarnings);
     }
 
+    /// Puts lines before the text, and moves the origins accordingly.
+    public ExportResult withHeader(List<String> lines) {
+        List<Origin> moved = origins.stream()
+                .map(origin -> new Origin(origin.firstLine() + lines.size(), origin.lastLine() + lines.size(), origin.elements())).toList();
+        return lines.isEmpty() ? this : new ExportResult(String.join("\n", lines) + "\n" + text, leftOut, moved, warnings);
+    }
+
     /// A range of lines, counted from 1, both ends included, and the elements that they say something of.
     public record Origin(int firstLine, int lastLine, List<ElementId> elements) {
         public Origin {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Preparation;
+import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Term;
 import org.quorate.text.Ranges;
@@ -41,6 +42,9 @@ final class Checklist {
             Term kind = machines.needs().kind();
             table.group("%s, %s".formatted(Ranges.of(machines.machines()), machines.machines().size() == 1 ? kind.one() : kind.many()));
             machines.items().forEach(item -> row(item.title(), item.text()));
+            if (kind == Term.REMOTE_NODE && machines.needs().watchdog().isPresent()) {
+                row("SBD", RemoteWatchdogs.timeoutSetting(review.facts()) + "; enable sbd_remote before pacemaker_remote starts");
+            }
             if (kind == Term.CLUSTER_NODE && !files().isEmpty()) {
                 row("Files", "for the fence devices: " + Ranges.of(files()));
             }

@@ -47,10 +47,11 @@ show_forming() {
     fi
 }
 
-# With the arguments of "pcs stonith sbd enable", changes want.conf as that command changes corosync.conf.
+# Adds auto_tie_breaker to want.conf if "pcs stonith sbd enable", whose arguments these are, has set it in the cluster.
 # shellcheck disable=SC2317  # write_designed_conf calls it from an inner function
 break_ties_for_sbd() {
     if [[ $* == *' device='* || -n $QNETD_HOST ]] || ((${#ADDRESSES[@]} % 2)); then return; fi
+    if grep -q auto_tie_breaker: want.conf || ! grep -qsE '^\s*auto_tie_breaker: *1' "$COROSYNC_CONF"; then return; fi
     command pcs --corosync_conf want.conf quorum update auto_tie_breaker=1 || exit
 }
 

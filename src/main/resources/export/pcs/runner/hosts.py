@@ -19,7 +19,10 @@ MOST_SBD_DISKS = 3
 FLUSH, ACTION = "(no)?flush", "(reboot|off|crashdump)"
 SBD_VALUES = {
     "SBD_WATCHDOG_TIMEOUT": (r"\+?\d+", "a number of seconds without a unit"),
-    "SBD_TIMEOUT_ACTION": (f"{FLUSH}(,{ACTION})?|{ACTION}(,{FLUSH})?", "flush or noflush, and reboot, off or crashdump"),
+    "SBD_TIMEOUT_ACTION": (
+        f"{FLUSH}(,{ACTION})?|{ACTION}(,{FLUSH})?",
+        "flush or noflush, and reboot, off or crashdump",
+    ),
     "device": ("/.*", "an absolute path"),
     "watchdog": (".+", "a path"),
 }
@@ -49,7 +52,9 @@ def verdict(problems):
 
 
 def missing_software(host, *services):
-    return [f"{name} is not installed. Install it there." for name in services if not host["services"][name]["installed"]]
+    return [
+        f"{name} is not installed. Install it there." for name in services if not host["services"][name]["installed"]
+    ]
 
 
 def cluster_remains(host):
@@ -150,7 +155,9 @@ def require_formable(cib_file, local_conf, mode, qnetd_host, *names_and_addresse
 
     problems = list(sbd_option_problems(cib_file))
     if not any(map(is_local, addresses.values())):
-        problems.append("This host is not a cluster node of the design. Run the script on " + next(iter(addresses)) + ".")
+        problems.append(
+            "This host is not a cluster node of the design. Run the script on " + next(iter(addresses)) + "."
+        )
     problems += ask_each(addresses, check)
     problems += version_problems(hosts)
     if qnetd_host:
@@ -178,5 +185,7 @@ def require_cluster_accepts(cib_file, conf_file, is_fresh, *names):
         if name in names and node.address in owners:
             problems.append(f"{name} has the address of {owners[node.address]}, {node.address}. Correct the design.")
         if name in names and node.kind == "guest" and not node.is_enabled:
-            problems.append(f"pcs cannot add {name} while {node.resource} is disabled. Enable it, or use --keys-in-place.")
+            problems.append(
+                f"pcs cannot add {name} while {node.resource} is disabled. Enable it, or use --keys-in-place."
+            )
     return verdict(problems)

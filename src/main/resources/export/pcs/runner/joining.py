@@ -92,7 +92,7 @@ def accepts_connections(node):
 
 
 def show_booted_nodes(file, state_file, *names):
-    """Prints the nodes that can be checked now: remote nodes, and guest nodes whose VM runs, even outside the cluster."""
+    """Prints the remote nodes, and the guest nodes whose VM runs, even outside the cluster."""
     nodes, running = read_nodes(file), running_resources(state_file)
 
     def is_booted(name):
@@ -195,7 +195,7 @@ def keep_nodes_empty(present, nodes):
 
 
 def postpone_watchdog_fencing(new):
-    """The fencing levels follow with the last push. Until then, Pacemaker would rely on every remote node's watchdog."""
+    """Fencing levels follow with the last push. Until then, Pacemaker would rely on every remote node's watchdog."""
     for properties in new.findall("crm_config/*"):
         properties[:] = [pair for pair in properties if pair.get("name") not in sbd.WAIT_PROPERTIES]
     resources = cib.child(new, "resources")

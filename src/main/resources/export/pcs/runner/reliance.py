@@ -38,7 +38,9 @@ def indirect_targets(configuration, level, names):
         return posix_matches(level.get("target-pattern"), names)
     attribute = (level.get("target-attribute"), level.get("target-value"))
     nodes = configuration.findall("nodes/node")
-    return [node.get("uname") for node in nodes if attribute in joining.values_of([node], "instance_attributes").items()]
+    return [
+        node.get("uname") for node in nodes if attribute in joining.values_of([node], "instance_attributes").items()
+    ]
 
 
 def level_devices(configuration, names):
@@ -56,7 +58,9 @@ def level_devices(configuration, names):
 
 def read(file):
     configuration = cib.read_configuration(file)
-    wait, switches = sbd.fencing_wait(configuration), sbd.properties(configuration, ("stonith-enabled", "fencing-enabled"))
+    wait, switches = sbd.fencing_wait(configuration), sbd.properties(
+        configuration, ("stonith-enabled", "fencing-enabled")
+    )
     if not wait or switches and all(value.lower() in FALSE for value in switches):
         return
     nodes = {name: node for name, node in joining.read_nodes(file).items() if node.kind == "remote"}

@@ -142,10 +142,11 @@ class ScriptsOnAClusterTest {
     @Test
     @Order(4)
     void byAGuestWithoutPcsd() {
+        assertDone("crm_resource --wait");
         cluster.pcsd("stop", "guest1");
 
         assertStopped(script(YES), 1, "Joining: guest1 ", "pcsd of guest1 does not answer at 10.81.0.51, port 2224.",
-                "run the script again to continue");
+                "Nothing has been changed.");
 
         cluster.pcsd("start", "guest1");
     }

@@ -12,6 +12,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
+import org.quorate.export.WatchdogNotice;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.pcs.command.Adapted;
 import org.quorate.export.pcs.command.PcsPlan;
@@ -60,6 +61,7 @@ public final class AnsibleExporter implements Exporter {
                 variables.changedOrder()).flatMap(some -> some).toList();
         List<Part> rest = variables.rest();
         AnsibleText text = new AnsibleText(plan.secrets());
+        WatchdogNotice.unchecked(topology, options).forEach(line -> comment(text, line));
         head(text, plan, rest);
         sbd.flatMap(RoleSbd::summary).ifPresent(sentence -> comment(text, sentence));
         options.findings().forEach(finding -> comment(text, "Error in the design: " + finding));
@@ -107,7 +109,6 @@ public final class AnsibleExporter implements Exporter {
         plan.setup().flatMap(Setup::device).ifPresent(device -> comment(text,
                 "corosync-qnetd and pcsd must already be running on " + device.host()
                         + ". The role's ha_cluster_qnetd variable sets them up."));
-        plan.remoteWatchdogs().ifPresent(sentence -> comment(text, sentence));
     }
 
     private static void comment(AnsibleText text, String sentence) {

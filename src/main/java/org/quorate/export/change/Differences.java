@@ -55,7 +55,7 @@ public final class Differences {
         Differences differences = new Differences();
         differences.add(Part.MACHINE_ROOM, room(before.topology()), room(after.topology()));
         differences.found.addAll(HardwareLinks.between(before.topology(), after.topology()));
-        differences.add(Part.COROSYNC, corosync(before), corosync(after));
+        differences.add(Part.COROSYNC, corosync(before, after), corosync(after, before));
         Map<String, Thing> old = cib(before.topology());
         Map<String, Thing> now = cib(after.topology());
         ConfigurationValues.twins(values(old), values(now)).forEach((one, other) -> {
@@ -115,17 +115,13 @@ public final class Differences {
                 .export(design.withTopology(topology.withElements(topology.elements().without(unreached))), ExportOptions.DEFAULT).text();
     }
 
-    private static Map<String, Thing> corosync(Design design) {
+    private static Map<String, Thing> corosync(Design design, Design other) {
         String conf = conf(design);
         Map<String, Thing> things = new LinkedHashMap<>();
         if (!conf.isEmpty()) {
             things.put("corosync.conf", new Thing("corosync.conf", Optional.empty(), CorosyncValues.of(conf)));
         }
-        design.topology().cluster().sbd().ifPresent(sbd -> {
-            Map<String, String> values = new LinkedHashMap<>(sbd.options());
-            values.put("disks", String.join(" ", sbd.disks()));
-            things.put(SBD, new Thing(SBD, Optional.empty(), values));
-        });
+        SbdValues.of(design.topology(), other.topology()).ifPresent(values -> things.put(SBD, new Thing(SBD, Optional.empty(), values)));
         return things;
     }
 

@@ -10,6 +10,7 @@ import org.quorate.cib.XmlText;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
+import org.quorate.export.WatchdogNotice;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
@@ -53,7 +54,8 @@ public final class CibExporter implements Exporter {
                 .collect(Collectors.toSet());
         options.select().stream().filter(id -> !written.contains(id) && !machines.contains(id))
                 .forEach(id -> leftOut.add(notWritten(design, id)));
-        return new ExportResult(text, leftOut, origins);
+        return new ExportResult(text, leftOut, origins)
+                .withHeader(WatchdogNotice.unchecked(design.topology(), options).stream().map(XmlText::comment).toList());
     }
 
     /// A node stands for its host or VM, which mostly has the same name.

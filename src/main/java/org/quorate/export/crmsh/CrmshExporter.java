@@ -13,6 +13,7 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.ExportResult.Origin;
 import org.quorate.export.Exporter;
+import org.quorate.export.WatchdogNotice;
 import org.quorate.export.cib.CibElements;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Design;
@@ -79,7 +80,8 @@ public final class CrmshExporter implements Exporter {
                 text.lines().add("");
             }
         });
-        return new ExportResult(String.join("\n", text.lines()), leftOut, text.origins());
+        return new ExportResult(String.join("\n", text.lines()), leftOut, text.origins())
+                .withHeader(WatchdogNotice.unchecked(design.topology(), options).stream().map("# "::concat).toList());
     }
 
     private static void levels(XmlElement section, Text text, CibElements cib) {

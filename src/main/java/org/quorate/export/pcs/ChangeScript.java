@@ -17,6 +17,7 @@ import org.quorate.cib.XmlText;
 import org.quorate.corosync.PcsDefaults;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
+import org.quorate.export.WatchdogNotice;
 import org.quorate.export.change.CorosyncValues;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
@@ -310,6 +311,7 @@ public final class ChangeScript {
                 : "#   " + variables + "bash THIS-FILE " + String.join(" | ", functions).replace("build", "build [CIB]"));
         text.line("#");
         functions.forEach(name -> text.line("#   %-9s %s".formatted(name, FUNCTIONS.get(name))));
+        text.paragraph(WatchdogNotice.unchecked(after.topology(), ExportOptions.DEFAULT));
         text.list("This change requires stopping the whole cluster:", order.map(StopOrder::sentence).stream().toList());
         text.shortcomings(options.findings(), List.of());
         text.list("Manual steps:", byHand.stream().map(LeftOut::message).toList());

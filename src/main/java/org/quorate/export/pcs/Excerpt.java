@@ -3,6 +3,7 @@ package org.quorate.export.pcs;
 import java.util.List;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
+import org.quorate.export.WatchdogNotice;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.PcsRefusals;
@@ -33,6 +34,7 @@ final class Excerpt {
 
     ExportResult render(Topology topology) {
         text.comment("Commands for work.xml, a copy of the configuration (pcs cluster cib work.xml)");
+        WatchdogNotice.unchecked(topology, options).forEach(text::comment);
         List<Part> parts = plan.parts().stream().filter(part -> options.section().map(part.section()::equals).orElse(true))
                 .map(part -> part.withSteps(part.steps().stream().filter(this::isWanted).toList())).filter(part -> !part.steps().isEmpty()).toList();
         text.parts(parts, Spelling.excerpt(version), "");

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Preparation;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.pcs.command.PcsPlan;
@@ -43,8 +44,8 @@ final class GuardedScript {
         spelling = Spelling.guarded(plan.secrets(), version);
     }
 
-    ExportResult render() {
-        header();
+    ExportResult render(List<String> watchdogNotice) {
+        header(watchdogNotice);
         text.lines("\n" + ScriptSnippet.read("pcs/shell-options.bash"));
         variables();
         plan.setup().ifPresent(this::forming);
@@ -53,7 +54,7 @@ final class GuardedScript {
         return text.result(plan.leftOut());
     }
 
-    private void header() {
+    private void header(List<String> watchdogNotice) {
         text.title(info, "The " + plan.cluster() + ", for pcs " + version.number() + ". See --help; --plan changes nothing.");
         text.comment("Without a terminal, a first build and a plan that only adds are applied without asking.");
         text.line("#");
@@ -63,15 +64,26 @@ final class GuardedScript {
             text.comment("The configuration is one embedded CIB. pcs does not check parameters in this mode.");
         }
         text.list("Before the setup, install the software and files of the services, and prepare the following:", plan.needs());
+        if (plan.setup().isPresent() || hasNodesToJoin()) {
+            text.comment("On each new host, start pcsd and set the same password for hacluster.");
+        }
+        if (hasNodesToJoin()) {
+            text.comment("On new remote nodes and in guest images, run '" + Preparation.STOP_REMOTE + "': pcs starts it,");
+            text.comment("and refuses a node on which it runs. With --keys-in-place, it must run instead.");
+        }
         plan.setup().flatMap(Setup::device).ifPresent(
                 device -> text.comment("First run this on " + device.host() + ":  pcs qdevice setup model net --enable --start"));
         if (!plan.secrets().names().isEmpty()) {
             text.comment("The script reads these secrets from the environment, or asks for them: "
                     + String.join(", ", plan.secrets().names()) + ".");
         }
-        plan.remoteWatchdogs().ifPresent(text::comment);
+        text.paragraph(watchdogNotice);
         text.shortcomings(options.findings(), plan.leftOut());
         text.refusals(refusals);
+    }
+
+    private boolean hasNodesToJoin() {
+        return !plan.remotes().isEmpty() || !plan.guests().isEmpty();
     }
 
     private void describeIncludedRunner() {
@@ -90,7 +102,7 @@ final class GuardedScript {
     private void variables() {
         Optional<Setup> setup = plan.setup();
         List<String> phases = new ArrayList<>(setup.isPresent() ? List.of("auth", "setup") : List.of());
-        if (!plan.remotes().isEmpty() || !plan.guests().isEmpty()) {
+        if (hasNodesToJoin()) {
             phases.add("keys");
         }
         phases.addAll(List.of("configure", "verify"));

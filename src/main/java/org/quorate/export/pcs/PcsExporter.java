@@ -7,6 +7,7 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
 import org.quorate.export.NodeFencing;
+import org.quorate.export.WatchdogNotice;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.pcs.command.Adapted;
 import org.quorate.export.pcs.command.PcsPlan;
@@ -45,8 +46,10 @@ public final class PcsExporter implements Exporter {
         Optional<EmbeddedCib> embedded = embedsCib
                 ? Optional.of(new EmbeddedCib(CibElements.of(adapted.design().withTopology(exported), ExportOptions.DEFAULT))) : Optional.empty();
         ExportResult script = switch (options.style().orElse(GUARDED)) {
-            case PLAIN -> new PlainScript(plan, version, design.info(), options.findings(), refusals).render();
-            case GUARDED -> new GuardedScript(plan, version, design.info(), options, refusals, embedded).render();
+            case PLAIN -> new PlainScript(plan, version, design.info(), options.findings(), refusals)
+                    .render(WatchdogNotice.unchecked(exported, options));
+            case GUARDED -> new GuardedScript(plan, version, design.info(), options, refusals, embedded)
+                    .render(WatchdogNotice.checked(exported));
             case String other -> throw new IllegalArgumentException("The pcs script style " + other + " does not exist. Use " + GUARDED + " or " + PLAIN);
         };
         return script.withWarnings(refusals);

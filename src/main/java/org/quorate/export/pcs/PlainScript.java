@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Preparation;
 import org.quorate.export.ExportResult;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Part;
@@ -40,8 +41,8 @@ final class PlainScript {
         spelling = Spelling.plain(plan.secrets(), version);
     }
 
-    ExportResult render() {
-        head();
+    ExportResult render(List<String> watchdogNotice) {
+        head(watchdogNotice);
         plan.setup().ifPresent(this::setup);
         new BuildText(parts(false), Optional.empty(), Optional.empty(), spelling, plan.secrets(), portChecks("require_port", false))
                 .write(text);
@@ -78,7 +79,7 @@ final class PlainScript {
         }
     }
 
-    private void head() {
+    private void head(List<String> watchdogNotice) {
         String variables = plan.secrets().names().stream().map(name -> name + "=... ").collect(Collectors.joining());
         text.title(info, "Builds the " + plan.cluster() + " with pcs " + version.number() + ". Run as root on "
                 + plan.nodes().stream().map(PcsPlan.Member::name).findFirst().orElse("a cluster node") + ":");
@@ -87,7 +88,8 @@ final class PlainScript {
         text.line("#");
         if (plan.setup().isPresent()) {
             text.line("#   setup   creates the cluster on new hosts; run it once"
-                    + (plan.guests().isEmpty() ? "" : ". Then copy /etc/pacemaker/authkey into the guest images"));
+                    + (plan.guests().isEmpty() ? ""
+                            : ". Then copy /etc/pacemaker/authkey into the guest images, and enable pacemaker_remote there"));
         }
         text.line("#   build   builds new.xml from the current configuration or from a file; changes nothing in the cluster");
         text.line("#   push    applies new.xml in one step. Review it first:  pcs -f new.xml config");
@@ -95,7 +97,10 @@ final class PlainScript {
             text.line("#");
             text.line("# While build runs, 'ps' on this node shows the passwords.");
         }
-        plan.remoteWatchdogs().ifPresent(text::comment);
+        if (!portChecks("require_unblocked_port", true).isEmpty()) {
+            text.comment("Before setup, run '" + Preparation.STOP_REMOTE + "' on the remote nodes: pcs starts it.");
+        }
+        text.paragraph(watchdogNotice);
         text.shortcomings(findings, plan.leftOut());
         text.refusals(refusals);
         text.lines("""

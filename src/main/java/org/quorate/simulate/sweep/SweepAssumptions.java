@@ -10,6 +10,7 @@ import org.quorate.analysis.CloudZones;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.analysis.StorageUse;
 import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
@@ -41,7 +42,7 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
 
     public static SweepAssumptions of(Facts facts) {
         return new SweepAssumptions(ofQuorum(facts).stream().toList(),
-                Stream.of(ofFencing(facts), ofZones(facts), facts.fencingMatrix().unconfirmed(_ -> true).stream())
+                Stream.of(ofFencing(facts), ofZones(facts), ofWatchdogs(facts), facts.fencingMatrix().unconfirmed(_ -> true).stream())
                         .flatMap(each -> each).toList(),
                 ofStorage(facts).stream().toList(), ofHosts(facts).stream().toList());
     }
@@ -104,6 +105,11 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
                         .map(targets -> ("%s does not power off a node. Its fencing level continues only if its ping of %s succeeds. "
                                 + "The predictions assume that the ping succeeds.").formatted(device.name(),
                                         Names.listed(List.of(targets.strip().split("\\s*,\\s*"))))));
+    }
+
+    private static Stream<String> ofWatchdogs(Facts facts) {
+        return RemoteWatchdogs.assumption(RemoteWatchdogs.of(facts).stream().map(Node::name).toList()).stream()
+                .map(gap -> gap.text() + ".");
     }
 
     private static Stream<String> ofZones(Facts facts) {

@@ -2,13 +2,19 @@ package org.quorate.simulate.whatif;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.CloudZones;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Gap;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.analysis.StorageUse;
 import org.quorate.model.Element;
 import org.quorate.model.Equipment;
@@ -50,6 +56,18 @@ final class PredictionCaveats {
                 ofCycles(facts, outcome), ofTargets(facts, outcome), ofZones(facts, outcome), RecoveryCaveats.in(facts, outcome),
                 ofStorage(facts, outcome::isDown).stream())
                 .flatMap(gaps -> gaps);
+    }
+
+    /// Returns one assumption for all remote nodes that sbd fences in these outcomes.
+    static Optional<Gap> ofRemoteSbd(Facts facts, List<Outcome> outcomes) {
+        Set<String> fenced = outcomes.stream().flatMap(outcome -> outcome.fenced().stream()).filter(Outcome.Fencing::possible)
+                .filter(each -> each.devices().stream().anyMatch(device -> needsSbd(facts, device))).map(Outcome.Fencing::node)
+                .collect(Collectors.toSet());
+        return RemoteWatchdogs.assumption(facts.nodes().of(Node.Kind.REMOTE).map(Node::name).filter(fenced::contains).toList());
+    }
+
+    private static boolean needsSbd(Facts facts, String device) {
+        return device.equals(Fencing.WATCHDOG) || facts.fencing().device(device).filter(each -> each.agent() == FenceAgent.SBD).isPresent();
     }
 
     /// When a feed or a PDU is dead, what hangs on nothing that is known stays alive, perhaps only for that reason.

@@ -204,6 +204,7 @@ public final class WhatIf {
                 .map(node -> new Gap("the machine of " + node.name(), "none of the hosts of the design",
                         "%s is not linked to a host: assuming that no host in the design runs it".formatted(node.name())));
         return Stream.of(facts.gaps().stream(), order.gap(outcomes).stream(), watchdog.gap(outcomes).stream(), machines,
+                PredictionCaveats.ofRemoteSbd(facts, outcomes).stream(),
                 versions.of(outcomes.stream().filter(outcome -> outcome.engine().equals(Assignment.BUILT_IN)).map(Outcome::decision).toList()),
                 outcomes.stream().flatMap(outcome -> Stream.concat(machineNames(outcome), PredictionCaveats.in(facts, outcome))).distinct())
                 .flatMap(gaps -> gaps).toList();

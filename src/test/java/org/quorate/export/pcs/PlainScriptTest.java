@@ -74,7 +74,7 @@ class PlainScriptTest {
 
         assertThat(List.of(export(design), new PcsExporter().export(design, ExportOptions.DEFAULT).text(),
                 new AnsibleExporter().export(design, ExportOptions.DEFAULT).text()))
-                .allMatch(text -> text.contains("Configure it on remote1, remote2, and enable sbd_remote there."));
+                .allMatch(text -> text.contains("watchdog fencing of remote1 and remote2") && text.contains("Enable sbd_remote"));
     }
 
     @Test

@@ -39,14 +39,6 @@ public record PcsPlan(String clusterName, List<Member> nodes, Optional<Setup> se
         return setup.isEmpty() ? List.of() : machines.stream().map(Preparation::sentence).toList();
     }
 
-    /// What hands must do on remote nodes that are fenced by their watchdogs.
-    public Optional<String> remoteWatchdogs() {
-        List<String> names = machines.stream().filter(each -> each.needs().services().contains("sbd_remote"))
-                .flatMap(each -> each.machines().stream()).toList();
-        return names.isEmpty() ? Optional.empty() : Optional.of(
-                "pcs sets up SBD on cluster nodes only. Configure it on %s, and enable sbd_remote there.".formatted(String.join(", ", names)));
-    }
-
     /// The reason of each command that has `--force`.
     public List<String> forced() {
         return parts.stream().flatMap(part -> part.steps().stream()).filter(Step.Forced.class::isInstance).map(Step.Forced.class::cast)

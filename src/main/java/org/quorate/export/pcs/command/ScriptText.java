@@ -63,6 +63,14 @@ public final class ScriptText {
         list("Warnings:", refusals);
     }
 
+    /// Adds comment lines after an empty one.
+    public void paragraph(List<String> sentences) {
+        if (!sentences.isEmpty()) {
+            line("#");
+            sentences.forEach(this::comment);
+        }
+    }
+
     /// Sentences in the head, under a title.
     public void list(String title, List<String> sentences) {
         if (!sentences.isEmpty()) {

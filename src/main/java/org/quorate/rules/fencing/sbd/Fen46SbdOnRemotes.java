@@ -19,7 +19,8 @@ final class Fen46SbdOnRemotes implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.fencingMatrix().byDevice().filter(row -> row.dependsOn(Cause.NEEDS_SBD_THERE))
-                .map(row -> facts.topology().find(row.node().machine(), Host.class).flatMap(Host::watchdog).isPresent() ? unfinished(row) : problem(row));
+                .map(row -> facts.topology().find(row.node().machine(), Host.class).flatMap(Host::watchdog).isPresent()
+                        ? unfinished(row) : problem(facts, row));
     }
 
     /// The watchdog is there, and nobody says that sbd is.
@@ -29,10 +30,10 @@ final class Fen46SbdOnRemotes implements Rule {
                 .withCase("manual-setup").because("pcs stonith sbd enable configures only cluster nodes.");
     }
 
-    private static Problem problem(FencingMatrix.ByDevice row) {
+    private static Problem problem(Facts facts, FencingMatrix.ByDevice row) {
         Problem problem = Problem.of("Remote node " + row.node().name() + " is fenced by SBD, so it needs sbd and a watchdog.",
                 row.node().element()).withCase("no-watchdog");
-        return !row.isByWatchdogOnly() ? problem : problem.as(Severity.WARNING)
+        return !facts.fencing().isByWatchdog(row.node()) ? problem : problem.as(Severity.WARNING)
                 .because("The node is assumed fenced after stonith-watchdog-timeout. Without sbd, its resources can then run twice.");
     }
 }

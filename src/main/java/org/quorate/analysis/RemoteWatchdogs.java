@@ -1,0 +1,34 @@
+package org.quorate.analysis;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.text.Ranges;
+
+/// Finds the remote nodes whose fencing relies on their own watchdog. Pacemaker cannot tell whether sbd runs on them.
+public final class RemoteWatchdogs {
+
+    private RemoteWatchdogs() {
+    }
+
+    public static List<Node> of(Facts facts) {
+        return facts.nodes().of(Node.Kind.REMOTE).filter(node -> facts.fencing().isEnabled() && facts.fencing().isByWatchdog(node))
+                .toList();
+    }
+
+    /// The timeout to configure on these nodes: that of the cluster nodes or, if that is unknown, half of Pacemaker's wait.
+    public static String timeoutSetting(Facts facts) {
+        SbdFacts sbd = facts.sbd();
+        return "SBD_WATCHDOG_TIMEOUT=" + Math.max(1, (sbd.isTimeoutUnknown() ? sbd.waitMillis() / 2 : sbd.watchdogTimeout()) / 1000);
+    }
+
+    /// The assumption of a prediction in which sbd fences these remote nodes.
+    public static Optional<Gap> assumption(List<String> nodes) {
+        if (nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        String names = Ranges.of(nodes);
+        return Optional.of(new Gap("whether sbd and a watchdog run on " + names, "yes; otherwise resources can run twice",
+                "Pacemaker cannot verify sbd and the watchdog on %s: assuming that both work. Otherwise, resources can run twice"
+                        .formatted(names)));
+    }
+}

@@ -1,0 +1,84 @@
+package org.quorate.export.change;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.quorate.model.CibBoolean;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Design;
+import org.quorate.model.Host;
+import org.quorate.model.Sbd;
+import org.quorate.model.Topology;
+
+/// Compares SBD settings by their effect, so that defaults and the values that pcs writes are no differences.
+///
+/// Source: sbd 1.5.2 src/sbd.sysconfig; pcs 0.11.5 lib/sbd.py, lib/commands/sbd.py (`enable_sbd`)
+public final class SbdValues {
+
+    private static final String WATCHDOG = "SBD_WATCHDOG_DEV";
+    private static final String DEFAULT_WATCHDOG = "/dev/watchdog";
+    private static final String TIE_BREAKER = "auto_tie_breaker";
+    private static final List<String> SWITCHES = List.of("SBD_DELAY_START", "SBD_PACEMAKER");
+    private static final Map<String, String> DEFAULTS = Map.of("SBD_DELAY_START", "no", "SBD_PACEMAKER", "yes", "SBD_STARTMODE", "always",
+            "SBD_WATCHDOG_TIMEOUT", "5", "SBD_TIMEOUT_ACTION", "flush,reboot", "SBD_MOVE_TO_ROOT_CGROUP", "auto");
+
+    private SbdValues() {
+    }
+
+    /// The settings of a topology, without the options that have the same effect in the other one.
+    static Optional<Map<String, String>> of(Topology topology, Topology other) {
+        return topology.cluster().sbd().map(sbd -> {
+            Map<String, String> values = new LinkedHashMap<>(sbd.options());
+            other.cluster().sbd().ifPresent(otherSbd -> {
+                values.keySet().removeIf(option -> effective(sbd, option).equals(effective(otherSbd, option)));
+                if (!otherSbd.options().containsKey(WATCHDOG) && isWatchdogOfHosts(effective(sbd, WATCHDOG), other, isRunning(topology))) {
+                    values.remove(WATCHDOG);
+                }
+            });
+            values.put("disks", String.join(" ", sbd.disks()));
+            return values;
+        });
+    }
+
+    /// Adds `auto_tie_breaker` to a design if the other one is a cluster in which pcs has set that option for diskless SBD.
+    public static Design withTieBreakerOf(Design other, Design design) {
+        Topology topology = design.topology();
+        Map<String, String> quorum = new LinkedHashMap<>(topology.cluster().corosync().quorum());
+        boolean isSetByPcs = isRunning(other.topology()) && needsTieBreaker(other.topology())
+                && other.topology().cluster().corosync().isQuorumOptionOn(TIE_BREAKER);
+        if (!isSetByPcs || isRunning(topology) || !needsTieBreaker(topology) || quorum.containsKey(TIE_BREAKER)) {
+            return design;
+        }
+        quorum.put(TIE_BREAKER, "1");
+        return design.withTopology(topology.withCluster(topology.cluster().withCorosync(topology.cluster().corosync().withQuorum(quorum))));
+    }
+
+    private static boolean needsTieBreaker(Topology topology) {
+        return topology.cluster().sbd().filter(sbd -> sbd.disks().isEmpty()).isPresent() && topology.quorumDevice().isEmpty()
+                && topology.all(ClusterNode.class).count() % 2 == 0;
+    }
+
+    /// Whether the topology was read from a cluster that runs sbd.
+    private static boolean isRunning(Topology topology) {
+        return topology.cluster().property("have-watchdog").filter(CibBoolean::isTrue).isPresent();
+    }
+
+    private static String effective(Sbd sbd, String option) {
+        String value = Objects.requireNonNullElse(sbd.options().get(option), "");
+        if (SWITCHES.contains(option) && (CibBoolean.isTrue(value) || CibBoolean.isFalse(value))) {
+            return CibBoolean.isTrue(value) ? "yes" : "no";
+        }
+        return value.isEmpty() ? DEFAULTS.getOrDefault(option, "") : value;
+    }
+
+    /// Without `SBD_WATCHDOG_DEV`, each node gets the watchdog of its host.
+    ///
+    /// @param isOfOneNode whether the device comes from the file of a single node
+    private static boolean isWatchdogOfHosts(String device, Topology topology, boolean isOfOneNode) {
+        List<String> devices = topology.all(ClusterNode.class).map(node -> topology.find(node.machine(), Host.class)
+                .flatMap(Host::watchdog).filter(path -> path.startsWith("/")).orElse(DEFAULT_WATCHDOG)).distinct().toList();
+        return devices.contains(device) && (isOfOneNode || devices.size() == 1);
+    }
+}
