@@ -1,13 +1,12 @@
 """Sends to pcsd the read-only requests with which pcs validates a host."""
 import concurrent.futures
-import http.client
 import json
 import os
-import ssl
 import urllib.parse
 
 KNOWN_HOSTS = "/var/lib/pcsd/known-hosts"
 PORT = 2224
+OK, BAD_REQUEST = 200, 400
 TIMEOUT = 60
 PARALLEL_HOSTS = 16
 
@@ -48,7 +47,7 @@ class Session:
     def __init__(self, name, address):
         self.address = address
         self.token = known_hosts().get(name, {}).get("token")
-        if not self.token or self.send("check_auth", {"check_auth_only": 1})[0] != http.client.OK:
+        if not self.token or self.send("check_auth", {"check_auth_only": 1})[0] != OK:
             self.log_in()
 
     def log_in(self):
@@ -60,6 +59,10 @@ class Session:
             raise WrongPassword("the password of hacluster is wrong")
 
     def send(self, command, values):
+        # Importing these at the top would slow down every command of helper.py.
+        import http.client
+        import ssl
+
         # The certificate of pcsd is self-signed. pcs does not verify it either.
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
@@ -76,9 +79,9 @@ class Session:
 
     def text(self, command, **values):
         status, body = self.send(command, values)
-        if status == http.client.BAD_REQUEST:
+        if status == BAD_REQUEST:
             raise Refused(" ".join(body.split()))
-        if status != http.client.OK:
+        if status != OK:
             raise NoAnswer(f"pcsd answers {command} with status {status}")
         return body
 

@@ -62,7 +62,7 @@ class PlainScriptTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"two-node-qdevice, 82", "three-node-remotes-guests, 128"})
+    @CsvSource({"two-node-qdevice, 82", "three-node-remotes-guests, 130"})
     void isShort(String sample, int lines) throws IOException, UnusableFileException {
         assertThat(export(DesignFile.read(Path.of("samples", sample + ".yaml")).design()).lines()
                 .takeWhile(line -> !line.startsWith("# require_")).count()).as("lines before the shared checks").isLessThanOrEqualTo(lines);

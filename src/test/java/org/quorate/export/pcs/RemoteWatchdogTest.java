@@ -66,7 +66,7 @@ class RemoteWatchdogTest {
     }
 
     private Map<String, String> environment() {
-        return Map.of("PATH", folder.resolve("bin") + ":" + System.getenv("PATH") + ":/usr/sbin", "CLUSTER_DIR", folder.toString(),
+        return Map.of("PATH", folder.resolve("bin") + ":/usr/bin:" + System.getenv("PATH") + ":/usr/sbin", "CLUSTER_DIR", folder.toString(),
                 "CIB_file", folder.resolve("live.xml").toString(), "EUID", "0", "SKIP_REMOTE_CHECK", "yes", "SECRET_BMC", "secret");
     }
 
