@@ -70,7 +70,7 @@ class ArchitectureTest {
             .whereLayer("layout").mayOnlyAccessLayers("text", "model", "fencing", "finding", "analysis", "simulate")
             .whereLayer("drawing").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "layout")
             .whereLayer("export").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "layout", "drawing")
-            .whereLayer("diff").mayOnlyAccessLayers("text", "model", "fencing", "finding", "formats", "analysis", "simulate", "rules", "export")
+            .whereLayer("diff").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "rules", "export")
             .whereLayer("report").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "rules", "export", "diff")
             .whereLayer("lesson").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "template", "rules")
             .whereLayer("lab").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "export")

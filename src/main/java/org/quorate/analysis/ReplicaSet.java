@@ -14,6 +14,7 @@ import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;
+import org.quorate.model.ElementId;
 import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 import org.quorate.model.Replica;
@@ -59,6 +60,17 @@ public final class ReplicaSet {
         return resource;
     }
 
+    ElementId cloneId() {
+        return clone.id();
+    }
+
+    /// Returns the specified settings, completed with the recorded ones.
+    List<Replica> settings() {
+        Optional<String> primary = primary();
+        return replicas.values().stream()
+                .map(each -> new Replica(each.node(), primary.equals(Optional.of(each.node())), each.mode(), each.site())).toList();
+    }
+
     public AgentBehaviour agent() {
         return agent;
     }
@@ -81,6 +93,7 @@ public final class ReplicaSet {
     /// Returns the node that is promoted before any failure; empty: the scheduler chooses.
     public Optional<String> primary() {
         return replicas.values().stream().filter(Replica::primary).map(Replica::node).findFirst()
+                .filter(node -> records.facts().observed().isEmpty() || !records.has("stale", node))
                 .or(() -> nodes().stream().filter(node -> records.has("primary", node)).findFirst());
     }
 

@@ -137,7 +137,7 @@ final class CheckCommand implements Callable<Integer> {
         List<Checked> checked = new ArrayList<>();
         for (DesignFiles.Named design : input.designs()) {
             Design said = assuming.in(design.design());
-            Checker checker = profiling.checker(rules, said, design.name());
+            Checker checker = design.checkedBy(profiling.checker(rules, said, design.name()));
             CheckResult result = design.places().withLines(checker.check(said));
             boolean grouped = format == Format.text || format == Format.json;
             boolean isBuilt = design.files().stream().anyMatch(file -> Form.builds(file.text()));

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.agents.RuntimeValues;
 import org.quorate.cib.XmlElement;
 import org.quorate.cli.output.ImportedLines;
 import org.quorate.cli.output.Location;
@@ -29,11 +30,11 @@ import org.quorate.importing.Clusters;
 import org.quorate.importing.Imported;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
-import org.quorate.importing.RuntimeValues;
 import org.quorate.importing.source.Source;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.platform.FileNames;
+import org.quorate.rules.Checker;
 
 /// Designs by the names that are given to a command: a design file, a CIB, a CIB and its corosync.conf, a folder with both,
 /// `-` for a standard stream. What has to be known about a file goes to standard error.
@@ -54,6 +55,11 @@ final class DesignFiles {
         /// How the cluster stands, if a CIB that it was read from says so.
         Optional<XmlElement> status() throws UnusableFileException {
             return Importer.status(files);
+        }
+
+        /// Adapts a checker to the kind of input.
+        Checker checkedBy(Checker checker) {
+            return files.stream().anyMatch(Importer::isCib) ? checker.forCluster() : checker;
         }
 
         Named with(Design changed) {
@@ -183,7 +189,8 @@ final class DesignFiles {
         Imported cluster = imported(oldIsDesign ? now : old);
         tellRuntimeValues(cluster, design);
         Design other = Importer.drifted(design, cluster);
-        return oldIsDesign ? List.of(design, other) : List.of(other, design);
+        return oldIsDesign ? List.of(design, other)
+                : List.of(RuntimeValues.deployed(other, cluster.design()), RuntimeValues.deployed(design, cluster.design()));
     }
 
     /// @param alone what the files themselves say; the rest is that of the later design

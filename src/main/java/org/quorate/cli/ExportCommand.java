@@ -156,7 +156,7 @@ final class ExportCommand implements Callable<Integer> {
             throw new Refusal("Nothing was exported, for the reasons above.");
         }
         design.info().outside().forEach(task -> streams.notes().println("to do: " + Terminal.line(task)));
-        exporter.caution(options).ifPresent(caution -> streams.notes().println("info: " + caution));
+        exporter.caution(design, options).ifPresent(caution -> streams.notes().println("info: " + caution));
         String file = output == null ? DesignFiles.STANDARD : output;
         if (runnerFile != null) {
             runnerFile.write(files, file, inputs);
@@ -210,7 +210,7 @@ final class ExportCommand implements Callable<Integer> {
         DesignFiles.Named named = files.readOne(inputs);
         boolean isImported = named.comments().text().isEmpty();
         String text = isImported ? DesignText.print(named.design(), named.comments()) : named.comments().text();
-        Checker checker = new ProfileOption().checkerForPrediction(named.design(), named.name());
+        Checker checker = named.checkedBy(new ProfileOption().checkerForPrediction(named.design(), named.name()));
         DesignFiles.Earlier earlier = since.isEmpty() ? null : files.readEarlier(since, named.design());
         Review review = Review.of(named.design(), text, Status.of(earlier == null ? named.status() : earlier.status()), checker).importedFrom(isImported
                 ? inputs.stream().map(ExportCommand::fileName).toList() : List.of());

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.quorate.analysis.RecordedReplicas;
 import org.quorate.cli.output.DiffReport;
 import org.quorate.cli.output.ImportSummary;
 import org.quorate.cli.output.Streams;
@@ -90,7 +91,9 @@ final class ImportCommand implements Callable<Integer> {
         Design design;
         try {
             if (output.equals(DesignFiles.STANDARD) || !Files.exists(Path.of(output))) {
-                design = timed(imported(texts).design(), texts);
+                Imported cluster = imported(texts);
+                log.add(() -> files.tellRuntimeValues(cluster, Design.EMPTY));
+                design = timed(RecordedReplicas.withoutState(cluster.design()), texts);
                 files.write(output, DesignFiles.Named.fresh(output, design));
                 say(ImportSummary.created(design, output.equals(DesignFiles.STANDARD) ? "standard output" : output));
             } else {
@@ -164,7 +167,7 @@ final class ImportCommand implements Callable<Integer> {
         if (texts.stream().anyMatch(text -> Form.of(text.text()) != Form.SURVEY)) {
             Imported cluster = imported(texts);
             log.add(() -> files.tellRuntimeValues(cluster, design));
-            return Importer.into(design, cluster);
+            return Importer.into(design, cluster.withDesign(RecordedReplicas.specified(cluster.design())));
         }
         log.printShortfall("import", streams.errorText());
         Survey survey = new Survey(texts);

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.RuntimeValues;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Observed;
 import org.quorate.export.ExportOptions;
@@ -37,6 +38,8 @@ public final class Comparison {
 
     private final Design before;
     private final Design after;
+    /// the later design with the state that agents have written into the earlier one, which scripts keep
+    private final Design deployed;
     private final Optional<Observed> status;
     private final Checker checker;
     private final List<ObjectChange> changes;
@@ -56,8 +59,9 @@ public final class Comparison {
         this.before = before;
         this.after = after;
         this.status = status;
-        this.checker = checker;
-        changes = Differences.between(before, after);
+        this.checker = checker.forCluster();
+        deployed = after.withTopology(RuntimeValues.withUnchangedState(after.topology(), before.topology()));
+        changes = Differences.between(before, deployed);
         paperwork = MetadataChanges.between(before, after);
         elsewhere = elsewhere(before, after);
         judged = changes.isEmpty() ? Optional.empty() : Optional.of(judge());
@@ -81,7 +85,7 @@ public final class Comparison {
     }
 
     private Judged judge() {
-        Alignment aligned = Alignment.of(before, after, all());
+        Alignment aligned = Alignment.of(before, deployed, all());
         Verdicts old = judge(aligned.before(), Scope.everything(List.of()));
         Verdicts now = judge(aligned.after(), Scope.everything(List.of()));
         List<Failures.Pair> pairs = Outcomes.of(old.failures(), now.failures())
@@ -195,7 +199,11 @@ public final class Comparison {
 
     /// The same with several at once.
     public Edit takingBack(List<ObjectChange> some) {
-        return Restoration.of(some, before);
+        Edit restoration = Restoration.of(some, before);
+        return Edit.of(restoration.label(), design -> {
+            Design restored = restoration.apply(design);
+            return restored.withTopology(RuntimeValues.withUnchangedState(restored.topology(), design.topology()));
+        });
     }
 
     /// Whether there are so few differences, or the designs are so small, that [#reasons] tries each of them.

@@ -12,8 +12,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.cib.XmlElement;
 import org.quorate.diff.ResourceMove.Kind;
 import org.quorate.export.pcs.ChangeScript;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Info;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
@@ -52,16 +54,17 @@ final class ResourceMoves {
     }
 
     List<ResourceMove> all(Info info) {
-        Startup started =
-                Status.present(before, info).map(LiveClusterState::start).orElseGet(() -> FreshStart.of(before, info).startup());
+        Optional<Startup> reported = reported(info);
+        Startup started = reported.orElseGet(() -> FreshStart.of(before, info).startup());
         Map<String, Places> from = places(started.state());
         Optional<Startup> cleared = ChangeScript.beforeThePush(before.topology(), after.topology())
-                .map(topology -> started.changedTo(SchedulingProblem.of(Facts.of(topology), info)));
+                .map(topology -> SchedulingProblem.of(Facts.of(topology), info))
+                .map(problem -> reported.isPresent() ? Startup.asReported(started.given(problem)) : started.changedTo(problem));
         Map<String, Places> meanwhile = cleared.map(rest -> places(rest.state())).orElse(from);
         Set<String> changed = changed();
         ClusterState pushed = cleared.orElse(started).given(FreshStart.of(after, info).problem()).restarting(changed);
         Assignment first = Scheduler.assign(pushed.problem(), pushed);
-        Map<String, Places> to = places(pushed.settled());
+        Map<String, Places> to = places(reported.isPresent() ? Startup.asReported(pushed).state() : pushed.settled());
         Map<String, String> restarts = restarts(pushed.problem(), first, changed);
         cleared.ifPresent(rest -> takenAlong(rest, from, meanwhile, to).forEach(restarts::putIfAbsent));
         Set<String> names = new LinkedHashSet<>(to.keySet());
@@ -69,6 +72,23 @@ final class ResourceMoves {
         List<ResourceMove> moves = new ArrayList<>();
         names.forEach(name -> moves.addAll(moves(name, of(from, name), of(meanwhile, name), of(to, name), restarts)));
         return moves;
+    }
+
+    /// The cluster with the scores and attributes that its agents have really set; empty if the usual ones must be assumed.
+    private Optional<Startup> reported(Info info) {
+        if (before.observed().orElse(null) instanceof Status(XmlElement cib)) {
+            return Optional.of(LiveClusterState.asReported(before, info, cib).start());
+        }
+        return permanentScores(after).containsAll(permanentScores(before)) ? Optional.empty()
+                : Optional.of(Startup.asReported(ClusterState.fresh(FreshStart.of(before, info).problem())));
+    }
+
+    private static Set<List<Object>> permanentScores(Facts facts) {
+        Set<List<Object>> scores = new HashSet<>();
+        facts.topology().all(ClusterNode.class).forEach(node -> node.attributes().stream().flatMap(set -> set.pairs().stream())
+                .filter(pair -> pair.name().startsWith("master-"))
+                .forEach(pair -> scores.add(List.of(node.name(), pair.name(), pair.value()))));
+        return scores;
     }
 
     private static Places of(Map<String, Places> places, String resource) {
@@ -136,11 +156,17 @@ final class ResourceMoves {
             }
         });
         Map<String, String> guests = new HashMap<>();
-        after.topology().all(Primitive.class).filter(vm -> restarts.containsKey(vm.name()) || isHeir(vm))
+        after.topology().all(Primitive.class).filter(vm -> restarts.containsKey(vm.name()) || isHeir(vm) || rebootsElsewhere(vm, problem, plan))
                 .forEach(vm -> vm.guestNode().ifPresent(node -> guests.put(node, vm.name())));
         plan.places().forEach(
                 (instance, placed) -> guest(placed, guests).ifPresent(vm -> restarts.putIfAbsent(problem.configured(instance), vm)));
         return restarts;
+    }
+
+    private static boolean rebootsElsewhere(Primitive vm, SchedulingProblem problem, Assignment plan) {
+        Placed placed = plan.places().get(vm.name());
+        return placed != null && !placed.before().isEmpty() && placed.runsOn().filter(node -> !placed.before().contains(node)).isPresent()
+                && !problem.isMigratable(vm.name());
     }
 
     /// whether it starts a guest node that another resource started before, which Pacemaker stops

@@ -18,4 +18,9 @@ public interface Exporter {
     default Optional<String> caution(ExportOptions options) {
         return Optional.empty();
     }
+
+    /// The same with what applies only to one design.
+    default Optional<String> caution(Design design, ExportOptions options) {
+        return caution(options);
+    }
 }

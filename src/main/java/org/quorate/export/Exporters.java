@@ -2,6 +2,7 @@ package org.quorate.export;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.cib.XmlText;
 import org.quorate.export.ansible.AnsibleExporter;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.export.corosync.CorosyncExporter;
@@ -13,7 +14,9 @@ import org.quorate.export.svg.SvgExporter;
 /// All exporters.
 public final class Exporters {
 
-    private static final List<Exporter> ALL = List.of(new PcsExporter(), new CibExporter(), new CrmshExporter(), new AnsibleExporter(), new CorosyncExporter(), new SvgExporter(), new DrawioExporter());
+    private static final List<Exporter> ALL = List.of(new PcsExporter(), new ReplacingExporter(new CibExporter(), XmlText::comment),
+            new ReplacingExporter(new CrmshExporter(), "# "::concat), new ReplacingExporter(new AnsibleExporter(), "# "::concat),
+            new CorosyncExporter(), new SvgExporter(), new DrawioExporter());
 
     private Exporters() {
     }

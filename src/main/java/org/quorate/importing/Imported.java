@@ -25,4 +25,8 @@ public record Imported(Design design, Optional<Form> form, boolean hasCorosync, 
     public boolean hasCib() {
         return form.isPresent();
     }
+
+    public Imported withDesign(Design other) {
+        return new Imported(other, form, hasCorosync, survey, status, problems, omittedLines, positions);
+    }
 }

@@ -2,9 +2,12 @@ package org.quorate.importing;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.quorate.agents.RuntimeValues;
 import org.quorate.cib.CibImport;
 import org.quorate.cib.CibParts;
 import org.quorate.cib.CibPositions;
@@ -156,17 +159,22 @@ public final class Importer {
                 Stream.<Element>concat(cib.elements().stream(), said.device().stream()).toList(), cib.problems());
     }
 
-    /// How the cluster stands, if a CIB among its files says so: that CIB with nothing but its status.
+    /// How the cluster stands, if a CIB among its files says so: that CIB with its status, and the sections in which agents keep state.
     public static Optional<XmlElement> status(List<NamedText> files) throws UnusableFileException {
         for (NamedText file : files) {
             if (Form.of(file.text()) == Form.CIB) {
                 XmlElement cib = XmlText.parseWithStatus(file.name(), file.text());
                 return cib.children().stream().filter(section -> section.name().equals("status"))
                         .filter(status -> status.children().stream().anyMatch(child -> child.name().equals("node_state")))
-                        .map(status -> new XmlElement(cib.name(), cib.attributes(), List.of(status))).findFirst();
+                        .map(status -> new XmlElement(cib.name(), cib.attributes(), List.of(status, stateSections(cib)))).findFirst();
             }
         }
         return Optional.empty();
+    }
+
+    private static XmlElement stateSections(XmlElement cib) {
+        return new XmlElement("configuration", Map.of(), cib.children().stream().flatMap(child -> child.children().stream())
+                .filter(section -> Set.of("crm_config", "nodes", "constraints").contains(section.name())).toList());
     }
 
     /// Whether a text says what a CIB says.
@@ -195,7 +203,8 @@ public final class Importer {
     public static List<Design> comparable(Imported before, Imported after) {
         Design old = before.design().topology().cluster().unknown().isEmpty() ? before.design() : drifted(after.design(), before);
         Design now = after.design().topology().cluster().unknown().isEmpty() ? after.design() : drifted(old, after);
-        return List.of(RuntimeValues.without(old, now), RuntimeValues.without(now, old));
+        Design cluster = RuntimeValues.deployed(old, before.design());
+        return List.of(cluster, RuntimeValues.deployed(RuntimeValues.imported(now, cluster), cluster));
     }
 
     private static UnusableFileException unknown(NamedText file) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.quorate.agents.RuntimeValues;
 import org.quorate.corosync.LayoutText;
 import org.quorate.model.Clone;
 import org.quorate.model.Cluster;
@@ -77,7 +78,7 @@ final class Reimport {
         gone.removeAll(elements.ids());
         Topology after = new Topology(elements, cluster(before.cluster(), imported.design().topology().cluster()), before.intentions());
         Diagram diagram = gone.isEmpty() ? existing.diagram() : existing.diagram().without(gone);
-        return RuntimeValues.without(existing.withTopology(after).withDiagram(diagram), existing);
+        return RuntimeValues.imported(existing.withTopology(after).withDiagram(diagram), existing);
     }
 
     private List<Element> clusterElements() {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.RuntimeValues;
 import org.quorate.analysis.Drift;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
@@ -114,7 +115,9 @@ public record Review(
         Origins said = Facts.of(alone.topology()).origins();
         Optional<String> lacked = facts.origins().cib() && !said.cib() ? Optional.of("The CIB")
                 : Optional.of("corosync.conf").filter(_ -> facts.origins().corosync() && !said.corosync());
-        Changes changed = Changes.of(Comparison.of(earlier, design, facts.observed(), checker), alone, checker, sources, lacked);
+        Comparison comparison = sources.isEmpty() ? Comparison.of(earlier, design, facts.observed(), checker)
+                : Comparison.of(RuntimeValues.deployed(earlier, alone), RuntimeValues.deployed(design, alone), facts.observed(), checker);
+        Changes changed = Changes.of(comparison, alone, sources.isEmpty() ? checker : checker.forCluster(), sources, lacked);
         return new Review(design, hash, facts, rules, result, causes, whatIf, failures, quorum, Optional.of(changed),
                 facts.observed().isPresent() ? stayed
                         : changed.arePending() && said.cib() && !isRefused() ? after(earlier) : Optional.empty(),

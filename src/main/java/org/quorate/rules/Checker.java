@@ -30,6 +30,7 @@ public final class Checker {
     private final Map<String, String> severities;
     private final Supplier<LocalDate> today;
     private final Map<String, String> agents;
+    private final boolean isForCluster;
 
     public Checker(Rules rules) {
         this(rules, Map.of(), LocalDate::now);
@@ -38,10 +39,12 @@ public final class Checker {
     /// @param severities what counts where the design's settings say nothing of a rule: `error`, `warning`, `info` or `off`
     /// @param today      the day on which waivers are judged
     public Checker(Rules rules, Map<String, String> severities, Supplier<LocalDate> today) {
-        this(rules, severities, today, Map.of());
+        this(rules, severities, today, Map.of(), false);
     }
 
-    private Checker(Rules rules, Map<String, String> severities, Supplier<LocalDate> today, Map<String, String> agents) {
+    private Checker(Rules rules, Map<String, String> severities, Supplier<LocalDate> today, Map<String, String> agents,
+            boolean isForCluster) {
+        this.isForCluster = isForCluster;
         this.agents = agents;
         this.rules = rules;
         this.severities = Map.copyOf(severities);
@@ -50,7 +53,12 @@ public final class Checker {
 
     /// The same with descriptions of the user's own agents, in the format of the agent catalogue.
     public Checker withAgents(Map<String, String> own) {
-        return new Checker(rules, severities, today, own);
+        return new Checker(rules, severities, today, own, isForCluster);
+    }
+
+    /// The same for the files of a cluster, without the rules that apply only to designs.
+    public Checker forCluster() {
+        return new Checker(rules, severities, today, agents, true);
     }
 
     /// The design with the user's own agents, so that its facts and predictions know them too.
@@ -97,6 +105,9 @@ public final class Checker {
     }
 
     private CheckResult check(Rule rule, Design design, Facts facts) {
+        if (isForCluster && !rule.appliesToClusters()) {
+            return new CheckResult(List.of(), List.of(), List.of());
+        }
         Optional<CheckResult.Unjudged> missing = skipped(rule, facts);
         if (missing.isPresent()) {
             return new CheckResult(List.of(), List.of(), List.of(missing.get()));

@@ -71,6 +71,11 @@ public interface Rule {
         return Set.of();
     }
 
+    /// Whether it also applies to the files of a cluster, and not only to designs.
+    default boolean appliesToClusters() {
+        return true;
+    }
+
     private String concern() {
         return id().split("-", 2)[0];
     }

@@ -14,7 +14,7 @@ import org.quorate.text.Names;
 
 /// The status of a CIB. Where it shows a cluster in good health, placement and predictions begin with the services where it has them.
 ///
-/// @param cib with nothing but its status
+/// @param cib with its status; of its configuration, only what agents have written counts
 public record Status(XmlElement cib) implements Observed {
 
     private record Start(Optional<LiveClusterState> present) {
@@ -68,6 +68,6 @@ public record Status(XmlElement cib) implements Observed {
         String name = element.attribute("name").orElse("");
         return (name.startsWith("fail-count-") || name.equals("standby") || name.equals("maintenance"))
                 && !Set.of("0", "off", "false").contains(element.attribute("value").orElse("0"))
-                || element.children().stream().anyMatch(Status::hasTrouble);
+                || element.children().stream().filter(child -> !child.name().equals("configuration")).anyMatch(Status::hasTrouble);
     }
 }

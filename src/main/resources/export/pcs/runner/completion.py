@@ -24,12 +24,13 @@ def finish(old_file, new_file, salt):
     if leftover:
         sys.exit("A placeholder of a secret is left in the configuration: " + leftover.group())
     keep_nodes(new, old)
-    new_owners, written = owners_of_values(new), runtime.pairs_in(old)
+    new_owners = owners_of_values(new)
     for key, old_owner in owners_of_values(old).items():
         if key in new_owners:
-            keep_values(new_owners[key], old_owner, key[1] or "cluster", written)
+            keep_values(new_owners[key], old_owner, key[1] or "cluster")
             keep_paused_monitors(new_owners[key], old_owner)
     keep_moves_and_bans(new, old)
+    runtime.keep(new, old, runtime.read_table())
     tree.write(new_file)
     require_writable(new, new_file)
 
@@ -93,18 +94,16 @@ def owners_of_values(configuration):
     return owners
 
 
-def keep_values(new_owner, old_owner, owner_name, written):
-    """Keeps what operators have switched, and what the cluster and its agents have written."""
+def keep_values(new_owner, old_owner, owner_name):
+    """Keeps what operators have switched, and what the cluster has written."""
     for old_set in old_owner:
         for pair in old_set.findall("nvpair"):
             name, value = pair.get("name"), pair.get("value", "")
             is_switch = name in cib.SWITCHES and not cib.is_removal_stop(pair)
-            is_automatic = name in cib.RUN_TIME_PROPERTIES or pair in written
+            is_automatic = name in cib.RUN_TIME_PROPERTIES
             if not (is_switch or is_automatic) or new_owner.find(f"{old_set.tag}/nvpair[@name='{name}']") is not None:
                 continue
-            # agents look for their properties in a set of their own
-            is_own_set = pair in written and old_set.tag == "cluster_property_set"
-            new_set = new_owner.find(f"{old_set.tag}[@id='{old_set.get('id')}']" if is_own_set else old_set.tag)
+            new_set = new_owner.find(old_set.tag)
             if new_set is None:
                 new_set = ET.SubElement(new_owner, old_set.tag, old_set.attrib)
             new_set.append(pair)

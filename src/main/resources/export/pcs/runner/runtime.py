@@ -1,6 +1,13 @@
-"""Finds the values that resource agents write into the configuration. runtime-values.txt lists them."""
+"""Keeps the values and constraints that resource agents write into the configuration. runtime-values.txt lists them.
+
+Change scripts run this file alone, with the arguments of edit_file.
+"""
+import collections
+import copy
 import os
 import re
+import sys
+import xml.etree.ElementTree as ET
 
 TRUE = {"true", "on", "yes", "y", "1"}
 # The place of a value, by the tags of its owner and its set
@@ -11,44 +18,172 @@ PLACES = {
     ("crm_config", "cluster_property_set"): "property",
 }
 
+Written = collections.namedtuple("Written", "pattern kind resource clone")
 
-def read_table():
-    with open(os.path.join(os.path.dirname(os.path.abspath(__file__)), "runtime-values.txt")) as table:
+
+def read_table(file=os.path.join(os.path.dirname(os.path.abspath(__file__)), "runtime-values.txt")):
+    with open(file) as table:
         return [line.split() for line in table if not line.startswith("#")]
 
 
-def written_by(primitive, template, table):
-    """Yields the place and name of each value that a resource writes. A resource can be its own template."""
-    agent = template.get("type")
+def written_by(primitive, template, clone, table):
+    """Yields the place and description of each value that a resource writes. A resource can be its own template."""
     pairs = template.findall("instance_attributes/nvpair") + primitive.findall("instance_attributes/nvpair")
-    parameters = {pair.get("name"): pair.get("value", "") for pair in pairs}
-    variables = dict({name: value.lower() for name, value in parameters.items()}, id=primitive.get("id"))
-    for listed_agent, place, name, switch in table:
+    variables = dict({pair.get("name"): pair.get("value", "") for pair in pairs}, id=primitive.get("id"), clone=clone)
+    for agent, place, name, kind, switch in table:
         parameter, _, default = switch.partition("=")
-        if listed_agent == agent and (not default or parameters.get(parameter, default).lower() in TRUE):
-            yield place, re.sub(r"\{(\w+)\}", lambda found: variables.get(found.group(1), ""), name)
+        if agent == template.get("type") and (not default or variables.get(parameter, default).lower() in TRUE):
+            parts = [re.sub(r"\{(\w+)\}", lambda found: variables.get(found[1], ""), part) for part in name.split("*")]
+            pattern = re.compile(".*".join(map(re.escape, parts)), re.IGNORECASE)
+            yield place, Written(pattern, kind, primitive.get("id"), clone)
 
 
-def pairs_in(configuration):
-    """Returns the set of name-value pairs that agents have written."""
-    table, names = read_table(), {}
-    templates = {template.get("id"): template for template in configuration.iter("template")}
-    for primitive in configuration.iter("primitive"):
-        for place, name in written_by(primitive, templates.get(primitive.get("template"), primitive), table):
-            names.setdefault((place, primitive if place == "resource-utilization" else None), set()).add(name)
-    return {
-        pair
-        for owner in configuration.iter()
-        for values in owner
-        for name in names.get((PLACES.get((owner.tag, values.tag)), owner if owner.tag == "primitive" else None), ())
-        for pair in values.findall("nvpair")
-        if pair.get("name") == name or name.endswith("*") and pair.get("name", "").startswith(name[:-1])
-    }
+class Writers:
+    """Recognises what the agents of one configuration write."""
+
+    def __init__(self, configuration, table):
+        self.values = collections.defaultdict(list)
+        templates = {template.get("id"): template for template in configuration.iter("template")}
+        for outermost in configuration.findall("resources/*"):
+            for primitive in outermost.iter("primitive"):
+                template = templates.get(primitive.get("template"), primitive)
+                for place, value in written_by(primitive, template, outermost.get("id"), table):
+                    self.values[place, value.resource if place == "resource-utilization" else None].append(value)
+
+    def pairs_of(self, owner):
+        """Yields the set, the pair and the kind of each written value of a node, a resource or the cluster."""
+        for values in list(owner):
+            key = PLACES.get((owner.tag, values.tag)), owner.get("id") if owner.tag == "primitive" else None
+            for pair in values.findall("nvpair"):
+                kinds = [each.kind for each in self.values[key] if each.pattern.fullmatch(pair.get("name", ""))]
+                if kinds and kinds[0] != "manual":
+                    yield values, pair, kinds[0]
+
+    def constraints_in(self, configuration):
+        """Returns the resource behind each written constraint."""
+        return collections.OrderedDict(
+            (constraint, value.resource)
+            for constraint in configuration.findall("constraints/rsc_location")
+            for value in self.values["location", None]
+            if value.clone == constraint.get("rsc")
+            if any(value.pattern.fullmatch(each.get("id", "")) for each in [constraint, *constraint])
+        )
+
+
+def owners_in(configuration):
+    elements = [each for tag in ("crm_config", "node", "primitive") for each in configuration.iter(tag)]
+    return collections.OrderedDict(((each.tag, each.get("uname") or each.get("id")), each) for each in elements)
 
 
 def remove_from(configuration):
-    written = pairs_in(configuration)
-    for values in list(configuration.iter()):
-        for pair in written.intersection(values):
+    writers = Writers(configuration, read_table())
+    for owner in owners_in(configuration).values():
+        for values, pair, _ in writers.pairs_of(owner):
             values.remove(pair)
+    remove_constraints(configuration, writers)
     return configuration
+
+
+def remove_constraints(configuration, writers):
+    for constraint in writers.constraints_in(configuration):
+        configuration.find("constraints").remove(constraint)
+
+
+def keep(new, present, table):
+    """Gives the new configuration exactly what its agents have written in the present one, and initial values."""
+    writers, present_owners = Writers(new, table), owners_in(present)
+    keep_remote_entries(new, present, writers)
+    # Counts the definitions of each id and the references to it.
+    ids = collections.Counter(each.get("id") or each.get("id-ref") for each in new.iter())
+    for key, owner in owners_in(new).items():
+        present_owner = present_owners.get(key, ET.Element(owner.tag))
+        written = list(writers.pairs_of(present_owner))
+        remove_copies(owner, key[1], writers, {(values.tag, pair.get("name")): pair for values, pair, _ in written})
+        for values, pair, _ in written:
+            set_like(values, present_owner, owner, ids).insert(list(values).index(pair), copy.deepcopy(pair))
+    keep_constraints(new, present, writers, Writers(present, table))
+
+
+def keep_remote_entries(new, present, writers):
+    """A remote or guest node can have an entry only because an agent has written to it."""
+    names = {primitive.get("id") for primitive in new.iter("primitive")}
+    names |= {pair.get("value") for pair in new.findall(".//nvpair[@name='remote-node']")}
+    names -= {node.get("uname") for node in new.iter("node")}
+    for node in present.findall("nodes/node[@type='remote']"):
+        if node.get("uname") in names and any(writers.pairs_of(node)):
+            ET.SubElement(new.find("nodes"), "node", node.attrib)
+
+
+def remove_copies(owner, owner_name, writers, present_pairs):
+    for values, pair, kind in writers.pairs_of(owner):
+        name, is_initial = pair.get("name"), kind.startswith("initial")
+        present = present_pairs.get((values.tag, name))
+        if is_initial and present is None:
+            if "=" in kind:
+                pair.set("value", kind.partition("=")[2])
+            continue
+        if is_initial and present.get("value") != pair.get("value"):
+            print(f"  = {owner_name}: {name}={present.get('value')} was set by a resource agent and is kept")
+        values.remove(pair)
+
+
+def set_like(present_set, present_owner, owner, ids):
+    """Returns the set for a kept value. If its id is unchanged, a push cannot undo what the agent writes meanwhile."""
+    set_id, sets = present_set.get("id"), owner.findall(present_set.tag)
+    same = [each for each in sets if each.get("id") == set_id]
+    if same:
+        return same[0]
+    while set_id in ids:
+        set_id = f"{set_id}-kept"
+    # pcs edits only the first set of a node or resource, but agents look for their properties in a set of their own.
+    plain = [each for each in sets if is_plain(each) and is_plain(present_set) and owner.tag != "crm_config"]
+    for each in plain + [each for each in sets if each.get("id") == set_id]:
+        if ids[each.get("id")] < 2 and each.get("id") not in {known.get("id") for known in present_owner}:
+            each.set("id", set_id)
+            return each
+    created = ET.Element(present_set.tag, present_set.attrib, id=set_id)
+    created.extend(present_set.findall("rule"))
+    owner.insert(list(present_owner).index(present_set), created)
+    return created
+
+
+def is_plain(values):
+    return set(values.keys()) == {"id"} and values.find("rule") is None
+
+
+def keep_constraints(new, present, writers, present_writers):
+    section = new.find("constraints")
+    remove_constraints(new, writers)
+    clones = {value.resource: value.clone for value in writers.values["location", None]}
+    for constraint, resource in present_writers.constraints_in(present).items():
+        clone = clones.get(resource, constraint.get("rsc"))
+        if clone in clones.values():
+            kept = for_clone(constraint, clone)
+            section.insert(list(present.find("constraints")).index(constraint), kept)
+            print(f"  = constraint {kept.get('id')}, created at run time for {resource}, is kept")
+
+
+def for_clone(constraint, clone):
+    """The ids follow a renamed clone, because DRBD's handler finds its constraint by the name of the clone."""
+    kept = copy.deepcopy(constraint)
+    kept.set("rsc", clone)
+    for element in [kept] + kept.findall(".//*[@id]"):
+        element.set("id", re.sub(re.escape(constraint.get("rsc")) + "$", clone, element.get("id")))
+    return kept
+
+
+def edit_file(table_file, new_file, present_file=None):
+    """Keeps what is written in the present CIB. Without one, removes the written constraints."""
+    tree, table = ET.parse(new_file), read_table(table_file)
+    new = tree.find("configuration")
+    unchanged = ET.tostring(tree.getroot()).split()
+    if present_file:
+        keep(new, ET.parse(present_file).find("configuration"), table)
+    else:
+        remove_constraints(new, Writers(new, table))
+    if ET.tostring(tree.getroot()).split() != unchanged:
+        tree.write(new_file)
+
+
+if __name__ == "__main__":
+    edit_file(*sys.argv[1:])

@@ -55,10 +55,12 @@ class DriftTest {
     }
 
     @Test
-    void aValueThatTheDesignSpecifiesIsCompared() throws IOException {
+    void aMeasuredValueIsComparedOnlyBetweenDesigns() throws IOException {
         String design = edited("      meta: {remote-node", "      utilization: {cpu: 2}\n      meta: {remote-node");
 
-        assertThat(Answer.to("diff", design, CLUSTER).out()).contains("~ utilization cpu: 2 -> 1").doesNotContain("+ utilization");
+        assertThat(Answer.to("diff", design, CLUSTER).out()).isEqualTo(SAME);
+        assertThat(Answer.to("diff", CLUSTER, design).out()).isEqualTo(SAME);
+        assertThat(Answer.to("diff", design, DESIGN.toString()).out()).contains("- utilization cpu: 2");
     }
 
     private static String cib(String agent, String parameter, String place, String name) {
@@ -93,6 +95,8 @@ class DriftTest {
             mysql,           user=a,                        property,                 it_REPL_INFO,        0
             SAPHana,         SID=HA1,                       property,                 hana_ha1_site_srr_A, 0
             SAPHana,         SID=HA1,                       property,                 hana_ha2_site_srr_A, 1
+            SAPHana,         SID=HA1,                       property,                 hana_ha1_glob_filter, 1
+            db2,             instance=a,                    node instance_attributes, db2hadr-a_b_c_reint, 0
             Dummy,           fake=a,                        property,                 last-lrm-refresh,    0
             """)
     void onlyWhatAnAgentOfTheDesignWritesIsIgnored(String agent, String parameter, String place, String name, int code) throws IOException {

@@ -2,6 +2,8 @@ package org.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -10,8 +12,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.analysis.RecordedReplicas;
+import org.quorate.cli.Answer;
+import org.quorate.designfile.DesignText;
+import org.quorate.designfile.yaml.Comments;
 import org.quorate.export.ExportOptions;
-import org.quorate.export.cib.CibExporter;
+import org.quorate.export.pcs.PcsExporter;
 import org.quorate.model.Design;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Play;
@@ -40,16 +46,17 @@ class PostgresqlOnAClusterTest {
     private RealCluster cluster;
 
     @Test
-    void aStaleStandbyIsNotPromotedAndACurrentOneIs(@TempDir Path folder) {
+    void aStaleStandbyIsNotPromotedAndACurrentOneIs(@TempDir Path folder) throws IOException {
         assertThat(Path.of("/usr/lib/ocf/resource.d/heartbeat/pgsqlms")).as("resource-agents-paf").exists();
         try (RealCluster started = RealCluster.up(folder, SPECIFICATION)) {
             cluster = started;
             createDatabases();
-            cluster.push(new CibExporter().export(design, ExportOptions.DEFAULT).text());
+            deploy("pg1", design);
             awaitPrediction("pg1");
             awaitStreaming();
             staleStandby();
             failover();
+            redeploy(folder);
         }
     }
 
@@ -76,6 +83,33 @@ class PostgresqlOnAClusterTest {
         cluster.kill("pg1");
         awaitPrediction("pg2", "pg1");
         assertThat(sql("pg2", "select pg_is_in_recovery(), * from orders")).isEqualTo("f|42");
+    }
+
+    /// The design still has the scores from before the failover, as an import by release 0.2.0 has.
+    private void redeploy(Path folder) throws IOException {
+        Map<String, String> roles = observed(cluster.status());
+        String started = sql("pg2", "select pg_postmaster_start_time()");
+        Design clean = RecordedReplicas.withoutState(design);
+        for (String node : List.of("pg2", "pg3")) {
+            run(node, "crm_attribute", "--node", node, "--name", "standby", "--delete");
+        }
+        for (Design each : List.of(design, clean)) {
+            // A manual change makes the script push.
+            run("pg2", "crm_attribute", "--node", "pg2", "--name", "note", "--update", "manual");
+            assertThat(deploy("pg2", each)).contains("- note: manual").doesNotContain("master-pgsqld");
+
+            assertThat(observed(cluster.status())).isEqualTo(roles);
+            assertThat(sql("pg2", "select pg_postmaster_start_time()")).as("a demotion restarts PostgreSQL").isEqualTo(started);
+            Path cib = Files.writeString(folder.resolve("live.xml"), run("pg2", "cibadmin", "--query"));
+            Path file = Files.writeString(folder.resolve("design.yaml"), DesignText.print(each, Comments.NONE));
+            Answer diff = Answer.to("diff", cib.toString(), file.toString());
+            assertThat(diff.code()).as(diff.out() + diff.err()).isZero();
+        }
+    }
+
+    private String deploy(String node, Design deployed) {
+        cluster.write(node, "/root/deploy.bash", new PcsExporter().export(deployed, ExportOptions.DEFAULT).text());
+        return run(node, "bash", "/root/deploy.bash", "--phase", "configure", "--replace");
     }
 
     private void createDatabases() {

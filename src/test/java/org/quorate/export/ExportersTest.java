@@ -17,9 +17,11 @@ class ExportersTest {
     void everyExporterIsListed() {
         Set<String> written = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
                 .importPackages("org.quorate.export").stream().filter(each -> each.isAssignableTo(Exporter.class) && !each.isInterface())
+                .filter(each -> !each.isEquivalentTo(ReplacingExporter.class))
                 .map(JavaClass::getName).collect(Collectors.toCollection(TreeSet::new));
 
-        assertThat(Exporters.all()).extracting(exporter -> exporter.getClass().getName()).containsExactlyInAnyOrderElementsOf(written);
+        assertThat(Exporters.all()).extracting(each -> each instanceof ReplacingExporter wrapper ? wrapper.exporter() : each)
+                .extracting(exporter -> exporter.getClass().getName()).containsExactlyInAnyOrderElementsOf(written);
     }
 
     @Test

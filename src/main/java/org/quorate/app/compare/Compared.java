@@ -2,6 +2,7 @@ package org.quorate.app.compare;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.agents.RuntimeValues;
 import org.quorate.app.files.Opened;
 import org.quorate.app.preview.OpenSecrets;
 import org.quorate.diff.Comparison;
@@ -29,7 +30,8 @@ record Compared(FileLines earlier, FileLines later, Comparison comparison, DiffD
 
     static Compared of(Opened earlier, Opened later, Checker checker) {
         Design before = earlier.design();
-        Design after = later.design();
+        Design wanted = later.found().isPresent() ? RuntimeValues.imported(later.design(), before) : later.design();
+        Design after = earlier.found().isPresent() ? RuntimeValues.deployed(wanted, before) : wanted;
         Comparison comparison = Comparison.of(before, after, earlier.status(), checker);
         List<ElementId> changed = comparison.all().stream().flatMap(change -> change.element().stream()).toList();
         ExportResult script = comparison.isSame() ? NOTHING : comparison.script(Optional.empty());

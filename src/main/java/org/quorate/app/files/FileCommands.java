@@ -19,7 +19,6 @@ import org.quorate.app.task.Tasks;
 import org.quorate.compose.hosts.MachineKind;
 import org.quorate.finding.FileProblem;
 import org.quorate.importing.Imported;
-import org.quorate.importing.Importer;
 import org.quorate.importing.Merged;
 import org.quorate.importing.RecordedTimes;
 import org.quorate.importing.source.RunningCluster;
@@ -271,7 +270,7 @@ public final class FileCommands {
     /// Compares in the background, and once more when the design was edited meanwhile.
     private void merge(String name, Found found) {
         Design present = session.design();
-        tasks.run("Comparing with " + name, progress -> Importer.into(present, found.last()), merged -> {
+        tasks.run("Comparing with " + name, progress -> found.into(present), merged -> {
             if (session.design() == present) {
                 offer(name, found, merged);
             } else {

@@ -4,9 +4,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.agents.RuntimeValues;
+import org.quorate.analysis.RecordedReplicas;
 import org.quorate.cib.XmlElement;
 import org.quorate.importing.Imported;
 import org.quorate.importing.Importer;
+import org.quorate.importing.Merged;
 import org.quorate.model.Design;
 
 /// A cluster as it was found: what a review begins with. Its files may have been imported one after the other.
@@ -61,8 +64,16 @@ public record Found(List<Import> imports, Optional<Path> folder) {
         Design design = imports.getFirst().imported().design();
         for (Import later : imports.subList(1, imports.size())) {
             design = Importer.into(design, later.imported()).design();
+            if (later.imported().hasCib()) {
+                design = RuntimeValues.deployed(design, later.imported().design());
+            }
         }
         return design;
+    }
+
+    /// Merges the last import into a design.
+    Merged into(Design design) {
+        return Importer.into(design, last().withDesign(RecordedReplicas.specified(last().design())));
     }
 
     /// The cluster with all that only a design of it knows.

@@ -278,7 +278,7 @@ public final class PreviewPanel implements Panel {
         Design hidden = OpenSecrets.hidden(design);
         return new Exported(whole, hidden == design ? whole : written(OpenSecrets.hidden(before), hidden, options),
                 isOfChanges() ? Hazards.of(before, design, Differences.between(before, design)) : List.of(),
-                isOfChanges() || whole.text().isEmpty() ? Optional.empty() : wantedFormat.exporter().caution(options));
+                isOfChanges() || whole.text().isEmpty() ? Optional.empty() : wantedFormat.exporter().caution(design, options));
     }
 
     /// @param before where a script of changes begins

@@ -50,8 +50,10 @@ record BuildText(List<Part> parts, Optional<ChangeScriptGuards> change, Optional
                     cp before.xml new.xml""");
         change.ifPresent(each -> each.explainFailure(text));
         join.ifPresentOrElse(nodes -> nodes.catchUp(text), () -> helpers(text, INDENTATION));
+        change.ifPresent(each -> each.setStateAside(text));
         text.parts(parts, spelling, INDENTATION);
         text.line("");
+        change.ifPresent(each -> each.restoreState(text));
         text.line(INDENTATION + (change.isPresent() ? "verify" : "crm_verify -VV -x new.xml")
                 + " || echo \"Read these warnings before the push.\"");
         change.ifPresent(_ -> text.line(INDENTATION + "review"));

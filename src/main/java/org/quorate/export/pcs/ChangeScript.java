@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.Encryption;
 import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlElement;
@@ -93,7 +94,8 @@ public final class ChangeScript {
         parts = parts(meanwhile, now);
         order = parts.isEmpty() ? Optional.empty() : StopOrder.of(corosync, changes, !joining.isEmpty());
         turnover = new ChangeScriptGuards(leaving(old.topology(), now.topology()).map(Resource::name).toList(),
-                leaving(now.topology(), old.topology()).map(Resource::name).toList(), RemoteChecks.between(old.topology(), now.topology()));
+                leaving(now.topology(), old.topology()).map(Resource::name).toList(), RemoteChecks.between(old.topology(), now.topology()),
+                !new RuntimeWriters(before.topology()).withState().isEmpty());
         secrets = PcsPlanner.secrets(Stream.concat(first.stream(), parts.stream()).toList());
         spelling = Spelling.plain(secrets, version);
         join = joining.isEmpty() ? Optional.empty() : Optional.of(new JoinText(first, joining, entries(old, now, joining.keySet()),
@@ -184,7 +186,7 @@ public final class ChangeScript {
     private Side side(Design design) {
         boolean chosen = options.target().isPresent() || after.info().pcs().isPresent();
         Design adapted = chosen ? Adapted.to(version.pacemaker(), design).design() : design;
-        Topology exported = RunTime.without(adapted.topology());
+        Topology exported = RunTime.without(adapted.topology(), after.topology());
         CibElements cib = CibElements.of(adapted.withTopology(exported), ExportOptions.DEFAULT);
         return Side.of(exported, new PcsPlanner(exported, cib, version).plan(List.of()), cib);
     }
@@ -284,6 +286,9 @@ public final class ChangeScript {
         text.lines("\ncase ${1-} in");
         if (!functions.isEmpty()) {
             text.line("    " + String.join(" | ", functions) + ") \"$@\" ;;");
+        }
+        if (turnover.keepsState() && !parts.isEmpty()) {
+            text.line("    back) \"$@\" ;;");
         }
         text.lines("    *) grep '^#  ' \"$0\"; exit 2 ;;\nesac");
         return text.result(byHand);

@@ -13,7 +13,11 @@ import org.quorate.export.pcs.command.Spelling;
 /// @param leaving the services that the push removes
 /// @param coming  those that it adds, and the way back removes
 /// @param remotes the nodes to check before the push
-record ChangeScriptGuards(List<String> leaving, List<String> coming, RemoteChecks remotes) {
+/// @param keepsState whether agents of the cluster keep state in its configuration
+record ChangeScriptGuards(List<String> leaving, List<String> coming, RemoteChecks remotes, boolean keepsState) {
+
+    private static final String WAY_BACK_WITH_STATE =
+            "echo \"To roll back (also undoes later changes by others): bash ${0@Q} back $former\"";
 
     ChangeScriptGuards {
         leaving = List.copyOf(leaving);
@@ -58,6 +62,25 @@ record ChangeScriptGuards(List<String> leaving, List<String> coming, RemoteCheck
         remotes.writeFunctions(text);
         ScriptSnippet.functions(text, "change/review.bash");
         ScriptSnippet.program(text, "changes_program", "change/changes.awk");
+        if (keepsState) {
+            ScriptSnippet.functions(text, "change/runtime.bash");
+            ScriptSnippet.program(text, "runtime_program", "pcs/runner/runtime.py");
+            ScriptSnippet.program(text, "runtime_table", "/agents/runtime-values.txt");
+        }
+    }
+
+    /// Precedes the commands of `build`.
+    void setStateAside(ScriptText text) {
+        if (keepsState) {
+            text.line(INDENTATION + "set_aside_runtime_constraints");
+        }
+    }
+
+    /// For the end of `build`: commands that replace an object also remove what agents have written for it.
+    void restoreState(ScriptText text) {
+        if (keepsState) {
+            text.line(INDENTATION + "keep_runtime_values before.xml new.xml");
+        }
     }
 
     /// For the beginning of `build`, until `review`.
@@ -69,12 +92,15 @@ record ChangeScriptGuards(List<String> leaving, List<String> coming, RemoteCheck
 
     /// The rest of `push`, when `former` has the present configuration.
     void push(ScriptText text, Spelling spelling) {
+        if (keepsState) {
+            text.line(INDENTATION + "for file in before.xml new.xml; do keep_runtime_values \"$former\" \"$file\" >/dev/null; done");
+        }
         text.lines("""
                     if [[ $(settings "$former"; standing "$former") != "$(settings before.xml; standing before.xml)" ]]; then
                         rm "$former"; echo "Nothing was pushed: the cluster has changed since the build. Run build again." >&2; exit 1
                     fi
                 """);
-        text.line(INDENTATION + BuildText.WAY_BACK);
+        text.line(INDENTATION + (keepsState ? WAY_BACK_WITH_STATE : BuildText.WAY_BACK));
         if (!coming.isEmpty()) {
             echo(text, "Before you roll back, disable %s. Dependent resources also stop.".formatted(String.join(", ", coming)));
         }

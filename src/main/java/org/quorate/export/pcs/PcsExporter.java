@@ -7,6 +7,7 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
 import org.quorate.export.NodeFencing;
+import org.quorate.export.RuntimeNotes;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.pcs.command.Adapted;
@@ -53,6 +54,11 @@ public final class PcsExporter implements Exporter {
             case String other -> throw new IllegalArgumentException("The pcs script style " + other + " does not exist. Use " + GUARDED + " or " + PLAIN);
         };
         return script.withWarnings(refusals);
+    }
+
+    @Override
+    public Optional<String> caution(Design design, ExportOptions options) {
+        return RuntimeNotes.caution(design.topology()).filter(_ -> options.section().equals(Optional.of("nodes")));
     }
 
     /// Whether the options ask for a whole script in the guarded style, which is the only one that has a [Runner].

@@ -26,6 +26,7 @@ public final class OperationRules {
                 new Ops13FailuresAreRecovered(),
                 new Ops14NothingStartsTwice(),
                 new Ops15OneValueForAnOption(),
-                new Ops16IpcLimit());
+                new Ops16IpcLimit(),
+                new Ops17NoRuntimeCopies());
     }
 }

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.agents.OptionCatalogue;
 import org.quorate.agents.Parameter;
+import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Trait;
 import org.quorate.model.Info;
@@ -50,7 +51,9 @@ final class Ops02KnownProperties implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts, Info info) {
+        RuntimeWriters writers = new RuntimeWriters(facts.topology());
         return facts.topology().cluster().properties().stream().flatMap(set -> set.pairs().stream())
+                .filter(pair -> !writers.writesProperty(pair.name()))
                 .filter(pair -> !KEPT_BY_AGENTS.matcher(pair.name()).matches()).flatMap(pair -> problem(pair, info.pacemaker()).stream());
     }
 

@@ -1,8 +1,9 @@
 package org.quorate.rules.operation;
 
 import java.util.stream.Stream;
+import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.Facts;
-import org.quorate.model.Constraint;
+import org.quorate.model.LocationConstraint;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -17,7 +18,9 @@ final class Ops08DrbdIsInSync implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.topology().all(Constraint.class).filter(each -> each.name().startsWith(HANDLER))
+        RuntimeWriters writers = new RuntimeWriters(facts.topology());
+        return facts.topology().all(LocationConstraint.class)
+                .filter(each -> each.name().startsWith(HANDLER) || writers.find(each).isPresent())
                 .map(each -> Problem.of("The DRBD fencing constraint %s allows %s to be promoted on only one node."
                         .formatted(each.name(), String.join(", ", each.resources())), each.id())
                         .because("The resource cannot fail over until DRBD has synchronised and removed the constraint."));

@@ -176,7 +176,13 @@ public final class ClusterState {
 
     /// Returns the score that the agent has set on a node; 0 if there is none.
     public int promotionScore(String primitive, String node) {
-        return Scores.of(node(node).attributes().getOrDefault("master-" + primitive, "0"));
+        String score = node(node).attributes().get("master-" + primitive);
+        return score == null ? permanentScore(primitive, node) : Scores.of(score);
+    }
+
+    /// Returns the promotion score in the configuration of a node; 0 if there is none.
+    public int permanentScore(String primitive, String node) {
+        return problem.node(node).map(found -> found.attributes().get("master-" + primitive)).map(Scores::of).orElse(0);
     }
 
     /// Sets transient attributes of a node, and changes nothing else.

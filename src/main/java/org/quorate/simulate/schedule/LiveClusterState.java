@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
@@ -26,9 +27,18 @@ public record LiveClusterState(Startup start, Set<String> off, Set<String> stand
     /// what a CIB says of itself, and not of its configuration
     private static final List<String> OF_THE_MOMENT = List.of("have-quorum", "dc-uuid", "execution-date");
 
-    /// @param cib with the status; the configuration is that of the design
+    /// @param cib with the status; the configuration is that of the design, with the state that agents have written into this CIB
     public static LiveClusterState of(Facts facts, Info info, XmlElement cib) {
-        XmlElement configured = SchedulingProblem.cib(facts, info);
+        return of(facts, info, cib, known -> new Settling(known.problem()).settled(known));
+    }
+
+    /// The same, but running resources keep the scores and attributes that their agents have reported.
+    public static LiveClusterState asReported(Facts facts, Info info, XmlElement cib) {
+        return of(facts, info, cib, Startup::asReported);
+    }
+
+    private static LiveClusterState of(Facts facts, Info info, XmlElement cib, Function<ClusterState, Startup> settling) {
+        XmlElement configured = SchedulingProblem.cib(AgentState.applied(facts, cib), info);
         Map<String, String> attributes = new HashMap<>(configured.attributes());
         OF_THE_MOMENT.forEach(name -> cib.attribute(name).ifPresent(value -> attributes.put(name, value)));
         XmlElement status = new CibTree(cib).status().orElseThrow(() -> new IllegalArgumentException("the CIB has no status"));
@@ -37,7 +47,7 @@ public record LiveClusterState(Startup start, Set<String> off, Set<String> stand
         SchedulingProblem problem = read.problem();
         List<String> lost = names(problem, node -> !node.isRemote() && read.node(node.index()).unclean());
         ClusterState known = read.without(lost);
-        Startup start = new Settling(problem).settled(known);
+        Startup start = settling.apply(known);
         return new LiveClusterState(start,
                 set(problem, node -> !node.isRemote() && !known.node(node.index()).online()),
                 set(problem, node -> known.node(node.index()).standby()), set(problem, node -> known.node(node.index()).maintenance()),

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.agents.RuntimeValue;
 
 /// What becomes of a state when the scheduler has its way.
 final class Settling {
@@ -14,9 +15,15 @@ final class Settling {
     private static final int MOST_TRANSITIONS = 6;
 
     private final SchedulingProblem problem;
+    private final Optional<ReportedAttributes> reported;
 
     Settling(SchedulingProblem problem) {
+        this(problem, Optional.empty());
+    }
+
+    Settling(SchedulingProblem problem, Optional<ReportedAttributes> reported) {
         this.problem = problem;
+        this.reported = reported;
     }
 
     Startup settled(ClusterState start) {
@@ -28,7 +35,7 @@ final class Settling {
         Assignment plan = plan(start, now, rules);
         Map<String, Placed> places = plan.places();
         for (int transition = 1; transition < MOST_TRANSITIONS; transition++) {
-            now = ReplicaMeta.keepingRefusals(start, running(now, plan));
+            now = next(start, now, plan);
             plan = plan(start, now, rules);
             Map<String, Placed> next = CloneNumbers.kept(plan.places(), nodes(places));
             boolean rests = isSame(places, next);
@@ -37,11 +44,15 @@ final class Settling {
                 break;
             }
         }
-        return new Startup(ReplicaMeta.keepingRefusals(start, running(now, plan)), new Assignment(plan.engine(), places, plan.fenced()));
+        return new Startup(next(start, now, plan), new Assignment(plan.engine(), places, plan.fenced()));
+    }
+
+    private ClusterState next(ClusterState start, ClusterState now, Assignment plan) {
+        return reported.isPresent() ? running(now, plan) : ReplicaMeta.keepingRefusals(start, running(now, plan));
     }
 
     private Assignment plan(ClusterState start, ClusterState now, PlacementRules rules) {
-        return Scheduler.assign(problem, start.hasRun() ? now : ReplicaMeta.preferringPrimaries(now), rules);
+        return Scheduler.assign(problem, start.hasRun() || reported.isPresent() ? now : ReplicaMeta.preferringPrimaries(now), rules);
     }
 
     private static Map<String, String> nodes(Map<String, Placed> places) {
@@ -73,9 +84,9 @@ final class Settling {
                 boolean isBlocked = was.marks().contains(Activity.Mark.BLOCKED) && was.nodes().contains(node);
                 running[item.index] = isBlocked ? Activity.running(node, role).marked(Activity.Mark.BLOCKED) : Activity.running(node, role);
                 String name = problem.nodes.get(node).name();
-                told.computeIfAbsent(node, _ -> new HashMap<>()).putAll(ReplicaMeta.attributes(item, name));
+                ReplicaMeta.attributes(item, name).forEach((attribute, usual) -> set(told, item, node, node, attribute, usual));
                 if (item.top().promotable && !item.withoutRoles) {
-                    told.computeIfAbsent(scored(item, node, assignment), _ -> new HashMap<>()).put("master-" + (item.unique ? item.id : item.base),
+                    set(told, item, node, scored(item, node, assignment), "master-" + (item.unique ? item.id : item.base),
                             role == Role.PROMOTED ? item.scores.promoted() : ReplicaMeta.score(item, name));
                 }
             }
@@ -89,6 +100,14 @@ final class Settling {
             seen.add(state.with(attributes));
         }
         return before.consistent(seen, List.of(running));
+    }
+
+    /// Sets a transient attribute, unless the agent keeps the value in the configuration.
+    private void set(Map<Integer, Map<String, String>> told, Item item, int node, int holder, String name, String usual) {
+        if (!(problem.nodes.get(holder).attributes().containsKey(name) && RuntimeValue.isPermanentAttribute(name))) {
+            Optional<String> value = reported.isPresent() ? reported.get().value(item, node, holder, name, usual) : Optional.of(usual);
+            value.ifPresent(text -> told.computeIfAbsent(holder, _ -> new HashMap<>()).put(name, text));
+        }
     }
 
     /// The node that has a promotion score: the host of the container, if a bundle says so.

@@ -1,5 +1,8 @@
 package org.quorate.simulate.schedule;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
 
@@ -14,12 +17,20 @@ public record Startup(ClusterState state, Assignment assignment) {
         return new Settling(problem).settled(ClusterState.fresh(problem));
     }
 
+    /// Settles a state in which agents change nothing unless their resource starts or stops.
+    public static Startup asReported(ClusterState state) {
+        return new Settling(state.problem(), Optional.of(new ReportedAttributes(state))).settled(state);
+    }
+
     /// The moment at which this cluster has got another configuration: everything still runs where it ran.
     public ClusterState given(SchedulingProblem later) {
-        XmlElement configured = StatusWriting.cib(ClusterState.fresh(later));
+        XmlElement configured = StatusWriting.cib(ClusterState.fresh(later).quorate(state.hasQuorum()));
+        Map<String, String> attributes = new HashMap<>(configured.attributes());
+        state.problem().cib().attribute("dc-uuid").filter(id -> later.nodes.stream().anyMatch(node -> node.id().equals(id)))
+                .ifPresent(id -> attributes.put("dc-uuid", id));
         Stream<XmlElement> configuration = configured.children().stream().filter(child -> !child.name().equals("status"));
         Stream<XmlElement> status = StatusWriting.cib(state).children().stream().filter(child -> child.name().equals("status"));
-        return StatusReading.of(new XmlElement("cib", configured.attributes(), Stream.concat(configuration, status).toList()),
+        return StatusReading.of(new XmlElement("cib", attributes, Stream.concat(configuration, status).toList()),
                 later.agents());
     }
 

@@ -1,5 +1,6 @@
 package org.quorate.simulate.whatif;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -83,7 +84,9 @@ final class ReplicaScores {
     }
 
     private String currentScore(String node) {
-        long rank = running().stream().filter(other -> other.compareTo(node) < 0 && roles.get(other) != Role.PROMOTED).count();
+        Comparator<String> order = Comparator.comparingInt((String each) -> -state.permanentScore(replicas.resource(), each))
+                .thenComparing(Comparator.naturalOrder());
+        long rank = running().stream().filter(other -> order.compare(other, node) < 0 && roles.get(other) != Role.PROMOTED).count();
         return set.limit(node).orElseGet(() -> plus(scores.replica(), -rank * set.score("step").flatMap(Numbers::integer).orElse(0)));
     }
 

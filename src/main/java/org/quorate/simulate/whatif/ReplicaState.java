@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.ReplicaSet;
+import org.quorate.model.Score;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.Role;
 
@@ -30,10 +31,16 @@ record ReplicaState(ReplicaSet set, Optional<String> primary, boolean isPrimaryL
         Map<String, Role> roles = state.roles(resource);
         Map<Boolean, Set<String>> stale = roles.keySet().stream().collect(Collectors.partitioningBy(
                 node -> roles.get(node) != Role.PROMOTED && set.hasKnownRules() && !set.isWorker(node)
-                        && (set.isRecordedAsStale(node) || (set.limit(node).isEmpty() && state.promotionScore(resource, node) < 0)),
+                        && isReportedAsStale(set, node, state.promotionScore(resource, node)),
                 Collectors.toSet()));
         return new ReplicaState(set, set.primary(), false, stale.getOrDefault(false, Set.of()), List.of(), roles.keySet(),
                 stale.getOrDefault(true, Set.of())).after(state, Set.of());
+    }
+
+    /// The score decides, because a record in the design can be older than the cluster status.
+    private static boolean isReportedAsStale(ReplicaSet set, String node, int score) {
+        boolean hasStaleScore = score < 0 || set.score("stale").filter(stale -> new Score(stale).orZero() == score).isPresent();
+        return set.isRecordedAsStale(node) ? hasStaleScore : set.limit(node).isEmpty() && score < 0;
     }
 
     String resource() {

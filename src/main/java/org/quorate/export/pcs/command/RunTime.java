@@ -2,6 +2,8 @@ package org.quorate.export.pcs.command;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.agents.RuntimeValues;
+import org.quorate.export.RuntimeNotes;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Cluster;
 import org.quorate.model.Element;
@@ -13,13 +15,19 @@ import org.quorate.model.Unmodelled;
 /// What a cluster, or a simulation of one, writes into its configuration by itself: a script leaves it to the cluster.
 ///
 /// Properties such as `dc-version`, and the connection to each guest node, which Pacemaker makes of the VM's `remote-node`
-/// (marked `internal_rsc`; `crm_simulate` saves it with the rest).
+/// (marked `internal_rsc`; `crm_simulate` saves it with the rest). Also the state that resource agents write.
 public final class RunTime {
 
     private RunTime() {
     }
 
-    public static Topology without(Topology topology) {
+    public static Topology without(Topology design) {
+        return without(design, design);
+    }
+
+    /// @param later the design whose agents count
+    public static Topology without(Topology design, Topology later) {
+        Topology topology = RuntimeValues.initial(design, later);
         Cluster cluster = topology.cluster();
         Cluster configured = cluster.withProperties(cluster.properties().stream()
                 .map(set -> set.withPairs(set.pairs().stream().filter(pair -> !PropertySteps.RUN_TIME.contains(pair.name())).toList()))
@@ -33,7 +41,7 @@ public final class RunTime {
                 .map(name -> LeftOut.of("The cluster property " + name + ": the cluster sets it automatically."));
         Stream<LeftOut> connections = connections(topology)
                 .map(each -> LeftOut.of(each.id(), "The connection to the guest node " + each.name() + ": Pacemaker creates it automatically."));
-        return Stream.concat(properties, connections).toList();
+        return Stream.concat(Stream.concat(properties, connections), RuntimeNotes.leftOut(topology).stream()).toList();
     }
 
     private static Stream<Unmodelled> connections(Topology topology) {

@@ -1,0 +1,35 @@
+package org.quorate.export;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.agents.RuntimeValues;
+import org.quorate.agents.RuntimeWriters;
+import org.quorate.finding.LeftOut;
+import org.quorate.model.Topology;
+import org.quorate.text.Names;
+
+/// Describes how an export treats the values that resource agents write.
+public final class RuntimeNotes {
+
+    private static final int NAMED = 3;
+
+    private RuntimeNotes() {
+    }
+
+    /// Lists the copies in a design, which no export contains.
+    public static List<LeftOut> leftOut(Topology design) {
+        return RuntimeValues.copies(design).stream().map(copy -> LeftOut.of("%s: the cluster sets it at run time for %s.%s".formatted(
+                copy.name(), copy.value().resource(),
+                copy.value().preset().map(" The export has the initial value %s."::formatted).orElse(""))))
+                .distinct().toList();
+    }
+
+    /// The caution for an export that does not read the cluster; empty if no agent keeps state in the configuration.
+    public static Optional<String> caution(Topology design) {
+        List<String> resources = new RuntimeWriters(design).withState();
+        return resources.isEmpty() ? Optional.empty()
+                : Optional.of(("This export cannot keep the attributes and constraints that are written at run time for %s. "
+                        + "Without them, services can stop or use outdated data. Change a running cluster with the guarded pcs script.")
+                        .formatted(Names.listed(resources, NAMED)));
+    }
+}
