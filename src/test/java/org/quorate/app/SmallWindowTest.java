@@ -11,6 +11,7 @@ import javafx.scene.text.Text;
 import org.fxmisc.richtext.CodeArea;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.model.ClusterNode;
@@ -18,6 +19,7 @@ import org.quorate.model.Primitive;
 
 /// What the panels show on a screen of 1280 by 720.
 @ExtendWith(WindowExtension.class)
+@Tag("full")
 class SmallWindowTest {
 
     private double width;

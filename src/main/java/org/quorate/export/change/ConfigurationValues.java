@@ -16,7 +16,7 @@ import org.quorate.cib.XmlElement;
 /// A configuration as objects with named values, without ids and order where these mean nothing. Two configurations with the same
 /// values mean the same.
 ///
-/// The guarded script has this in `configuration.py`, for the cluster on which it runs; a test holds the two together.
+/// The guarded script has this in `objects.py`, for the cluster on which it runs; a test holds the two together.
 public final class ConfigurationValues {
 
     /// what the cluster itself writes among its properties

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.scene.Group;
 import javafx.scene.image.WritableImage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.analysis.Facts;
@@ -28,6 +29,7 @@ import org.quorate.template.Templates;
 
 /// The drawing on paper.
 @ExtendWith(WindowExtension.class)
+@Tag("full")
 class PrintingTest {
 
     private static final double WIDTH = 780;

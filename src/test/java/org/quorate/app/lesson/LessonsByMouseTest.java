@@ -7,6 +7,7 @@ import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
@@ -71,6 +72,7 @@ class LessonsByMouseTest {
     }
 
     @Test
+    @Tag("full")
     void readACluster(TestWindow shown) throws Exception {
         begin(shown, "01-read-a-cluster");
         click("#lesson-next");
@@ -117,6 +119,7 @@ class LessonsByMouseTest {
     }
 
     @Test
+    @Tag("full")
     void threeRolesOfAMachine(TestWindow shown) throws Exception {
         begin(shown, "09-three-roles-of-a-machine");
         click("#lesson-next");

@@ -11,6 +11,7 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.image.Image;
 import javafx.scene.input.Clipboard;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
@@ -24,6 +25,7 @@ import org.quorate.model.ElementId;
 
 /// Pictures out of the window.
 @ExtendWith(WindowExtension.class)
+@Tag("full")
 class PictureCommandsTest {
 
     private static final ElementId NODE = ElementId.of("node1");

@@ -8,6 +8,7 @@ import javafx.scene.canvas.Canvas;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCombination;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
@@ -18,6 +19,7 @@ import org.quorate.app.canvas.CanvasView;
 
 /// The presentation size.
 @ExtendWith(WindowExtension.class)
+@Tag("full")
 class EnlargedTest {
 
     @Test

@@ -62,6 +62,7 @@ class CrmshExporterTest {
     }
 
     @Test
+    @Tag("full")
     void loadsWhatIsThere() throws IOException, UnusableFileException {
         for (int seed = 1; seed <= 12; seed++) {
             assertLoads(RandomShop.of(seed));

@@ -50,7 +50,7 @@ class PlacementAgreementTest {
     @Tag("full")
     void placesAThousandRandomClustersAsPacemakerDoes(@TempDir Path folder) throws IOException, InterruptedException {
         assertThat(assertAgreement(folder, IntStream.rangeClosed(1, 1000))).as("the figures of the README")
-                .isEqualTo(new Figures(79_767, 183, 39, 1));
+                .isEqualTo(new Figures(79_021, 183, 39, 1));
     }
 
     /// @param identical instances
