@@ -65,10 +65,12 @@ final class SheetReader {
         return new Sheet(file, separator, header, rows, notes);
     }
 
-    /// Messages quote headers, so a row of values must not count as one. A role such as `node` is also a header, but the next row repeats it.
+    /// Messages quote headers, so a row of values must not count as one.
+    /// A role such as `node` is also a header, but the next row repeats it.
     private static boolean isData(Line header, List<Line> rows) {
         boolean repeatsName = known(header, Set.of()) == 1 && !rows.isEmpty() && known(rows.getFirst(), Set.of()) == 1
-                && header.cells().stream().anyMatch(cell -> TableWords.BUNDLED.role(cell).isPresent() && rows.getFirst().cells().contains(cell));
+                && header.cells().stream()
+                        .anyMatch(cell -> TableWords.BUNDLED.role(cell).isPresent() && rows.getFirst().cells().contains(cell));
         return repeatsName || header.cells().stream().anyMatch(IPV4_ADDRESS.asMatchPredicate());
     }
 

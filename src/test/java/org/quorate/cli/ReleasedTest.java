@@ -66,7 +66,8 @@ class ReleasedTest {
             assertThat(code).as("exit code of the export").isZero();
             RealTool.require("pcs");
             Stream<String> shell = Stream.of("HOME=" + folder, "PATH=" + PreloadedPcs.searchPath(), "bash");
-            RealTool.Outcome script = RealTool.require("env").run(folder, Stream.concat(shell, words(line.split(THEN)[1], folder)).toList());
+            RealTool.Outcome script =
+                    RealTool.require("env").run(folder, Stream.concat(shell, words(line.split(THEN)[1], folder)).toList());
             return promisesIn(script.exit(), script.output());
         }
 
@@ -151,7 +152,9 @@ class ReleasedTest {
     void aFencingShortFormExportsTheSameCib(Path cib) throws IOException {
         Path design = cib.getParent().resolveSibling(cib.getFileName().toString().replace(".xml", ".yaml"));
 
-        assertThat(CommandsTest.run("export", design.toString(), "--format", "cib").out()).isEqualTo(Files.readString(cib));
+        String exported = CommandsTest.run("export", design.toString(), "--format", "cib").out();
+
+        assertThat(exported.substring(exported.indexOf("<cib "))).as("the CIB below any warnings").isEqualTo(Files.readString(cib));
     }
 
     @Test

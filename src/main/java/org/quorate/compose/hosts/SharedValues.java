@@ -29,9 +29,10 @@ final class SharedValues {
         CellValues.require(!joined || present.isEmpty() || CellValues.isSameName(present, text),
                 "%s already has the %s %s.".formatted(owner.get().name(), noun, present));
         String earlier = given.computeIfAbsent(List.of(id, column.field()), _ -> text);
-        CellValues.require(CellValues.isSameName(earlier, text), "An earlier row gives %s %s. Use the same value, or another %s name.".formatted(
-                owner.get().name(), earlier.isEmpty() ? "no " + noun : "the " + noun + " " + earlier,
-                owner.get() instanceof Rack ? "rack" : "PDU"));
+        CellValues.require(CellValues.isSameName(earlier, text),
+                "An earlier row gives %s %s. Use the same value, or another %s name.".formatted(
+                        owner.get().name(), earlier.isEmpty() ? "no " + noun : "the " + noun + " " + earlier,
+                        owner.get() instanceof Rack ? "rack" : "PDU"));
     }
 
     private static Optional<Element> owner(MachineRow row, MachineColumn column) {

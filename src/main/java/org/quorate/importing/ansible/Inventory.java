@@ -89,7 +89,8 @@ final class Inventory {
     List<String> inGroupsWith(Predicate<YamlNode> variables) {
         List<String> byGroup = groups.keySet().stream().filter(name -> group(name).variables().stream().anyMatch(variables))
                 .flatMap(name -> hostsOf(name).stream()).toList();
-        Predicate<String> hasOwn = host -> !byGroup.contains(host) && entriesOf(host).stream().map(YamlNode.Entry::value).anyMatch(variables);
+        Predicate<String> hasOwn =
+                host -> !byGroup.contains(host) && entriesOf(host).stream().map(YamlNode.Entry::value).anyMatch(variables);
         Stream<String> byHost = groups.values().stream().map(Group::hosts).filter(listed -> listed.stream().anyMatch(hasOwn))
                 .flatMap(Set::stream);
         return Stream.concat(byGroup.stream(), byHost).distinct().toList();
@@ -98,7 +99,8 @@ final class Inventory {
     /// The mappings of variables that apply to a host, by precedence: its own, then child groups before their parents.
     List<YamlNode> variablesOf(String host) {
         List<String> own = groups.keySet().stream().filter(name -> hostsOf(name).contains(host)).toList();
-        Comparator<String> byDepth = Comparator.comparingLong(name -> own.stream().filter(other -> descendants(other).contains(name)).count());
+        Comparator<String> byDepth =
+                Comparator.comparingLong(name -> own.stream().filter(other -> descendants(other).contains(name)).count());
         Stream<YamlNode> inherited = own.stream().sorted(byDepth.thenComparing(Comparator.naturalOrder()).reversed())
                 .flatMap(name -> group(name).variables().stream());
         return Stream.concat(entriesOf(host).stream().map(YamlNode.Entry::value), inherited).toList();

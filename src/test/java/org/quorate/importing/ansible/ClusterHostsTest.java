@@ -110,7 +110,8 @@ class ClusterHostsTest {
 
     @Test
     void rangesAndSubscriptsAreRefused() {
-        for (CibDraft draft : List.of(read(play("'shop[0:1]'"), SHOP), read(play("'~n.'"), SHOP), read(play("shop"), SHOP + "    n[4:5]:"))) {
+        for (CibDraft draft : List.of(read(play("'shop[0:1]'"), SHOP), read(play("'~n.'"), SHOP),
+                read(play("shop"), SHOP + "    n[4:5]:"))) {
             assertThat(draft.problems()).extracting(FileProblem::severity).containsExactly(Severity.ERROR);
         }
     }

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.PreloadedPcs;
 import org.quorate.RealTool;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
@@ -33,7 +34,6 @@ import org.quorate.importing.draft.CibDraft;
 class PcsDifferentialTest {
 
     private static final String SETUP = "pcs cluster setup shop n1 n2\n";
-    private static final Path PRELOADED_PCS = Path.of("src/test/resources/export/pcs/preloaded.py").toAbsolutePath();
     private static final String FIRST = "resource create r0 ocf:pacemaker:Stateful op monitor interval=10s --no-default-ops";
     private static final String EMPTY_CIB = """
             <cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration>
@@ -150,8 +150,8 @@ class PcsDifferentialTest {
                     "cp state work; pcs %s work %s && cp work state && cp work %d\n".formatted(fileOption, steps.get(i).command(), i));
         }
         Files.writeString(folder.resolve("script"), script);
-        String interpreter = Files.readAllLines(RealTool.require("pcs").program()).getFirst().substring("#!".length());
-        RealTool.Outcome run = RealTool.require("bash").run(folder, "-c", interpreter + " \"$0\" bash script", PRELOADED_PCS.toString());
+        RealTool.require("pcs");
+        RealTool.Outcome run = RealTool.require("env").run(folder, "PATH=" + PreloadedPcs.searchPath(), "bash", "script");
         assertThat(folder.resolve("0")).as(run.said()).exists();
         List<Optional<String>> results = new ArrayList<>();
         for (int i = 0; i < steps.size(); i++) {
