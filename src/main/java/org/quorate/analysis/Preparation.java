@@ -94,15 +94,8 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
         if (!software.isEmpty()) {
             items.add(new Item("Software", "the applications for these agents: " + where(software)));
         }
-        items.add(new Item("Services", "enabled: " + String.join(", ", needs.services())
+        items.add(new Item("Services", "enabled: " + String.join(", ", needs.services()) + (joinsByPcs() ? "; stopped: pacemaker_remote" : "")
                 + (leftAlone.isEmpty() ? "" : "; disabled, because the cluster starts them: " + where(leftAlone))));
-        if (needs.ports().containsKey(PCSD)) {
-            items.add(new Item("Password", "set for hacluster, identical on all hosts"));
-            if (needs.kind() == Term.REMOTE_NODE || needs.kind() == Term.GUEST_NODE) {
-                items.add(new Item("Joining", "pacemaker_remote is stopped (" + STOP_REMOTE + "), because pcs copies the key and starts "
-                        + "it. Enable it only if you copy the key yourself, as with --keys-in-place"));
-            }
-        }
         items.add(new Item("Open ports", needs.ports().entrySet().stream()
                 .map(port -> "%s (%s)".formatted(port.getKey(), port.getValue())).collect(Collectors.joining(", "))));
         needs.watchdog().ifPresent(device -> items.add(new Item("Watchdog",
@@ -111,6 +104,16 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
             items.add(new Item("Keys", String.join(" and ", needs.keys()) + ", identical on all nodes"));
         }
         return items;
+    }
+
+    /// Whether pcs logs in to these machines.
+    public boolean usesPcsd() {
+        return needs.ports().containsKey(PCSD);
+    }
+
+    /// Whether these are remote or guest nodes on which pcs starts pacemaker_remote.
+    public boolean joinsByPcs() {
+        return usesPcsd() && (needs.kind() == Term.REMOTE_NODE || needs.kind() == Term.GUEST_NODE);
     }
 
     /// `apache, pgsql (guest3)`: what not all of them need says where.

@@ -56,6 +56,11 @@ final class Checklist {
         table.group("All of the above");
         row("Names", "must resolve " + new Inventory(review).names() + device.flatMap(QuorumDevice::host)
                 .filter(host -> !Addresses.isNumeric(host)).map("; cluster nodes must also resolve "::concat).orElse(""));
+        if (all.stream().anyMatch(Preparation::usesPcsd)) {
+            row("For pcs", "hacluster has the same password" + (all.stream().noneMatch(Preparation::joinsByPcs) ? ""
+                    : "; on remote and guest nodes, run " + Preparation.STOP_REMOTE
+                            + ", unless you copy the key yourself (--keys-in-place)"));
+        }
         row("Time", "clocks are synchronised");
         return table.html("prepare");
     }
