@@ -94,8 +94,9 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
         if (!software.isEmpty()) {
             items.add(new Item("Software", "the applications for these agents: " + where(software)));
         }
-        items.add(new Item("Services", "enabled: " + String.join(", ", needs.services()) + (joinsByPcs() ? "; stopped: pacemaker_remote" : "")
-                + (leftAlone.isEmpty() ? "" : "; disabled, because the cluster starts them: " + where(leftAlone))));
+        items.add(
+                new Item("Services", "enabled: " + String.join(", ", needs.services()) + (joinsByPcs() ? "; stopped: pacemaker_remote" : "")
+                        + (leftAlone.isEmpty() ? "" : "; disabled, because the cluster starts them: " + where(leftAlone))));
         items.add(new Item("Open ports", needs.ports().entrySet().stream()
                 .map(port -> "%s (%s)".formatted(port.getKey(), port.getValue())).collect(Collectors.joining(", "))));
         needs.watchdog().ifPresent(device -> items.add(new Item("Watchdog",

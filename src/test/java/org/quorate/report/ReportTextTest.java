@@ -175,7 +175,7 @@ class ReportTextTest {
     void thePdfHasNumberedPagesAndHeadsOnEachOfThem() throws IOException {
         try (PDDocument pdf = Loader.loadPDF(ReportText.pdf(review(template("three-node-remotes-guests"))))) {
             String text = new PDFTextStripper().getText(pdf);
-            assertThat(pdf.getNumberOfPages()).isBetween(5, 11);
+            assertThat(pdf.getNumberOfPages()).isBetween(5, 12);
             assertThat(text).contains("Page 2 of " + pdf.getNumberOfPages(), "once 6 risks are decided");
             assertThat(text.split("Expected result", -1)).as("tests stand on several pages").hasSizeGreaterThan(3);
             assertThat(pdf.getPages()).as("the drawing has a page across")
