@@ -156,7 +156,8 @@ final class ResourceMoves {
             }
         });
         Map<String, String> guests = new HashMap<>();
-        after.topology().all(Primitive.class).filter(vm -> restarts.containsKey(vm.name()) || isHeir(vm) || rebootsElsewhere(vm, problem, plan))
+        after.topology().all(Primitive.class)
+                .filter(vm -> restarts.containsKey(vm.name()) || isHeir(vm) || rebootsElsewhere(vm, problem, plan))
                 .forEach(vm -> vm.guestNode().ifPresent(node -> guests.put(node, vm.name())));
         plan.places().forEach(
                 (instance, placed) -> guest(placed, guests).ifPresent(vm -> restarts.putIfAbsent(problem.configured(instance), vm)));
