@@ -347,7 +347,7 @@ cluster:
     totem: {crypto_cipher: aes256, crypto_hash: sha256}
   quorumDevices:
     - {name: qnetd-1, place: office, net: {algorithm: ffsplit, host: 10.0.5.5}, options: {votes: 1}}
-  sbd: {options: {SBD_WATCHDOG_DEV: /dev/watchdog, SBD_WATCHDOG_TIMEOUT: 35}}
+  sbd: {options: {SBD_DELAY_START: "yes", SBD_WATCHDOG_DEV: /dev/watchdog, SBD_WATCHDOG_TIMEOUT: 35}}
   nodes:
     - {node: node01, nodeId: 1, machine: node01, addresses: [10.0.0.11, 10.0.1.11]}
     - {node: node02, nodeId: 2, machine: node02, addresses: [10.0.0.12, 10.0.1.12]}
@@ -377,215 +377,207 @@ cluster:
       parameters:
         ip: 10.0.9.11
         lanplus: 1
-        pcmk_host_list: node01
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node01
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-node02
       agent: stonith:fence_ipmilan
       parameters:
         ip: 10.0.9.12
         lanplus: 1
-        pcmk_host_list: node02
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node02
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-node03
       agent: stonith:fence_ipmilan
       parameters:
         ip: 10.0.9.13
         lanplus: 1
-        pcmk_host_list: node03
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node03
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-node04
       agent: stonith:fence_ipmilan
       parameters:
         ip: 10.0.9.14
         lanplus: 1
-        pcmk_host_list: node04
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node04
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-node05
       agent: stonith:fence_ipmilan
       parameters:
         ip: 10.0.9.15
         lanplus: 1
-        pcmk_host_list: node05
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node05
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-node06
       agent: stonith:fence_ipmilan
       parameters:
         ip: 10.0.9.16
         lanplus: 1
-        pcmk_host_list: node06
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node06
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-node07
       agent: stonith:fence_ipmilan
       parameters:
         ip: 10.0.9.17
         lanplus: 1
-        pcmk_host_list: node07
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node07
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-node08
       agent: stonith:fence_ipmilan
       parameters:
         ip: 10.0.9.18
         lanplus: 1
-        pcmk_host_list: node08
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node08
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-node09
       agent: stonith:fence_ipmilan
       parameters:
         ip: 10.0.9.19
         lanplus: 1
-        pcmk_host_list: node09
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node09
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-node10
       agent: stonith:fence_ipmilan
       parameters:
         ip: 10.0.9.20
         lanplus: 1
-        pcmk_host_list: node10
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node10
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-node11
       agent: stonith:fence_ipmilan
       parameters:
         ip: 10.0.9.21
         lanplus: 1
-        pcmk_host_list: node11
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node11
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-node12
       agent: stonith:fence_ipmilan
       parameters:
         ip: 10.0.9.22
         lanplus: 1
-        pcmk_host_list: node12
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node12
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-node13
       agent: stonith:fence_ipmilan
       parameters:
         ip: 10.0.9.23
         lanplus: 1
-        pcmk_host_list: node13
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node13
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-node14
       agent: stonith:fence_ipmilan
       parameters:
         ip: 10.0.9.24
         lanplus: 1
-        pcmk_host_list: node14
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node14
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-node15
       agent: stonith:fence_ipmilan
       parameters:
         ip: 10.0.9.25
         lanplus: 1
-        pcmk_host_list: node15
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node15
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-node16
       agent: stonith:fence_ipmilan
       parameters:
         ip: 10.0.9.26
         lanplus: 1
-        pcmk_host_list: node16
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node16
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-pdu-a1
       agent: stonith:fence_apc_snmp
       parameters:
         ip: 10.0.9.201
+        community: {secret: pdu-community}
         pcmk_host_map: node01:1;node02:2;node03:3;node04:4
-        username: fencing
-        password: {secret: pdu-password}
       operations: [{name: monitor, interval: 60s}]
       wiring: {unit: pdu-a1}
     - primitive: fence-pdu-a2
       agent: stonith:fence_apc_snmp
       parameters:
         ip: 10.0.9.202
+        community: {secret: pdu-community}
         pcmk_host_map: node01:1;node02:2;node03:3;node04:4
-        username: fencing
-        password: {secret: pdu-password}
       operations: [{name: monitor, interval: 60s}]
       wiring: {unit: pdu-a2}
     - primitive: fence-pdu-b1
       agent: stonith:fence_apc_snmp
       parameters:
         ip: 10.0.9.203
+        community: {secret: pdu-community}
         pcmk_host_map: node05:1;node06:2;node07:3;node08:4
-        username: fencing
-        password: {secret: pdu-password}
       operations: [{name: monitor, interval: 60s}]
       wiring: {unit: pdu-b1}
     - primitive: fence-pdu-b2
       agent: stonith:fence_apc_snmp
       parameters:
         ip: 10.0.9.204
+        community: {secret: pdu-community}
         pcmk_host_map: node05:1;node06:2;node07:3;node08:4
-        username: fencing
-        password: {secret: pdu-password}
       operations: [{name: monitor, interval: 60s}]
       wiring: {unit: pdu-b2}
     - primitive: fence-pdu-c1
       agent: stonith:fence_apc_snmp
       parameters:
         ip: 10.0.9.205
+        community: {secret: pdu-community}
         pcmk_host_map: node09:1;node10:2;node11:3;node12:4
-        username: fencing
-        password: {secret: pdu-password}
       operations: [{name: monitor, interval: 60s}]
       wiring: {unit: pdu-c1}
     - primitive: fence-pdu-c2
       agent: stonith:fence_apc_snmp
       parameters:
         ip: 10.0.9.206
+        community: {secret: pdu-community}
         pcmk_host_map: node09:1;node10:2;node11:3;node12:4
-        username: fencing
-        password: {secret: pdu-password}
       operations: [{name: monitor, interval: 60s}]
       wiring: {unit: pdu-c2}
     - primitive: fence-pdu-d1
       agent: stonith:fence_apc_snmp
       parameters:
         ip: 10.0.9.207
+        community: {secret: pdu-community}
         pcmk_host_map: node13:1;node14:2;node15:3;node16:4
-        username: fencing
-        password: {secret: pdu-password}
       operations: [{name: monitor, interval: 60s}]
       wiring: {unit: pdu-d1}
     - primitive: fence-pdu-d2
       agent: stonith:fence_apc_snmp
       parameters:
         ip: 10.0.9.208
+        community: {secret: pdu-community}
         pcmk_host_map: node13:1;node14:2;node15:3;node16:4
-        username: fencing
-        password: {secret: pdu-password}
       operations: [{name: monitor, interval: 60s}]
       wiring: {unit: pdu-d2}
     - primitive: watchdog

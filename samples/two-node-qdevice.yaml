@@ -97,7 +97,7 @@ cluster:
     totem: {crypto_cipher: aes256, crypto_hash: sha256}
   quorumDevices:
     - {name: qnetd-1, place: office, net: {algorithm: ffsplit, host: 10.0.5.5}, options: {votes: 1}}
-  sbd: {options: {SBD_WATCHDOG_DEV: /dev/watchdog, SBD_WATCHDOG_TIMEOUT: 35}}
+  sbd: {options: {SBD_DELAY_START: "yes", SBD_WATCHDOG_DEV: /dev/watchdog, SBD_WATCHDOG_TIMEOUT: 35}}
   nodes:
     - {node: node1, nodeId: 1, machine: node1, addresses: [10.0.0.11, 10.0.1.11]}
     - {node: node2, nodeId: 2, machine: node2, addresses: [10.0.0.12, 10.0.1.12]}
@@ -109,53 +109,37 @@ cluster:
       parameters:
         ip: 10.0.9.11
         lanplus: 1
-        pcmk_host_list: node1
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node1
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-node2
       agent: stonith:fence_ipmilan
       parameters:
         ip: 10.0.9.12
         lanplus: 1
-        pcmk_host_list: node2
         username: fencing
         password: {secret: bmc-password}
+        pcmk_host_list: node2
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-pdu-a1
       agent: stonith:fence_apc_snmp
-      parameters:
-        ip: 10.0.9.201
-        pcmk_host_map: node1:1
-        username: fencing
-        password: {secret: pdu-password}
+      parameters: {ip: 10.0.9.201, community: {secret: pdu-community}, pcmk_host_map: node1:1}
       operations: [{name: monitor, interval: 60s}]
       wiring: {unit: pdu-a1}
     - primitive: fence-pdu-a2
       agent: stonith:fence_apc_snmp
-      parameters:
-        ip: 10.0.9.202
-        pcmk_host_map: node1:1
-        username: fencing
-        password: {secret: pdu-password}
+      parameters: {ip: 10.0.9.202, community: {secret: pdu-community}, pcmk_host_map: node1:1}
       operations: [{name: monitor, interval: 60s}]
       wiring: {unit: pdu-a2}
     - primitive: fence-pdu-b1
       agent: stonith:fence_apc_snmp
-      parameters:
-        ip: 10.0.9.203
-        pcmk_host_map: node2:1
-        username: fencing
-        password: {secret: pdu-password}
+      parameters: {ip: 10.0.9.203, community: {secret: pdu-community}, pcmk_host_map: node2:1}
       operations: [{name: monitor, interval: 60s}]
       wiring: {unit: pdu-b1}
     - primitive: fence-pdu-b2
       agent: stonith:fence_apc_snmp
-      parameters:
-        ip: 10.0.9.204
-        pcmk_host_map: node2:1
-        username: fencing
-        password: {secret: pdu-password}
+      parameters: {ip: 10.0.9.204, community: {secret: pdu-community}, pcmk_host_map: node2:1}
       operations: [{name: monitor, interval: 60s}]
       wiring: {unit: pdu-b2}
     - primitive: watchdog

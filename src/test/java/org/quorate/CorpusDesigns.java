@@ -36,7 +36,11 @@ public final class CorpusDesigns {
     public static Stream<Map.Entry<String, Design>> corpus() throws IOException {
         String folder = System.getProperty("quorate.corpus");
         assumeTrue(folder != null, "no folder of CIBs is given with -Dquorate.corpus");
-        return files(Path.of(folder), ".xml").flatMap(CorpusDesigns::imported);
+        return cibs(Path.of(folder));
+    }
+
+    public static Stream<Map.Entry<String, Design>> cibs(Path folder) throws IOException {
+        return files(folder, ".xml").flatMap(CorpusDesigns::imported);
     }
 
     private static Stream<Map.Entry<String, Design>> imported(Path file) {

@@ -105,7 +105,7 @@ final class CommandBindings {
         edits.hasComments(() -> work.store().present().comments());
         canvas.model().spare(edits::beforeCut);
         work.store().listen(() -> edits.isKeptIn(work.store().path()));
-        new PowerCard(work.session(), notices).watch();
+        new PowerCard(work.session(), notices, () -> actions.run(Command.FENCE_ALL)).watch();
         work.session().sayRefused(notices::say);
         work.session().sayAssumed(assumed -> notices.say(assumed + " You can change this in the inspector."));
         new Wizards(work.session(), dialogs).bind(actions);

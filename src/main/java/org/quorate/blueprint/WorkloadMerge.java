@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Fencing;
+import org.quorate.fencing.LevelFactory;
 import org.quorate.model.Cluster;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.ClusterNode;
@@ -162,11 +163,10 @@ final class WorkloadMerge {
         }
         for (int i = 0; i < steps.size(); i++) {
             List<String> devices = joined(steps.get(i).devices(), wanted.devices().stream());
-            String index = Integer.toString(i + 1);
+            int index = i + 1;
             steps.get(i).level().filter(level -> level.target().equals(wanted.target())).ifPresentOrElse(
                     level -> put(Components.with(level, "devices", devices)),
-                    () -> add(new FencingLevel(wanted.id(), free("fl-" + node + "-" + index), wanted.target(), index, devices,
-                            Foreign.NONE)));
+                    () -> add(LevelFactory.create(wanted.id(), free(LevelFactory.nameFor(node, index)), wanted.target(), index, devices)));
         }
         changes.add("Each fencing level of %s also gets %s.".formatted(node, String.join(", ", wanted.devices())));
     }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.quorate.analysis.Facts;
+import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.Design;
 import org.quorate.model.Sbd;
 import org.quorate.model.edit.AssumeNothingElse;
@@ -119,6 +120,6 @@ public enum Assumption {
     /// Where the design says nothing of sbd, its fence devices may name its disks.
     private static Design sbd(Design design, UnaryOperator<Sbd> change) {
         return Changes.cluster(design, cluster -> cluster.withSbd(Optional.of(change.apply(cluster.sbd().orElseGet(() ->
-                new Sbd(Facts.of(design.topology()).sbd().disks().value().orElse(List.of()), Map.of(), Map.of()))))));
+                SbdDefaults.running(Facts.of(design.topology()).sbd().disks().value().orElse(List.of())))))));
     }
 }

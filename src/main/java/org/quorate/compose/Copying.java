@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +12,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.FenceLogin;
 import org.quorate.analysis.Fencing;
+import org.quorate.fencing.DeviceParameters;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.Diagram.Spot;
@@ -22,14 +27,13 @@ import org.quorate.model.Equipment;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
+import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
-import org.quorate.model.NvSet;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Template;
-import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.Removal;
 import org.quorate.model.edit.Renaming;
@@ -154,6 +158,9 @@ public final class Copying {
     public static List<String> readdressed(Design design, Design clip) {
         Fresh fresh = new Fresh(design, Design.EMPTY);
         Set<String> taken = Addresses.used(design.topology());
+        clip.topology().all(Host.class).forEach(host -> host.controller().flatMap(ManagementController::address).ifPresent(taken::remove));
+        clip.topology().all(Pdu.class).forEach(pdu -> pdu.address().ifPresent(taken::remove));
+        clip.topology().fenceDevices().forEach(device -> FenceDevice.addressOf(device).ifPresent(taken::remove));
         return clip.topology().elements().stream().map(Element::name).noneMatch(fresh::isFree) ? List.of()
                 : Addresses.used(clip.topology()).stream().filter(taken::contains).sorted().toList();
     }
@@ -161,6 +168,7 @@ public final class Copying {
     /// What a paste leaves out of a clip and the design has not got itself.
     public static List<Element> leftOut(Design design, Design clip) {
         return clip.topology().elements().stream().filter(element -> element instanceof FencingLevel
+                || element instanceof Primitive device && device.isFenceDevice() && !isWatchdog(device)
                 || element instanceof QuorumDevice && !design.topology().elements().contains(element.id()))
                 .filter(element -> isSpare(element, design, clip)).toList();
     }
@@ -203,12 +211,27 @@ public final class Copying {
         return switch (element) {
             case QuorumDevice _ -> design.topology().quorumDevice().isPresent();
             case Primitive device when isWatchdog(device) -> design.topology().fenceDevices().anyMatch(Copying::isWatchdog);
+            case Primitive device when device.isFenceDevice() -> wouldFenceOriginal(device, design, clip);
+            case FencingLevel level when clip.topology().fenceDevices()
+                    .anyMatch(device -> level.devices().contains(device.name()) && wouldFenceOriginal(device, design, clip)) -> true;
             case FencingLevel level when level.devices().contains(Fencing.WATCHDOG) -> design.topology().cluster().sbd().isEmpty()
                     && Stream.of(design, clip).flatMap(each -> each.topology().fenceDevices()).noneMatch(Copying::isWatchdog);
             case Template template -> clip.topology().all(Primitive.class).anyMatch(primitive -> primitive.template().equals(Optional.of(template.name())))
                     && design.topology().all(Template.class).anyMatch(other -> other.name().equals(template.name()));
             default -> false;
         };
+    }
+
+    /// Whether the device of a copied node would keep the port, key or address of the original. The copy of a BMC or PDU device loses its
+    /// address instead, provided that a finding then asks for it.
+    private static boolean wouldFenceOriginal(Primitive device, Design design, Design clip) {
+        if (isWatchdog(device) || !design.topology().elements().contains(device.id())) {
+            return false;
+        }
+        FenceAgent agent = FenceAgent.of(device.agent().type());
+        boolean asksForAddress = (agent == FenceAgent.CONTROLLER || agent == FenceAgent.OUTLET)
+                && FenceLogin.lacking(DeviceParameters.withAddress(device, "")).contains(FenceLogin.ADDRESS);
+        return !asksForAddress && new Closure(clip).isAttached(device);
     }
 
     /// The device for watchdogs lists the copies of the hosts that it lists: each has a watchdog of its own.
@@ -219,13 +242,12 @@ public final class Copying {
         Set<String> known = design.topology().all(Host.class).map(Host::name).flatMap(name -> Optional.ofNullable(names.get(name)).stream()).collect(Collectors.toSet());
         List<String> foreign = copies.stream().filter(copy -> !known.contains(copy.name()) && Naming.machineOfNode(copy).filter(watched::contains).isPresent())
                 .map(Element::name).toList();
-        return design.topology().fenceDevices().filter(Copying::isWatchdog).flatMap(device -> device.parameter("pcmk_host_list").stream().flatMap(list -> {
-            List<String> listed = List.of(list.split("[\\s,;]+"));
-            String more = Stream.concat(listed.stream().flatMap(node -> Optional.ofNullable(names.get(node)).stream()).filter(made::contains), foreign.stream())
-                    .filter(copy -> !listed.contains(copy)).distinct().collect(Collectors.joining(","));
-            return more.isEmpty() ? Stream.empty() : Stream.of(device.withInstanceAttributes(
-                    NvSet.with(device.instanceAttributes(), "pcmk_host_list", Optional.of(Value.of(list + "," + more)))));
-        })).toList();
+        return design.topology().fenceDevices().filter(Copying::isWatchdog).map(FenceTargets::of).filter(FenceTargets::isClosed).flatMap(targets -> {
+            Set<String> listed = new LinkedHashSet<>(targets.named());
+            List<String> more = Stream.concat(listed.stream().flatMap(node -> Optional.ofNullable(names.get(node)).stream()).filter(made::contains),
+                    foreign.stream()).toList();
+            return listed.addAll(more) ? Stream.of(targets.set(listed)) : Stream.empty();
+        }).toList();
     }
 
     private static boolean isWatchdog(Primitive device) {

@@ -1,6 +1,5 @@
 package org.quorate.compose;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,12 +7,13 @@ import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Node;
+import org.quorate.fencing.DeviceLogin;
+import org.quorate.fencing.FenceDevices;
 import org.quorate.model.Design;
 import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
-import org.quorate.model.Nv;
-import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
+import org.quorate.simulate.fencing.FencingBuilder;
 
 /// Fences every host of the cluster by its management controller, where nothing does that yet.
 public final class FenceAll {
@@ -48,9 +48,8 @@ public final class FenceAll {
 
     /// The user of the devices there are. No address: only the user knows where a controller answers.
     public Access proposal() {
-        String user =
-                draft.topology().fenceDevices().flatMap(device -> device.parameter("username").stream()).findFirst().orElse("fencing");
-        return new Access("", user, "bmc-password");
+        DeviceLogin login = DeviceLogin.BMC.orAsIn(draft.topology(), FenceDevices.BMC_AGENT);
+        return new Access("", login.user(), login.secret());
     }
 
     /// The address that each controller would have, by the host's name; without a first one, only those that are known.
@@ -73,18 +72,18 @@ public final class FenceAll {
     /// @throws IllegalArgumentException when the address leads to no others
     public Offer offer(Access access) {
         Map<String, String> addresses = addresses(access.address().strip());
-        NewFenceDevice devices = new NewFenceDevice(draft);
-        List<Nv> login = List.of(Nv.of("username", access.user().strip()),
-                new Nv("password", new Value.Secret(access.secret().strip()), Optional.empty()));
-        List<Offer> offers = new ArrayList<>();
-        for (Host host : hosts) {
-            Optional<String> address = Optional.ofNullable(addresses.get(host.name()));
-            ManagementController controller = host.controller()
-                    .orElseGet(() -> new ManagementController(Optional.empty(), Optional.empty(), Optional.empty())).withAddress(address);
-            Offer device = devices.byController(draft.nodeOn(host).orElseThrow(), address, login);
-            offers.add(new Offer(device.effect(), Edit.put("", host.withController(Optional.of(controller))).then(device.edit()),
-                    device.shows()));
-        }
-        return Offer.together("Add fencing for all hosts", hosts.size() + " hosts get a BMC fence device", offers);
+        DeviceLogin login = new DeviceLogin(access.user().strip(), access.secret().strip());
+        List<Host> addressed = hosts.stream().map(host -> withBmc(host, Optional.ofNullable(addresses.get(host.name())))).toList();
+        Edit edit = Edit.put("Add fencing for all hosts", addressed).completed((_, design) -> {
+            FencingBuilder builder = new FencingBuilder(design);
+            hosts.forEach(host -> builder.addBmc(draft.nodeOn(host).orElseThrow(), Optional.ofNullable(addresses.get(host.name())), login));
+            return builder.build();
+        });
+        return new Offer(hosts.size() + " hosts get a BMC fence device", edit, hosts.stream().map(Host::id).toList());
+    }
+
+    private static Host withBmc(Host host, Optional<String> address) {
+        return host.withController(Optional.of(host.controller()
+                .orElseGet(() -> new ManagementController(Optional.empty(), Optional.empty(), Optional.empty())).withAddress(address)));
     }
 }

@@ -1,22 +1,19 @@
 package org.quorate.compose;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
+import org.quorate.fencing.FenceTargets;
+import org.quorate.fencing.Outlets;
 import org.quorate.model.Element;
-import org.quorate.model.ElementId;
-import org.quorate.model.FencingLevel;
-import org.quorate.model.Foreign;
-import org.quorate.model.NvSet;
-import org.quorate.model.Numbers;
+import org.quorate.model.Host;
 import org.quorate.model.Pdu;
 import org.quorate.model.Primitive;
-import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
+import org.quorate.simulate.fencing.FencingBuilder;
 
 /// Links that start at a fence device: to a node that it shall fence, to the PDU that it drives.
 final class FenceLinking {
@@ -48,55 +45,37 @@ final class FenceLinking {
         if (node.kind() == Node.Kind.GUEST) {
             return Verdict.refused("A guest node needs no fence device: Pacemaker fences it by recovering its VM");
         }
-        boolean listed = names("pcmk_host_list").anyMatch(node.name()::equals) || hasPort(node);
-        List<Offer> offers = new ArrayList<>();
-        if (!listed) {
-            offers.add(Offer.changing("Fence " + node.name() + " with " + device.name(), device.name() + " fences " + node.name(), aimedAt(node)));
+        if (!FencingBuilder.hasRoom(draft.facts(), node)) {
+            return NewNodeSetting.noRoom(node);
         }
-        offers.add(level(node, listed));
-        boolean inLevel = levels(node).anyMatch(level -> level.devices().contains(device.name()));
-        return inLevel && listed ? Verdict.refused(device.name() + " already fences " + node.name()) : new Verdict.Offers(offers);
-    }
-
-    private boolean hasPort(Node node) {
-        return device.parameter("pcmk_host_map").filter(map -> Stream.of(map.split("[;\\s]+")).anyMatch(entry -> entry.startsWith(node.name() + ":"))).isPresent();
-    }
-
-    private Primitive aimedAt(Node node) {
-        String list = Stream.concat(names("pcmk_host_list"), Stream.of(node.name())).collect(Collectors.joining(","));
-        return device.withInstanceAttributes(NvSet.with(device.instanceAttributes(), "pcmk_host_list", Optional.of(Value.of(list))));
-    }
-
-    private Stream<String> names(String parameter) {
-        return Stream.of(device.parameter(parameter).orElse("").split("[\\s,;]+")).filter(name -> !name.isEmpty());
-    }
-
-    private Stream<FencingLevel> levels(Node node) {
-        return draft.all(FencingLevel.class).filter(level -> level.target().equals(new FencingLevel.NodeTarget(node.name())));
-    }
-
-    /// the level after those that the node has; without any, what fences it now becomes the first
-    private Offer level(Node node, boolean listed) {
-        int highest = levels(node).flatMap(level -> Numbers.integer(level.index()).stream()).max(Comparator.naturalOrder()).orElse(0);
-        List<String> present = draft.facts().fencing().devices().stream().filter(other -> other.targets().contains(node.name()))
-                .map(other -> other.name()).filter(name -> !name.equals(device.name())).toList();
-        Fresh fresh = draft.fresh();
-        List<Element> made = new ArrayList<>();
-        if (highest == 0 && !present.isEmpty()) {
-            made.add(newLevel(fresh, node, ++highest, List.of(present.getFirst())));
+        FenceDevice effective = draft.facts().fencing().device(device.name()).orElseThrow();
+        Optional<Edit> edit = effective.agent() == FenceAgent.OUTLET ? byOutlets(effective, node) : byDevice(effective, node);
+        if (edit.isEmpty()) {
+            return Verdict.refused("%s cannot fence %s without that node's own address, outlets or port. Use Cluster > Set up fencing"
+                    .formatted(device.name(), node.name()));
         }
-        int index = highest + 1;
-        made.add(newLevel(fresh, node, index, List.of(device.name())));
-        if (!listed) {
-            made.add(aimedAt(node));
-        }
-        return new Offer(device.name() + " fences " + node.name() + " at level " + index,
-                Edit.put("Add " + device.name() + " to fencing level " + index + " of " + node.name(), made), List.of(device.id()));
+        return edit.get().apply(draft.design()).equals(draft.design()) ? Verdict.refused(device.name() + " already fences " + node.name())
+                : Verdict.of(new Offer(device.name() + " fences " + node.name(), edit.get(), List.of(device.id())));
     }
 
-    private static FencingLevel newLevel(Fresh fresh, Node node, int index, List<String> devices) {
-        String name = fresh.wanted("fl-" + node.name() + "-" + index);
-        ElementId id = fresh.id(FencingLevel.class, name);
-        return new FencingLevel(id, name, new FencingLevel.NodeTarget(node.name()), Integer.toString(index), devices, Foreign.NONE);
+    private Optional<Edit> byOutlets(FenceDevice effective, Node node) {
+        List<Pdu> pdus = draft.topology().find(node.machine(), Host.class).map(host -> Outlets.pdusOf(host, draft.topology())).orElse(List.of());
+        return draft.facts().fencePaths().wiring().pdu(effective).filter(pdus::contains)
+                .map(_ -> building(node, builder -> builder.addOutlets(List.of(node))));
+    }
+
+    private Optional<Edit> byDevice(FenceDevice effective, Node node) {
+        FenceTargets targets = FenceTargets.of(effective.primitive(), effective.description()).storedAs(device);
+        Optional<Primitive> aimed = targets.add(node.name());
+        if (targets.named().isEmpty()) {
+            // A first list would exclude the other nodes of a device that finds its targets itself.
+            boolean isOfOtherHost = !draft.facts().fencePaths().target(effective, node).isPossible();
+            aimed = Optional.of(effective.agent().isSingleTarget() ? targets.set(List.of(node.name())) : device).filter(_ -> !isOfOtherHost);
+        }
+        return aimed.map(each -> building(node, builder -> builder.addDevice(node, each)));
+    }
+
+    private Edit building(Node node, UnaryOperator<FencingBuilder> addition) {
+        return Edit.of("Fence " + node.name() + " with " + device.name(), design -> addition.apply(new FencingBuilder(design)).build());
     }
 }

@@ -122,7 +122,7 @@ final class Location {
     /// The rule that keeps a resource on cluster nodes: without it the scheduler may start it on a remote node.
     LocationConstraint onClusterNodes() {
         String name = fresh.wanted(ConstraintNames.location(resource));
-        return constraint(name, new ByRules(List.of(ON_CLUSTER_NODES)), Optional.empty());
+        return constraint(name, new ByRules(List.of(ON_CLUSTER_NODES)), Optional.of("never"));
     }
 
     /// A new preference, for a resource that has none yet.

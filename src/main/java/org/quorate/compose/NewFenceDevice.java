@@ -1,24 +1,30 @@
 package org.quorate.compose;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.quorate.agents.AgentCatalogue;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Platform;
+import org.quorate.fencing.DeviceLogin;
+import org.quorate.fencing.FenceDevices;
+import org.quorate.fencing.FenceTargets;
+import org.quorate.fencing.Outlets;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.FenceDevices;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
 import org.quorate.model.ManagementController;
-import org.quorate.model.Nv;
 import org.quorate.model.Pdu;
 import org.quorate.model.Primitive;
-import org.quorate.model.Value;
+import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Edit;
+import org.quorate.simulate.fencing.FencingBuilder;
+import org.quorate.text.Names;
 
 /// A fence device from the palette: on a host its management controller, on a VM its hypervisor, on a PDU its outlets.
 /// Passwords are named secrets.
@@ -42,90 +48,85 @@ final class NewFenceDevice {
     }
 
     private Verdict onNode(Machine machine, Node node) {
+        if (!FencingBuilder.hasRoom(draft.facts(), node)) {
+            return NewNodeSetting.noRoom(node);
+        }
         return switch (machine) {
             case VirtualMachine _ when node.kind() == Node.Kind.GUEST ->
                     Verdict.refused("A guest node needs no fence device: Pacemaker fences it by recovering its VM");
             case VirtualMachine vm when vm.isInZone() -> cloud(vm, node);
             case VirtualMachine vm -> Verdict.of(hypervisor(vm, node));
-            case Host host -> Verdict.of(controller(host, node));
+            case Host host -> controller(host, node);
         };
     }
 
-    private Offer controller(Host host, Node node) {
-        return byController(node, host.controller().flatMap(ManagementController::address), credentials("fence-" + node.name(), "fence_ipmilan"));
+    private Verdict controller(Host host, Node node) {
+        Optional<FenceDevice> present = device(node, FenceAgent.CONTROLLER);
+        if (present.isPresent()) {
+            return Verdict.refused(present.get().name() + " already fences " + node.name() + " through its BMC");
+        }
+        String name = fresh.wanted(FenceDevices.nameFor(node.name()));
+        Primitive device = FenceDevices.bmc(fresh.id(Primitive.class, name), name, node.name(),
+                host.controller().flatMap(ManagementController::address), DeviceLogin.BMC.orAsIn(draft.topology(), FenceDevices.BMC_AGENT));
+        return Verdict.of(adding(node, device, name + " fences " + node.name() + " through its BMC"));
     }
 
-    /// A device that reaches the management controller of a node's machine.
-    Offer byController(Node node, Optional<String> address, List<Nv> credentials) {
-        String name = fresh.wanted("fence-" + node.name());
-        return adding(FenceDevices.byController(fresh.id(Primitive.class, name), name, node.name(), address, credentials),
-                name + " fences " + node.name() + " through its BMC");
+    private Optional<FenceDevice> device(Node node, FenceAgent agent) {
+        return draft.facts().fencing().covering(node.name())
+                .filter(device -> device.agent() == agent && device.reach(node.name()) == FenceDevice.Reach.YES).findFirst();
     }
 
     /// Offers the fence agent of each cloud, first that of the cloud which the design already uses.
     private Verdict cloud(VirtualMachine vm, Node node) {
-        String name = fresh.wanted("fence-" + node.name());
+        String name = fresh.wanted(FenceDevices.nameFor(node.name()));
         ElementId id = fresh.id(Primitive.class, name);
-        List<Nv> parameters = List.of(Nv.of("pcmk_host_map", node.name() + ":" + vm.name()));
         return new Verdict.Offers(AgentCatalogue.bundled().entries().stream().map(AgentCatalogue.Entry::name)
                 .filter(agent -> agent.standard().equals("stonith"))
-                .map(agent -> FenceDevices.of(id, name, agent.type(), parameters, Optional.empty()))
+                .map(agent -> mapping(FenceDevices.create(id, name, agent.type(), Optional.empty(), Optional.empty()), node, vm))
                 .filter(device -> Platform.of(device).isPresent())
                 .sorted(Comparator.comparing((Primitive device) -> !Platform.of(device).equals(draft.facts().platform()))
                         .thenComparing(device -> Platform.of(device).orElseThrow()))
-                .map(device -> adding(device, name + " fences " + node.name() + " with " + device.agent().type())).toList());
+                .map(device -> adding(node, device, name + " fences " + node.name() + " with " + device.agent().type())).toList());
     }
 
     private Offer hypervisor(VirtualMachine vm, Node node) {
-        String name = fresh.wanted("fence-" + node.name());
+        String name = fresh.wanted(FenceDevices.nameFor(node.name()));
         Optional<Host> host = draft.topology().find(vm.host(), Host.class);
-        List<Nv> parameters = new ArrayList<>();
-        host.flatMap(each -> each.ports().stream().flatMap(port -> port.fixedAddress().stream()).findFirst())
-                .ifPresent(address -> parameters.add(Nv.of("ip", address)));
-        parameters.addAll(credentials(name, "fence_virsh"));
-        parameters.add(Nv.of("pcmk_host_map", node.name() + ":" + vm.name()));
-        return adding(FenceDevices.of(fresh.id(Primitive.class, name), name, "fence_virsh", parameters, host.map(Host::id)),
-                name + " fences " + node.name() + " through its hypervisor");
+        Optional<String> address = host.flatMap(each -> each.ports().stream().flatMap(port -> port.fixedAddress().stream()).findFirst());
+        Primitive device = DeviceLogin.HYPERVISOR.orAsIn(draft.topology(), FenceDevices.HYPERVISOR_AGENT).writtenTo(
+                FenceDevices.create(fresh.id(Primitive.class, name), name, FenceDevices.HYPERVISOR_AGENT, address, host.map(Host::id)));
+        return adding(node, mapping(device, node, vm), name + " fences " + node.name() + " through its hypervisor");
     }
 
-    /// A device without a host map would claim every node.
+    private static Primitive mapping(Primitive device, Node node, VirtualMachine vm) {
+        return FenceTargets.of(device).set(Map.of(node.name(), List.of(vm.name())));
+    }
+
+    /// One PDU alone would report success while a host runs on another, so the other PDUs of its hosts get devices too.
     private Verdict outlets(Pdu pdu) {
-        String name = fresh.wanted("fence-" + pdu.name());
-        String map = draft.all(Host.class).flatMap(host -> draft.nodeOn(host).stream().flatMap(node -> outlet(host, pdu).stream()
-                .map(outlet -> node.name() + ":" + outlet))).collect(Collectors.joining(";"));
-        if (map.isEmpty()) {
-            return Verdict.refused("No node has an outlet number on " + pdu.name() + ". Enter the outlets in Cluster > Set up fencing");
+        List<Node> powered = draft.all(Host.class).filter(host -> Outlets.pdusOf(host, draft.topology()).contains(pdu))
+                .flatMap(host -> draft.nodeOn(host).stream()).filter(node -> FencingBuilder.hasRoom(draft.facts(), node)).toList();
+        if (powered.isEmpty()) {
+            return Verdict.refused("No node on " + pdu.name() + " has all its outlet numbers. Enter the outlets in Cluster > Set up fencing");
         }
-        return Verdict.of(adding(FenceDevices.byOutlets(fresh.id(Primitive.class, name), name, pdu, secret(name, "community"), map),
-                name + " fences through the outlets of " + pdu.name()));
-    }
-
-    private static Optional<String> outlet(Host host, Pdu pdu) {
-        return Optional.of(host.supplies().stream().filter(supply -> supply.source().equals(Optional.of(pdu.id())))
-                .flatMap(supply -> supply.outlet().stream()).collect(Collectors.joining(","))).filter(outlets -> !outlets.isEmpty());
+        Edit edit = Edit.of("Add fencing through " + pdu.name(), design -> new FencingBuilder(design).addOutlets(powered).build());
+        Topology before = draft.design().topology();
+        Topology after = edit.apply(draft.design()).topology();
+        List<ElementId> changed = after.elements().stream().filter(each -> !before.find(each.id()).equals(Optional.of(each))).map(Element::id).toList();
+        String names = Names.listed(powered.stream().map(Node::name).toList(), 3);
+        return changed.isEmpty() ? Verdict.refused(pdu.name() + " already fences " + names)
+                : Verdict.of(new Offer("PDU fencing powers off all outlets of " + names, edit, changed.subList(0, 1)));
     }
 
     private Offer unaimed() {
         String name = fresh.next(draft.topology().fenceDevices().map(Primitive::name).filter(each -> each.matches("fence\\d+")), "fence1");
-        return adding(FenceDevices.of(fresh.id(Primitive.class, name), name, "fence_ipmilan", credentials(name, "fence_ipmilan"), Optional.empty()),
-                name + " becomes a fence device without a target");
+        Primitive device = DeviceLogin.BMC.orAsIn(draft.topology(), FenceDevices.BMC_AGENT).writtenTo(
+                FenceDevices.create(fresh.id(Primitive.class, name), name, FenceDevices.BMC_AGENT, Optional.empty(), Optional.empty()));
+        return Offer.adding("Add fence device " + name, name + " becomes a fence device without a target", List.of(device));
     }
 
-    /// the user name of the last device with that agent, and a secret of its own
-    private List<Nv> credentials(String name, String agent) {
-        List<Nv> credentials = new ArrayList<>();
-        draft.topology().fenceDevices().filter(device -> device.agent().type().equals(agent)).flatMap(device -> device.parameter("username").stream())
-                .reduce((_, last) -> last).ifPresent(user -> credentials.add(Nv.of("username", user)));
-        credentials.add(secret(name, "password"));
-        return credentials;
-    }
-
-    /// named as an id, also where the device's name has spaces
-    private static Nv secret(String device, String parameter) {
-        return new Nv(parameter, new Value.Secret((device + "-" + parameter).replaceAll("[^A-Za-z0-9._-]", "-")), Optional.empty());
-    }
-
-    private static Offer adding(Primitive device, String effect) {
-        return Offer.adding("Add fence device " + device.name(), effect, List.of(device));
+    private static Offer adding(Node node, Primitive device, String effect) {
+        Edit edit = Edit.of("Add fence device " + device.name(), design -> new FencingBuilder(design).addDevice(node, device).build());
+        return new Offer(effect, edit, List.of(device.id()));
     }
 }

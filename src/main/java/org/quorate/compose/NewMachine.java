@@ -25,7 +25,6 @@ import org.quorate.model.PowerSupply;
 import org.quorate.model.Primitive;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
-import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 
 /// Hosts from the palette and what they are in the cluster. A new host is like the last one of its role (cores, memory,
@@ -66,11 +65,8 @@ final class NewMachine {
                 host, node(name, host.id(), addresses))));
     }
 
-    /// The address of a new host's controller is a guess, and a wrong one fences another machine.
     private static Offer adding(String label, String effect, Host host, Element... onIt) {
-        List<Assumed> assumed = host.controller().flatMap(ManagementController::address)
-                .map(address -> new Assumed("BMC address", host.name() + " at " + address)).stream().toList();
-        return Offer.adding(label, effect, Stream.concat(Stream.of(host), Stream.of(onIt)).toList()).assuming(assumed);
+        return Offer.adding(label, effect, Stream.concat(Stream.of(host), Stream.of(onIt)).toList());
     }
 
     /// A cluster without a name cannot be set up, so its first node gives it one.
@@ -164,9 +160,10 @@ final class NewMachine {
         return draft.all(Pdu.class).filter(pdu -> place.isPresent() && pdu.rack().equals(place.map(Element::id))).toList();
     }
 
-    private Optional<ManagementController> controller(Host like) {
-        List<String> row = draft.all(Host.class).flatMap(host -> host.controller().flatMap(ManagementController::address).stream()).toList();
-        return like.controller().map(present -> present.withAddress(fresh.address(row)).withPower(Optional.empty()));
+    /// The address stays unknown, because a guess can belong to another host.
+    private static Optional<ManagementController> controller(Host like) {
+        return like.controller().map(present -> new ManagementController(Optional.empty(),
+                present.port().map(port -> new Port(port.network(), port.through(), Optional.empty())), Optional.empty()));
     }
 
     /// a port for each link whose network is known, through its switch where there is but one

@@ -2,23 +2,28 @@ package org.quorate.compose;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
+import org.quorate.fencing.LevelFactory;
+import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Foreign;
 import org.quorate.model.LocationConstraint;
-import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
+import org.quorate.model.edit.Edit;
+import org.quorate.simulate.fencing.FencingBuilder;
+import org.quorate.text.Names;
 
 /// Creates the palette items that configure a node: a location constraint, a fencing level or node attributes. The drop target
 /// specifies the node or the resource. Whatever it leaves open gets the first suitable value, which the user changes in the inspector.
 final class NewNodeSetting {
-
-    /// Source: Pacemaker Explained, "Fencing Topologies"
-    private static final int LAST_LEVEL = 9;
 
     private final Draft draft;
     private final Fresh fresh;
@@ -49,7 +54,7 @@ final class NewNodeSetting {
                 "%s will prefer %s (score %s)".formatted(resource.get().name(), node, Location.PREFERENCE.text()), List.of(constraint)));
     }
 
-    /// Adds the next level of a node, with a device that can fence the node and is in none of its levels, if there is one.
+    /// Adds the next level of a node, with a device that can fence the node and is in none of its levels.
     Verdict level(Optional<Element> onto) {
         Optional<Primitive> device = onto.flatMap(each -> draft.find(each.id(), Primitive.class)).filter(Primitive::isFenceDevice);
         Stream<Node> candidates = onto.isPresent() && device.isEmpty() ? onto.flatMap(draft::nodeOf).stream()
@@ -60,30 +65,34 @@ final class NewNodeSetting {
     }
 
     private Verdict level(Node node, Optional<Primitive> wanted) {
-        FencingLevel.Target target = new FencingLevel.NodeTarget(node.name());
-        List<FencingLevel> present = draft.all(FencingLevel.class).filter(level -> level.target().equals(target)).toList();
-        int index = 1 + present.stream().flatMap(level -> Numbers.integer(level.index()).stream()).reduce(0, Math::max);
-        List<Primitive> able = draft.topology().fenceDevices().filter(device -> fences(device, node)).toList();
-        Optional<Primitive> device = wanted
-                .or(() -> able.stream().filter(each -> present.stream().noneMatch(level -> level.devices().contains(each.name())))
-                        .findFirst())
-                .or(() -> able.stream().findFirst());
+        List<FencingLevel> present = draft.facts().fencing().levels(node.name());
+        List<String> unused = draft.topology().fenceDevices().filter(device -> fences(device, node)).map(Primitive::name)
+                .filter(name -> present.stream().noneMatch(level -> level.devices().contains(name))).toList();
+        Optional<String> device = unused.stream().filter(name -> wanted.map(Primitive::name).orElse(name).equals(name)).findFirst();
         if (device.isEmpty()) {
-            return Verdict.refused("Add a fence device for " + node.name() + " before you add a fencing level");
+            return Verdict.refused("Add %s fence device for %s before you add a fencing level"
+                    .formatted(present.isEmpty() ? "a" : "another", node.name()));
         }
-        if (index > LAST_LEVEL) {
-            return Verdict.refused(node.name() + " already has fencing level " + LAST_LEVEL + ", the highest that Pacemaker supports");
+        if (!FencingBuilder.hasRoom(draft.facts(), node)) {
+            return noRoom(node);
         }
-        String name = fresh.wanted("fl-" + node.name() + "-" + index);
-        return Verdict.of(Offer.adding("Add fencing level " + name,
-                "Level %d of %s uses %s".formatted(index, node.name(), device.get().name()),
-                List.of(new FencingLevel(fresh.id(FencingLevel.class, name), name, target, Integer.toString(index),
-                        List.of(device.get().name()), Foreign.NONE))));
+        List<String> pdus = draft.facts().fencing().covering(node.name()).filter(each -> each.agent() == FenceAgent.OUTLET)
+                .map(FenceDevice::name).toList();
+        List<String> devices = pdus.contains(device.get()) ? pdus : List.of(device.get());
+        UnaryOperator<Design> adding = design -> new FencingBuilder(design).addLevel(node, devices).build();
+        FencingLevel level = Facts.of(adding.apply(draft.design()).topology()).fencing().levels(node.name()).stream()
+                .filter(each -> each.devices().equals(devices)).findFirst().orElseThrow();
+        return Verdict.of(new Offer("Level %s of %s uses %s".formatted(level.index(), node.name(), Names.listed(devices)),
+                Edit.of("Add fencing level " + level.name(), adding), List.of(level.id())));
+    }
+
+    static Verdict noRoom(Node node) {
+        return Verdict.refused(node.name() + " already has fencing level " + LevelFactory.LAST + ", the highest that Pacemaker supports");
     }
 
     private boolean fences(Primitive device, Node node) {
         return draft.facts().fencing().device(device.name())
-                .filter(each -> each.targets().isEmpty() || each.targets().contains(node.name())).isPresent();
+                .filter(each -> each.enabled() && each.reach(node.name()) != FenceDevice.Reach.NO).isPresent();
     }
 
     /// A cluster node holds its attributes itself.

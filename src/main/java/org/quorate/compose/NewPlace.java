@@ -29,6 +29,7 @@ import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.VolumeUse;
+import org.quorate.simulate.fencing.SbdSetup;
 import org.quorate.text.Names;
 
 /// Places and what surrounds the machines, from the palette.
@@ -216,8 +217,10 @@ final class NewPlace {
         String name = fresh.wanted("qnetd1");
         QuorumDevice device = quorumDevice(fresh.id(QuorumDevice.class, name), name, place.map(Element::id),
                 draft.facts().nodes().clusterNodes().size());
-        return Verdict.of(Offer.adding("Add quorum device " + name,
-                name + " becomes the quorum device, with " + device.algorithm().orElseThrow(), List.of(device))
+        Edit edit = Edit.put("Add quorum device " + name, device).completed((_, added) -> SbdSetup.outlastingQuorumDevice(added));
+        boolean raisesTimeout = !edit.apply(draft.design()).topology().cluster().equals(draft.design().topology().cluster());
+        return Verdict.of(new Offer(name + " becomes the quorum device, with " + device.algorithm().orElseThrow()
+                + (raisesTimeout ? "; the watchdog timeout is raised to wait for it" : ""), edit, List.of(device.id()))
                 .assuming(List.of(Assumed.quorumHost(name))));
     }
 

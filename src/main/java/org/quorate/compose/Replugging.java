@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
@@ -20,7 +18,7 @@ import org.quorate.simulate.prevention.Rewiring;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-/// Plugs hosts into the PDUs of their rack, after a host has come into a rack or a PDU to its hosts. Fencing by outlets follows.
+/// Plugs hosts into the PDUs of their rack, after a host has come into a rack or a PDU to its hosts. The new outlets stay unknown.
 public final class Replugging {
 
     private static final int SUPPLIES = 2;
@@ -30,9 +28,7 @@ public final class Replugging {
 
     /// What to offer after a change: its sentence says what is so now, and its edit's label what would be done.
     public static Optional<Offer> after(Topology before, Topology now) {
-        Optional<Offer> power = power(before, now);
-        Optional<Offer> outlets = outlets(before, now, power.map(Offer::shows).orElse(List.of()));
-        return Stream.of(SiteCables.after(before, now), power, outlets).flatMap(Optional::stream)
+        return Stream.of(SiteCables.after(before, now), power(before, now)).flatMap(Optional::stream)
                 .reduce((one, other) -> new Offer(one.effect() + ". " + other.effect(),
                         Edit.of("Reconnect", one.edit().then(other.edit())::apply),
                         Stream.concat(one.shows().stream(), other.shows().stream()).toList()));
@@ -58,25 +54,6 @@ public final class Replugging {
         Edit edit = ids.stream().map(id -> Edit.of("", design -> replugged(design, id)))
                 .reduce(Edit.of("Connect to " + wanted, design -> design), Edit::then);
         return Optional.of(new Offer(names(hosts) + state, edit, ids));
-    }
-
-    /// A copy of a host hangs on the PDUs of its original, but at no outlet, so that nothing can switch it off there.
-    ///
-    /// @param served those that get other PDUs
-    private static Optional<Offer> outlets(Topology before, Topology now, List<ElementId> served) {
-        Set<ElementId> numbered =
-                now.all(Host.class).flatMap(host -> host.supplies().stream()).filter(supply -> supply.outlet().isPresent())
-                        .flatMap(supply -> supply.source().stream()).collect(Collectors.toSet());
-        List<Host> hosts = now.all(Host.class).filter(host -> !served.contains(host.id()))
-                .filter(host -> !before.elements().contains(host.id()) && host.supplies().stream()
-                        .anyMatch(supply -> supply.outlet().isEmpty() && supply.source().filter(numbered::contains).isPresent())).toList();
-        Edit edit = hosts.stream().map(host -> Edit.of("", design -> design.topology().elements().contains(host.id())
-                ? numbered(replugged(design, host.id()), host.id(),
-                        host.supplies().stream().flatMap(supply -> supply.source().stream()).toList())
-                : design)).reduce(Edit.of("Assign free outlets", design -> design), Edit::then);
-        return hosts.isEmpty() ? Optional.empty() : Optional.of(new Offer(names(hosts) + Count.form(hosts.size(), " has", " have")
-                + " no outlet numbers, so no PDU can fence " + Count.form(hosts.size(), "it", "them"), edit,
-                hosts.stream().map(Host::id).toList()));
     }
 
     private static boolean isNew(Topology before, Host host, Pdu pdu) {
@@ -118,28 +95,16 @@ public final class Replugging {
         return design.topology().find(id, Host.class).map(host -> {
             List<PowerSupply> supplies = plugged(design.topology().all(Pdu.class).toList(), host);
             Design plugged = Edit.put("", host.withSupplies(supplies)).apply(design);
-            List<ElementId> sources = supplies.stream().flatMap(supply -> supply.source().stream()).distinct().toList();
-            Design fenced = Facts.of(design.topology()).nodes().on(id).map(node -> {
+            return Facts.of(design.topology()).nodes().on(id).map(node -> {
                 Rewiring rewiring = new Rewiring(node);
                 for (int i = 0; i < host.supplies().size(); i++) {
                     Optional<ElementId> now = supplies.get(i).source();
                     host.supplies().get(i).source().filter(old -> !now.equals(Optional.of(old)))
                             .ifPresent(old -> rewiring.replace(old, now));
                 }
-                return rewiring.likeOthers(rewiring.in(plugged), sources);
+                return rewiring.in(plugged);
             }).orElse(plugged);
-            return numbered(fenced, id, sources.stream().filter(source -> host.supplies().stream()
-                    .noneMatch(old -> old.source().equals(Optional.of(source)))).toList());
         }).orElse(design);
-    }
-
-    /// Where the outlets of a PDU are not numbered, no number is made up.
-    private static Design numbered(Design design, ElementId id, List<ElementId> pdus) {
-        Host host = design.topology().find(id, Host.class).orElseThrow();
-        for (ElementId pdu : pdus) {
-            host = Rewiring.lastOutlet(design, pdu) > 0 ? Rewiring.numbered(design, host, pdu) : host;
-        }
-        return Edit.put("", host).apply(design);
     }
 
     private static String names(List<? extends Element> elements) {

@@ -77,9 +77,10 @@ final class Transcript {
             case Bundle.ContainerNetwork network -> components(network.withId(Optional.empty()).withOptions(moved(network.options())));
             case Record record when CIB_PARTS.contains(record.getClass()) -> components(Components.with(record, "id", Optional.empty()));
             case PowerSupply supply when !keepsOutlet(supply) -> components(new PowerSupply(supply.source(), Optional.empty()));
-            case Pdu pdu -> components(Components.with(pdu, "address", next(pdu.address())));
+            case Pdu pdu -> components(Components.with(Components.with(pdu, "address", ifFree(pdu.address())), "port", pdu.port().map(this::ifFree)));
             case Port port -> components(new Port(port.network(), port.through(), next(port.address())));
-            case ManagementController controller -> components(controller.withAddress(next(controller.address())));
+            case ManagementController controller -> components(
+                    new ManagementController(ifFree(controller.address()), controller.port().map(this::ifFree), controller.power()));
             case Record record -> components(record);
             default -> value;
         };
@@ -131,7 +132,8 @@ final class Transcript {
     private Primitive renumbered(Primitive primitive) {
         Primitive result = primitive;
         for (String parameter : Addresses.ADDRESS_PARAMETERS) {
-            Optional<Value> address = next(primitive.parameter(parameter)).map(Value::of);
+            Optional<String> old = primitive.parameter(parameter);
+            Optional<Value> address = (primitive.isFenceDevice() ? ifFree(old) : next(old)).map(Value::of);
             if (primitive.parameter(parameter).isPresent()) {
                 result = result.withInstanceAttributes(NvSet.with(result.instanceAttributes(), parameter, address));
             }
@@ -178,6 +180,15 @@ final class Transcript {
                 .map(file -> DOMAIN_FILE.matcher(file).replaceFirst(name -> Matcher.quoteReplacement(names.getOrDefault(name.group(), name.group()))))
                 .map(file -> primitive.withInstanceAttributes(NvSet.with(primitive.instanceAttributes(), "config", Optional.of(Value.of(file)))))
                 .orElse(primitive);
+    }
+
+    /// An address that fencing connects to is never guessed: the next one can belong to another host.
+    private Optional<String> ifFree(Optional<String> address) {
+        return address.filter(each -> !taken.contains(each));
+    }
+
+    private Port ifFree(Port port) {
+        return new Port(port.network(), port.through(), ifFree(port.address()));
     }
 
     /// one address that stands in several places (a port's and its node's) becomes one address again

@@ -1,6 +1,7 @@
 package org.quorate.designfile;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,24 +13,24 @@ import java.util.stream.Stream;
 import org.quorate.designfile.form.Field;
 import org.quorate.designfile.form.Forms;
 import org.quorate.designfile.form.RecordForm;
+import org.quorate.fencing.DeviceLogin;
+import org.quorate.fencing.FenceDevices;
+import org.quorate.fencing.LevelFactory;
+import org.quorate.fencing.Outlets;
+import org.quorate.fencing.SbdDefaults;
 import org.quorate.finding.Similar;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.FenceDevices;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.Foreign;
 import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
 import org.quorate.model.NaturalId;
-import org.quorate.model.Nv;
 import org.quorate.model.Pdu;
-import org.quorate.model.PowerSupply;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Topology;
-import org.quorate.model.Value;
 
 /// The fence devices and levels of all hosts in one line of the file: they follow from the hosts' controllers and supplies.
 ///
@@ -58,8 +59,6 @@ record HostFencing(List<Way> by, String user, String secret, String community) {
             Field.withDefault("secret", Forms.TEXT, "fencing-password", "The name of the secret that holds the BMC password."),
             Field.withDefault("community", Forms.TEXT, "pdu-community",
                     "The name of the secret that holds the SNMP community of the PDUs."));
-
-    private static final String AHEAD = "10s";
 
     HostFencing {
         by = List.copyOf(by);
@@ -105,7 +104,7 @@ record HostFencing(List<Way> by, String user, String secret, String community) {
         if (hosts.stream().allMatch(each -> each.host().watchdog().isEmpty())) {
             unmet.add("Watchdog fencing is selected, but no host has a watchdog. Add `watchdog: /dev/watchdog` to the hosts.");
         }
-        if (Stream.of("stonith-watchdog-timeout", "fencing-watchdog-timeout").map(topology.cluster()::property)
+        if (Stream.of(SbdDefaults.WAIT_PROPERTY, "fencing-watchdog-timeout").map(topology.cluster()::property)
                 .allMatch(Optional::isEmpty)) {
             unmet.add("Watchdog fencing needs SBD and a stonith-watchdog-timeout of twice the SBD timeout. In `cluster`, add for example "
                     + "`sbd: {options: {SBD_WATCHDOG_TIMEOUT: 35}}` and "
@@ -120,12 +119,14 @@ record HostFencing(List<Way> by, String user, String secret, String community) {
         boolean isPair = topology.all(ClusterNode.class).count() == 2 && topology.all(QuorumDevice.class).findAny().isEmpty();
         Map<String, Primitive> devices = new LinkedHashMap<>();
         Map<Fenced, List<List<String>>> levels = new LinkedHashMap<>();
+        Map<Pdu, Primitive> ofPdu = new HashMap<>();
         for (Way way : by) {
             for (Fenced each : hosts) {
                 List<Primitive> own =
                         switch (way) {
                             case CONTROLLER -> controller(each, isPair && each == hosts.getFirst());
-                            case PDUS -> outlets(each, hosts, topology);
+                            case PDUS -> Outlets.pdusOf(each.host(), topology).stream()
+                                    .map(pdu -> ofPdu.computeIfAbsent(pdu, _ -> pdu(pdu, hosts))).toList();
                             case WATCHDOG -> each.host().watchdog().isEmpty() ? List.of() : List.of(watchdog(hosts));
                         };
                 own.forEach(device -> devices.putIfAbsent(device.name(), device));
@@ -139,7 +140,7 @@ record HostFencing(List<Way> by, String user, String secret, String community) {
                 devices.values().stream(),
                 levels.entrySet().stream()
                         .filter(entry -> by.size() > 1 || entry.getValue().getFirst().size() > 1)
-                        .flatMap(entry -> levels(entry.getKey(), entry.getValue())))
+                        .flatMap(entry -> LevelFactory.numbered(entry.getKey().node(), entry.getKey().first(), entry.getValue()).stream()))
                 .toList();
     }
 
@@ -161,74 +162,24 @@ record HostFencing(List<Way> by, String user, String secret, String community) {
 
     /// @param isAhead whether it wins when two nodes fence each other
     private List<Primitive> controller(Fenced each, boolean isAhead) {
-        String name = "fence-" + each.node();
-        return each.controller()
-                .map(address -> FenceDevices.byController(
-                        id("fence-" + each.first()), name, each.node(), Optional.of(address), login(isAhead)))
-                .stream()
-                .toList();
+        return each.controller().map(address -> FenceDevices.bmc(id(FenceDevices.nameFor(each.first())), FenceDevices.nameFor(each.node()),
+                each.node(), Optional.of(address), new DeviceLogin(user, secret), isAhead)).stream().toList();
     }
 
-    private List<Nv> login(boolean isAhead) {
-        List<Nv> login = List.of(Nv.of("username", user), secret("password", secret));
-        return isAhead ? Stream.concat(login.stream(), Stream.of(Nv.of("pcmk_delay_base", AHEAD))).toList() : login;
-    }
-
-    /// All PDUs that feed the host: it is off when each has switched its outlets.
-    private List<Primitive> outlets(Fenced each, List<Fenced> hosts, Topology topology) {
-        boolean isKnown = each.host().supplies().stream()
-                .allMatch(supply -> supply.outlet().isPresent() && topology.find(supply.source(), Pdu.class).isPresent());
-        if (!isKnown) {
-            return List.of();
-        }
-        return each.host().supplies().stream()
-                .flatMap(supply -> topology.find(supply.source(), Pdu.class).stream())
-                .distinct()
-                .map(pdu -> {
-                    String name = "fence-" + pdu.name();
-                    String map = hosts.stream()
-                            .flatMap(host -> outlets(host.host(), pdu).map(outlets -> host.node() + ":" + outlets).stream())
-                            .collect(Collectors.joining(";"));
-                    return FenceDevices.byOutlets(id("fence-" + NaturalId.firstName(pdu)), name, pdu, secret("community", community), map);
-                })
-                .toList();
+    private Primitive pdu(Pdu pdu, List<Fenced> hosts) {
+        Map<String, List<String>> outlets = new LinkedHashMap<>();
+        hosts.forEach(each -> outlets.put(each.node(), Outlets.on(pdu, each.host())));
+        outlets.values().removeIf(List::isEmpty);
+        return FenceDevices.pdu(id(FenceDevices.nameFor(NaturalId.firstName(pdu))), FenceDevices.nameFor(pdu.name()), pdu,
+                new DeviceLogin(user, community), outlets);
     }
 
     private static Primitive watchdog(List<Fenced> hosts) {
-        String name = "watchdog";
-        String list = hosts.stream().filter(each -> each.host().watchdog().isPresent()).map(Fenced::node).collect(Collectors.joining(","));
-        return FenceDevices.of(id(name), name, "fence_watchdog", List.of(Nv.of("pcmk_host_list", list)), Optional.empty());
-    }
-
-    private static Optional<String> outlets(Host host, Pdu pdu) {
-        return Optional.of(host.supplies().stream()
-                .filter(supply -> supply.source().equals(Optional.of(pdu.id())))
-                .map(PowerSupply::outlet)
-                .flatMap(Optional::stream)
-                .collect(Collectors.joining(",")))
-                .filter(outlets -> !outlets.isEmpty());
-    }
-
-    private static Nv secret(String parameter, String name) {
-        return new Nv(parameter, new Value.Secret(name), Optional.empty());
+        return FenceDevices.watchdog(id(FenceDevices.WATCHDOG),
+                hosts.stream().filter(each -> each.host().watchdog().isPresent()).map(Fenced::node).toList());
     }
 
     private static ElementId id(String device) {
         return NaturalId.free(_ -> false, Primitive.class, device);
-    }
-
-    private static Stream<FencingLevel> levels(Fenced each, List<List<String>> ways) {
-        List<FencingLevel> levels = new ArrayList<>();
-        for (List<String> devices : ways) {
-            String index = Integer.toString(levels.size() + 1);
-            levels.add(new FencingLevel(
-                    NaturalId.free(_ -> false, FencingLevel.class, "fl-" + each.first() + "-" + index),
-                    "fl-" + each.node() + "-" + index,
-                    new FencingLevel.NodeTarget(each.node()),
-                    index,
-                    devices,
-                    Foreign.NONE));
-        }
-        return levels.stream();
     }
 }

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.FindingId;
 import org.quorate.finding.Fix;
 import org.quorate.model.Design;
+import org.quorate.simulate.fencing.FencingLoss;
 
 /// Applies remedies one after the other, each to the design that the one before it made: causes first, so that what follows from them needs
 /// no remedy of its own.
@@ -61,7 +63,7 @@ public final class Fixer {
                 if (!changed.equals(current)) {
                     List<Finding> after = checker.check(changed).findings();
                     Correction correction = Correction.of(checker.rules(), open.get(), fix.orElseThrow(), findings, after);
-                    if (!asked && correction.harmsFencing(findings)) {
+                    if (!asked && (correction.harmsFencing(findings) || FencingLoss.isCaused(facts(current), facts(changed)))) {
                         withheld.add(planned.id());
                         continue;
                     }
@@ -86,6 +88,10 @@ public final class Fixer {
         Map<FindingId, Integer> left = new HashMap<>();
         open.forEach(finding -> left.put(finding.id(), left(design, finding)));
         return open.stream().sorted(ActivatingFixes.LAST.thenComparingInt(finding -> left.get(finding.id()))).toList();
+    }
+
+    private Facts facts(Design design) {
+        return Facts.of(checker.described(design).topology());
     }
 
     private int left(Design design, Finding finding) {

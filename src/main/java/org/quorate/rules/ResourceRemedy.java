@@ -117,10 +117,12 @@ public final class ResourceRemedy {
     }
 
     private static Edit add(String label, String resource, String name, LocationConstraint.Place place) {
+        // The rules ban nodes that may lack the software, where a probe can fail.
+        Optional<String> discovery = Optional.of("never").filter(_ -> place instanceof LocationConstraint.ByRules);
         return Edit.of(label, design -> {
             Elements elements = design.topology().elements();
             return added(design, new LocationConstraint(NaturalId.free(elements, LocationConstraint.class, name), freeName(elements, name),
-                    new LocationConstraint.Named(resource), Optional.empty(), place, Optional.empty(), Foreign.NONE));
+                    new LocationConstraint.Named(resource), Optional.empty(), place, discovery, Foreign.NONE));
         });
     }
 

@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.agents.AdvisedOperations;
+import org.quorate.fencing.FenceDevices;
+import org.quorate.fencing.LevelFactory;
+import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.AgentName;
 import org.quorate.model.CibRule;
 import org.quorate.model.Cluster;
@@ -15,7 +18,6 @@ import org.quorate.model.Diagram;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
-import org.quorate.model.FencingLevel;
 import org.quorate.model.Foreign;
 import org.quorate.model.Group;
 import org.quorate.model.Info;
@@ -24,7 +26,6 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.NaturalId;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
-import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Sbd;
@@ -33,7 +34,6 @@ import org.quorate.model.Scenario.Expectation;
 import org.quorate.model.Score;
 import org.quorate.model.Settings;
 import org.quorate.model.Topology;
-import org.quorate.model.Value;
 
 /// A design in the making: the cluster's side of it. What is put here is put in the order in which the CIB has it.
 final class Draft {
@@ -104,39 +104,18 @@ final class Draft {
         return values;
     }
 
-    /// A fence device that logs in with a secret.
-    void fenceDevice(String name, String agent, Map<String, String> parameters, String user, String secret, Optional<ElementId> unit) {
-        List<Nv> pairs = new ArrayList<>(parameters.entrySet().stream().map(e -> Nv.of(e.getKey(), e.getValue())).toList());
-        pairs.add(Nv.of("username", user));
-        pairs.add(new Nv("password", new Value.Secret(secret), Optional.empty()));
-        add(new Primitive(resource(name), name, AgentName.stonith(agent), Optional.empty(), List.of(NvSet.of(pairs)), List.of(), List.of(),
-                List.of(Operation.of("monitor", "60s", Map.of())), Optional.empty(),
-                unit.map(present -> new Primitive.Wiring(Optional.of(present), Optional.empty(), Optional.empty())), Foreign.NONE));
-    }
-
     /// Fencing by the nodes' own watchdogs: a node that is lost or without quorum is reset by SBD within the timeout.
     ///
     /// @param timeout SBD's, in seconds; peers wait twice as long
     Sbd watchdogs(List<String> nodes, int timeout) {
-        property("stonith-watchdog-timeout", 2 * timeout + "s");
-        // Before Pacemaker 2.1.6, the wait must end within the timeout of the previous level, which takes 20 s or more to fail.
-        int fencing = 2 * timeout + 50;
-        if (fencing > 60) {
-            property("stonith-timeout", fencing + "s");
-        }
-        add(new Primitive(resource("watchdog"), "watchdog", AgentName.stonith("fence_watchdog"), Optional.empty(),
-                set(values("pcmk_host_list", String.join(",", nodes))), List.of(), List.of(), List.of(Operation.of("monitor", "60s", Map.of())),
-                Optional.empty(), Optional.empty(), Foreign.NONE));
-        return new Sbd(List.of(), values("SBD_WATCHDOG_DEV", "/dev/watchdog", "SBD_WATCHDOG_TIMEOUT", Integer.toString(timeout)), Map.of());
+        properties.putAll(SbdDefaults.properties(timeout));
+        add(FenceDevices.watchdog(resource(FenceDevices.WATCHDOG), nodes));
+        return SbdDefaults.diskless(SbdDefaults.withOption(SbdDefaults.initial(), "SBD_WATCHDOG_DEV", SbdDefaults.WATCHDOG_DEVICE), timeout);
     }
 
     /// The levels of a node, counted from 1.
     void levels(String node, List<List<String>> levels) {
-        for (int i = 0; i < levels.size(); i++) {
-            String name = "fl-%s-%d".formatted(node, i + 1);
-            add(new FencingLevel(id(FencingLevel.class, name), name, new FencingLevel.NodeTarget(node), Integer.toString(i + 1),
-                    levels.get(i), Foreign.NONE));
-        }
+        LevelFactory.numbered(node, node, levels).forEach(this::add);
     }
 
     void group(String name, String... members) {

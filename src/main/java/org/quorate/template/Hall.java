@@ -5,7 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import org.quorate.fencing.DeviceLogin;
+import org.quorate.fencing.FenceDevices;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
 import org.quorate.model.Foreign;
@@ -156,8 +157,8 @@ final class Hall {
     }
 
     private void fenceController(String host) {
-        draft.fenceDevice("fence-" + host, "fence_ipmilan", Draft.values("ip", controllerAddress(host), "lanplus", "1", "pcmk_host_list", host),
-                "fencing", "bmc-password", Optional.empty());
+        String name = FenceDevices.nameFor(host);
+        draft.add(FenceDevices.bmc(Draft.resource(name), name, host, Optional.of(controllerAddress(host)), DeviceLogin.BMC));
     }
 
     private String controllerAddress(String host) {
@@ -165,9 +166,10 @@ final class Hall {
     }
 
     private void fencePdu(String pdu, Map<String, Integer> hosts) {
-        String map = hosts.entrySet().stream().map(e -> e.getKey() + ":" + e.getValue()).collect(Collectors.joining(";"));
-        draft.fenceDevice("fence-" + pdu, "fence_apc_snmp", Draft.values("ip", draft.find(ElementId.of(pdu), Pdu.class).address().orElseThrow(),
-                "pcmk_host_map", map), "fencing", "pdu-password", Optional.of(ElementId.of(pdu)));
+        Map<String, List<String>> map = new LinkedHashMap<>();
+        hosts.forEach((host, outlet) -> map.put(host, List.of(outlet.toString())));
+        String name = FenceDevices.nameFor(pdu);
+        draft.add(FenceDevices.pdu(Draft.resource(name), name, draft.find(ElementId.of(pdu), Pdu.class), DeviceLogin.PDU, map));
     }
 
     /// Levels for all hosts: management controller, then both outlets together, then the watchdog.

@@ -20,9 +20,8 @@ class AgentNamesTest {
 
     /// Code that creates a resource must choose its agent, as templates do.
     private static final Set<String> CREATORS =
-            Set.of("compose/NewConfiguration", "compose/fencing/FencingMethod", "compose/NewFenceDevice", "compose/NewService",
-                    "compose/NewVirtualMachine", "compose/Plan", "compose/PlannedCluster", "designfile/HostFencing", "model/FenceDevices",
-                    "simulate/prevention/FenceByWatchdog", "simulate/schedule/BundleReading", "app/inspector/form/RuleForms");
+            Set.of("compose/NewConfiguration", "compose/NewService", "compose/NewVirtualMachine", "compose/Plan", "compose/PlannedCluster",
+                    "fencing/FenceDevices", "simulate/schedule/BundleReading", "app/inspector/form/RuleForms");
 
     /// Checks and commands that each apply to a single agent.
     private static final Set<String> SINGLE_AGENT = Set.of("analysis/AgentDemand", "analysis/RequiredResources", "report/ServiceFailure",

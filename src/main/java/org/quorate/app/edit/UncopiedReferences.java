@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.Fencing;
 import org.quorate.model.Cluster;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Constraint;
@@ -122,9 +123,8 @@ final class UncopiedReferences {
     /// @param leftOut of the copy itself, since the design has no use for it
     /// @return empty when the design has all of that itself
     static Optional<String> sentence(String pasted, Design into, List<Element> leftOut) {
-        String why =
-                leftOut.stream().anyMatch(FencingLevel.class::isInstance) ? " This design has no SBD, so the copy has no watchdog fencing."
-                        : "";
+        boolean lacksSbd = leftOut.stream().anyMatch(each -> each instanceof FencingLevel level && level.devices().contains(Fencing.WATCHDOG));
+        String why = lacksSbd ? " This design has no SBD, so the copy has no watchdog fencing." : "";
         return listed(pasted, into, leftOut).map(parts -> "Not copied: " + parts + "." + why);
     }
 

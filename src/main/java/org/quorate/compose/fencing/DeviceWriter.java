@@ -1,27 +1,23 @@
 package org.quorate.compose.fencing;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
 import org.quorate.compose.fencing.PlannedLevel.Setting;
+import org.quorate.fencing.DeviceParameters;
+import org.quorate.fencing.FenceDevices;
+import org.quorate.fencing.FenceTargets;
+import org.quorate.fencing.FencingDraft;
 import org.quorate.model.ElementId;
-import org.quorate.model.FenceDevices;
-import org.quorate.model.Nv;
-import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
-import org.quorate.model.Value;
-import org.quorate.model.edit.HostLists;
 
 /// Provides the fence devices of a level for a node. Reuses existing devices, and changes only the values that the user has changed.
 final class DeviceWriter {
-
-    private static final String HOST_LIST = "pcmk_host_list";
-    private static final String HOST_MAP = "pcmk_host_map";
 
     private final FencingSetup setup;
     private final ExistingFencing existing;
@@ -30,6 +26,8 @@ final class DeviceWriter {
 
     /// The names of new devices that several nodes share, by method and PDU name or address.
     private final Map<List<Object>, String> created = new HashMap<>();
+    /// The ports of each added node, by device name.
+    private final Map<String, Map<String, List<String>>> newTargets = new LinkedHashMap<>();
 
     DeviceWriter(FencingSetup setup, FencingDraft draft, HardwareWriter hardware) {
         this.setup = setup;
@@ -60,9 +58,9 @@ final class DeviceWriter {
         Optional<FenceDevice> own = existing.bmcDevice(node).filter(device -> List.of(node).containsAll(existing.users(device.name())));
         own.ifPresent(device -> setAddress(device, address));
         return own.map(FenceDevice::name).orElseGet(() -> {
-            String name = draft.freeName("fence-" + node.name());
-            return add(level,
-                    FenceDevices.byController(draft.freeId(Primitive.class, name), name, node.name(), Optional.of(address), List.of()));
+            String name = add(level, node.name(), address, Optional.empty());
+            target(name, node, List.of());
+            return name;
         });
     }
 
@@ -73,11 +71,11 @@ final class DeviceWriter {
                 .forEach(device -> setAddress(device, address));
         Optional<FenceDevice> reused = devices.stream().filter(device -> device.targets().contains(node.name())).findFirst()
                 .or(() -> devices.stream().filter(device -> ExistingFencing.fixedPort(device).isEmpty()).findFirst());
-        String name = reused.map(FenceDevice::name).orElseGet(() -> create(level, pdu, "fence-" + pdu, address, hardware.pdu(pdu)));
+        String name = reused.map(FenceDevice::name).orElseGet(() -> create(level, pdu, pdu, address, hardware.pdu(pdu)));
         List<String> numbers = setup.values(node).numbers(pdu);
         if (!numbers.equals(existing.values(node).numbers(pdu))
                 || reused.filter(device -> !ExistingFencing.ports(device, node).isEmpty()).isEmpty()) {
-            setPorts(name, node, String.join(",", numbers));
+            setPorts(name, node, numbers);
         }
         return name;
     }
@@ -92,13 +90,10 @@ final class DeviceWriter {
                         .filter(device -> device.address().orElse("").equals(address) && ExistingFencing.fixedPort(device).isEmpty())
                         .findFirst());
         reused.ifPresent(device -> setAddress(device, address));
-        // A host map ends the query for targets, so the other nodes must be listed.
-        reused.filter(device -> !device.listed() && !setup.values(node).vm().equals(node.name()))
-                .ifPresent(device -> existing.users(device.name()).forEach(user -> list(device.name(), user)));
-        String name = reused.map(FenceDevice::name).orElseGet(() -> create(level, address, "fence-hypervisor", address, Optional.empty()));
+        String name = reused.map(FenceDevice::name).orElseGet(() -> create(level, address, "hypervisor", address, Optional.empty()));
         if (reused.filter(device -> setup.values(node).vm().equals(existing.values(node).vm()) && existing.of(node).uses(device.name())
                 || !device.listed() && setup.values(node).vm().equals(node.name())).isEmpty()) {
-            setPorts(name, node, setup.values(node).vm().replaceAll("[ :=;,]", "\\\\$0"));
+            setPorts(name, node, List.of(setup.values(node).vm()));
         }
         return name;
     }
@@ -109,28 +104,11 @@ final class DeviceWriter {
         Optional<FenceDevice> reused =
                 existing.devices(level.method()).filter(device -> device.ports().isEmpty() && device.key().isEmpty()).findFirst();
         String name =
-                reused.map(FenceDevice::name).orElseGet(() -> create(level, "", scsi ? "fence-scsi" : "fence-sbd", "", Optional.empty()));
-        if (reused.isEmpty() && scsi) {
-            draft.changeDevice(name, device -> device
-                    .withMetaAttributes(NvSet.with(device.metaAttributes(), "provides", Optional.of(Value.of("unfencing")))));
-        }
+                reused.map(FenceDevice::name).orElseGet(() -> create(level, "", scsi ? "scsi" : "sbd", "", Optional.empty()));
         if (reused.map(FenceDevice::listed).orElse(true)) {
-            list(name, node);
+            target(name, node, List.of());
         }
         return name;
-    }
-
-    /// Makes the watchdog device cover some nodes. A new device also lists the nodes that the watchdog covered without it.
-    void watch(List<Node> nodes) {
-        Optional<FenceDevice> present = existing.facts().fencing().device(Fencing.WATCHDOG);
-        if (present.isEmpty()) {
-            draft.put(FenceDevices.of(draft.freeId(Primitive.class, Fencing.WATCHDOG), Fencing.WATCHDOG,
-                    FencingMethod.WATCHDOG.defaultAgent(), List.of(), Optional.empty()));
-            existing.users(Fencing.WATCHDOG).forEach(node -> list(Fencing.WATCHDOG, node));
-        }
-        if (present.map(FenceDevice::listed).orElse(true)) {
-            nodes.forEach(node -> list(Fencing.WATCHDOG, node));
-        }
     }
 
     /// Writes the settings that the user has changed to a device that existed before.
@@ -147,57 +125,66 @@ final class DeviceWriter {
         }
     }
 
-    private String create(PlannedLevel level, String unit, String wantedName, String address, Optional<ElementId> pdu) {
-        return created.computeIfAbsent(List.of(level.method(), unit), _ -> {
-            String name = draft.freeName(wantedName);
-            return add(level, FenceDevices.of(draft.freeId(Primitive.class, name), name, level.agent().type(),
-                    address.isEmpty() ? List.of() : List.of(Nv.of("ip", address)), pdu));
-        });
+    private String create(PlannedLevel level, String unit, String subject, String address, Optional<ElementId> pdu) {
+        return created.computeIfAbsent(List.of(level.method(), unit), _ -> add(level, subject, address, pdu));
     }
 
-    /// Where the existing devices differ, a new device takes the agent and user of the first, and a secret with the default name.
-    private String add(PlannedLevel level, Primitive bare) {
-        Primitive device = bare;
+    private String add(PlannedLevel level, String subject, String address, Optional<ElementId> pdu) {
+        String name = draft.freeName(FenceDevices.nameFor(subject));
+        String agent = level.method().logsIn() ? value(level, Setting.AGENT).orElseThrow() : level.method().defaultAgent();
+        Primitive device = FenceDevices.create(draft.freeId(Primitive.class, name), name, agent, Optional.of(address), pdu);
         for (Setting setting : level.used()) {
-            Optional<String> value = level.get(setting)
-                    .or(() -> existing.devices(level.method()).filter(_ -> setting != Setting.SECRET)
-                            .flatMap(other -> DeviceSettings.read(other.primitive(), setting).stream()).findFirst())
-                    .or(() -> DeviceSettings.preset(level.method(), setting));
+            Optional<String> value = value(level, setting);
             if (value.isPresent()) {
                 device = DeviceSettings.write(device, setting, value.get());
             }
         }
         draft.put(device);
-        return device.name();
+        return name;
+    }
+
+    /// Where the existing devices differ, a new device takes the agent and user of the first, and a secret with the default name.
+    private Optional<String> value(PlannedLevel level, Setting setting) {
+        return level.get(setting)
+                .or(() -> existing.devices(level.method()).filter(_ -> setting != Setting.SECRET)
+                        .flatMap(other -> DeviceSettings.read(other.primitive(), setting).stream()).findFirst())
+                .or(() -> DeviceSettings.preset(level.method(), setting));
     }
 
     private void setAddress(FenceDevice device, String address) {
         if (!address.isEmpty() && !device.address().equals(Optional.of(address))) {
-            draft.changeDevice(device.name(), each -> DeviceSettings.with(each, device.addressParameter(), address));
+            draft.changeDevice(device.name(), each -> DeviceParameters.with(each, device.addressParameter(), address));
         }
     }
 
-    private void setPorts(String name, Node node, String ports) {
-        Optional<String> fixed = existing.facts().fencing().device(name).flatMap(ExistingFencing::fixedPort);
-        if (fixed.isPresent()) {
-            draft.changeDevice(name, device -> DeviceSettings.with(device, fixed.get(), ports));
-            return;
-        }
-        String map = HostLists.mapWith(parameter(name, HOST_MAP), node.name(), ports);
-        draft.changeDevice(name, device -> DeviceSettings.with(device, HOST_MAP, map));
+    private void setPorts(String name, Node node, List<String> ports) {
+        existing.facts().fencing().device(name).flatMap(ExistingFencing::fixedPort).ifPresentOrElse(
+                fixed -> draft.changeDevice(name, device -> DeviceParameters.with(device, fixed, String.join(",", ports))),
+                () -> target(name, node, ports));
     }
 
-    private void list(String name, Node node) {
-        String list = parameter(name, HOST_LIST);
-        if (Stream.of(list.split("[\\s,;]+")).noneMatch(node.name()::equalsIgnoreCase)) {
-            draft.changeDevice(name,
-                    device -> DeviceSettings.with(device, HOST_LIST, list.isBlank() ? node.name() : list + "," + node.name()));
-        }
+    private void target(String name, Node node, List<String> ports) {
+        newTargets.computeIfAbsent(name, _ -> new LinkedHashMap<>()).put(node.name(), ports);
     }
 
-    /// The value in the draft, or else the one that the device inherits from a template or a shared set.
-    private String parameter(String device, String name) {
-        return draft.device(device).flatMap(own -> own.parameter(name))
-                .or(() -> existing.facts().fencing().device(device).flatMap(effective -> effective.primitive().parameter(name))).orElse("");
+    /// Writes the targets of all provided devices.
+    void writeTargets() {
+        newTargets.forEach((name, added) -> draft.changeDevice(name, device -> {
+            FenceTargets targets = targets(device);
+            Map<String, List<String>> all = new LinkedHashMap<>();
+            targets.named().forEach(node -> all.put(node, List.of()));
+            // A first list ends the query for targets, so it must have the nodes that the device found by their names.
+            if (!targets.isClosed() && FencingMethod.of(existing.facts().agent(device)) != FencingMethod.PDU) {
+                existing.users(name).forEach(user -> all.put(user.name(), List.of()));
+            }
+            all.putAll(added);
+            return targets.set(all);
+        }));
+    }
+
+    /// Includes the lists that the device inherits from a template or a shared set.
+    FenceTargets targets(Primitive stored) {
+        Primitive effective = existing.facts().fencing().device(stored.name()).map(FenceDevice::primitive).orElse(stored);
+        return FenceTargets.of(effective, existing.facts().agents().describe(effective.agent())).storedAs(stored);
     }
 }

@@ -22,15 +22,10 @@ import org.quorate.model.ManagementController;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.VirtualMachine;
+import org.quorate.simulate.fencing.SbdSetup;
 
 /// Reads the levels, settings and values that a design already has.
 final class ExistingFencing {
-
-    /// The default of sbd.
-    static final String WATCHDOG_DEVICE = "/dev/watchdog";
-
-    /// A quorum device can take 30 s to answer, and the watchdog must wait longer.
-    private static final long TIMEOUT_WITH_QUORUM_DEVICE = 35;
 
     private final Design design;
     private final Facts facts;
@@ -125,11 +120,10 @@ final class ExistingFencing {
     /// The settings that the existing devices of a method share, or the defaults if there are no devices.
     PlannedLevel level(FencingMethod method, List<Node> nodes) {
         if (method.isSbd()) {
-            long seconds = facts.sbd().watchdogTimeout() / 1000;
-            boolean longer = !facts.sbd().isRunning() && design.topology().quorumDevice().isPresent();
+            long seconds = facts.sbd().isRunning() ? facts.sbd().watchdogTimeout() / 1000 : SbdSetup.proposedTimeout(facts);
             return new PlannedLevel(method, Map.of(
                     Setting.DISKS, method == FencingMethod.WATCHDOG ? "" : String.join(",", facts.sbd().disks().value().orElse(List.of())),
-                    Setting.TIMEOUT, Long.toString(longer ? TIMEOUT_WITH_QUORUM_DEVICE : seconds)));
+                    Setting.TIMEOUT, Long.toString(seconds)));
         }
         List<FenceDevice> own = nodes.stream().flatMap(node -> devices(node, method)).distinct().toList();
         List<FenceDevice> devices = own.isEmpty() ? devices(method).toList() : own;
@@ -159,8 +153,7 @@ final class ExistingFencing {
                 hypervisor.flatMap(FenceDevice::address).orElse(""),
                 hypervisor.map(device -> ports(device, node).stream().findFirst().orElse(node.name()))
                         .or(() -> design.topology().find(node.machine(), VirtualMachine.class).map(VirtualMachine::name)).orElse(""),
-                host.flatMap(Host::watchdog).or(() -> design.topology().cluster().sbd().map(sbd -> sbd.options().get("SBD_WATCHDOG_DEV")))
-                        .orElse(WATCHDOG_DEVICE));
+                host.flatMap(Host::watchdog).orElse(SbdSetup.watchdogDevice(design)));
     }
 
     /// The host's power connections if any is known, otherwise those in the host maps.

@@ -9,6 +9,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Platform;
+import org.quorate.fencing.FenceDevices;
 import org.quorate.model.AgentName;
 import org.quorate.model.Host;
 import org.quorate.model.Topology;
@@ -16,12 +17,12 @@ import org.quorate.model.VirtualMachine;
 
 /// The kind of fence device that a fencing level uses.
 public enum FencingMethod {
-    IPMI("IPMI", "fence_ipmilan"),
-    PDU("PDUs", "fence_apc_snmp"),
-    HYPERVISOR("Hypervisor", "fence_virsh"),
-    SCSI("SCSI reservations", "fence_scsi"),
-    SBD_DISK("SBD shared disk", "fence_sbd"),
-    WATCHDOG("SBD watchdog", "fence_watchdog"),
+    IPMI("IPMI", FenceDevices.BMC_AGENT),
+    PDU("PDUs", FenceDevices.PDU_AGENT),
+    HYPERVISOR("Hypervisor", FenceDevices.HYPERVISOR_AGENT),
+    SCSI("SCSI reservations", FenceDevices.SCSI_AGENT),
+    SBD_DISK("SBD shared disk", FenceDevices.SBD_AGENT),
+    WATCHDOG("SBD watchdog", FenceDevices.WATCHDOG_AGENT),
     /// Existing devices of any other kind, or of several kinds in one level. They can be moved and removed, but not created.
     OTHER("Other devices", "");
 

@@ -16,15 +16,17 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceLogin;
 import org.quorate.analysis.Node;
 import org.quorate.compose.fencing.PlannedLevel.Setting;
+import org.quorate.fencing.LevelFactory;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
+import org.quorate.simulate.fencing.LevelAppender;
 
 /// The fencing that a user plans for some nodes: ordered levels, and values per node. Immutable.
 ///
-/// A node keeps its devices and levels until the list of levels changes, one of its values changes, or [Consent#ALL_NODES] is given.
+/// A new level is appended for each node. Nodes that differ keep their differences until [Consent#ALL_NODES] is given.
 public final class FencingSetup {
 
     /// Changes that are made only on request.
@@ -216,6 +218,12 @@ public final class FencingSetup {
         return levels.stream().filter(level -> level.method() == method).findFirst();
     }
 
+    /// Whether a node's levels end too high for the new ones to be appended.
+    boolean lacksRoom(Node node) {
+        long added = methods(levels).stream().filter(this::isNew).count();
+        return !isRearranged() && LevelAppender.lastIndex(existing.facts(), node) + added > LevelFactory.LAST;
+    }
+
     boolean applies(FencingMethod method, Node node) {
         return method.suits(node, design().topology()) || !existing.of(node).devices(method).isEmpty();
     }
@@ -224,14 +232,40 @@ public final class FencingSetup {
         return existing.of(node).custom() && !has(Consent.OVERRIDE);
     }
 
-    boolean hasOtherMethods() {
-        return !levels.stream().map(PlannedLevel::method).toList().equals(levelsAsRead.stream().map(PlannedLevel::method).toList());
+    /// Whether the user has moved, replaced or removed a level, and not only added some.
+    boolean isRearranged() {
+        List<FencingMethod> read = methods(levelsAsRead);
+        List<FencingMethod> appended = Stream.concat(read.stream(), methods(levels).stream()).distinct()
+                .sorted(Comparator.comparing(method -> method == FencingMethod.WATCHDOG)).toList();
+        return !methods(levels).equals(appended);
+    }
+
+    private static List<FencingMethod> methods(List<PlannedLevel> levels) {
+        return levels.stream().map(PlannedLevel::method).toList();
+    }
+
+    boolean isNew(FencingMethod method) {
+        return !methods(levelsAsRead).contains(method);
+    }
+
+    /// Whether the user has asked for exactly the listed levels on a node. Entering a value for a node without fencing does that too.
+    boolean isAligned(Node node) {
+        NodeFencing present = existing.of(node);
+        return has(Consent.ALL_NODES) || present.custom() || present.devices().isEmpty() && isEdited(node);
+    }
+
+    /// Whether the devices of a level are written for a node. Otherwise the node keeps what it has, or lacks, of that method.
+    boolean gives(PlannedLevel level, Node node) {
+        return isAligned(node) || isNew(level.method()) && !lacksRoom(node) || isEdited(level, node);
+    }
+
+    private boolean isEdited(Node node) {
+        return levels.stream().anyMatch(level -> isEdited(level, node));
     }
 
     /// Whether the devices and levels of a node are written.
     boolean isWritten(Node node) {
-        return !isLocked(node) && (has(Consent.ALL_NODES) || existing.of(node).custom() || hasOtherMethods()
-                || levels.stream().anyMatch(level -> isEdited(level, node)));
+        return !isLocked(node) && (isAligned(node) || isEdited(node) || !methods(levels).equals(methods(levelsAsRead)));
     }
 
     /// Whether the user has changed a value on which a level of a node depends.

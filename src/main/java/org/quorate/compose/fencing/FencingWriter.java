@@ -1,6 +1,7 @@
 package org.quorate.compose.fencing;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,13 +11,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Node;
+import org.quorate.fencing.FenceTargets;
+import org.quorate.fencing.FencingDraft;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.Foreign;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Changes;
-import org.quorate.model.edit.HostLists;
-import org.quorate.simulate.whatif.WatchdogWait;
+import org.quorate.simulate.fencing.FencingBuilder;
+import org.quorate.simulate.fencing.LevelAppender;
+import org.quorate.simulate.fencing.SbdSetup;
 
 /// Writes a setup to its design: hardware, fence devices, fencing levels and cluster options. Everything else stays as it is.
 final class FencingWriter {
@@ -43,9 +46,9 @@ final class FencingWriter {
         List<Node> written = setup.nodes().stream().filter(setup::isWritten).toList();
         written.forEach(hardware::write);
         written.forEach(node -> used.put(node, new LinkedHashMap<>()));
+        setup.levels().forEach(level -> written.forEach(node -> provide(level, node)));
+        devices.writeTargets();
         for (PlannedLevel level : setup.levels()) {
-            written.stream().filter(node -> setup.applies(level.method(), node) && !setup.isIncomplete(level, node))
-                    .forEach(node -> used(node).put(level.method(), devices.provide(level, node)));
             PlannedLevel read = existing.level(level.method(), setup.nodes());
             setup.nodes().stream().filter(node -> !setup.isLocked(node))
                     .flatMap(node -> used(node).getOrDefault(level.method(), List.of()).stream()).distinct()
@@ -54,14 +57,36 @@ final class FencingWriter {
         List<Node> reordered = written.stream().filter(this::needsOtherLevels).toList();
         List<Node> watched = reordered.stream().filter(node -> used(node).containsKey(FencingMethod.WATCHDOG)).toList();
         if (!watched.isEmpty()) {
-            devices.watch(watched);
+            SbdSetup.listInWatchdogDevice(existing.facts(), setup.design().info(), draft, watched);
         }
-        reordered.forEach(this::writeLevels);
+        LevelAppender appender = new LevelAppender(existing.facts(), draft);
+        for (Node node : reordered) {
+            if (keepsItsLevels(node)) {
+                appendLevels(node, appender);
+            } else {
+                writeLevels(node);
+            }
+        }
+        appender.write();
         written.forEach(this::releaseDevices);
         Set<FencingMethod> methods = used.values().stream().flatMap(each -> each.keySet().stream()).collect(Collectors.toSet());
         Design design = enabled(new SbdWriter(setup, methods).write(draft.design()));
-        boolean mayTimeOut = methods.contains(FencingMethod.WATCHDOG) && !design.equals(setup.design());
-        return new FencingResult(setup, mayTimeOut ? WatchdogWait.withLongerTimeouts(design) : design, used);
+        return new FencingResult(setup, FencingBuilder.complete(setup.design(), design), used);
+    }
+
+    private void provide(PlannedLevel level, Node node) {
+        NodeFencing before = existing.of(node);
+        List<String> names = before.devices(level.method());
+        if (setup.gives(level, node)) {
+            boolean isComplete = setup.applies(level.method(), node) && !setup.isIncomplete(level, node);
+            names = isComplete ? devices.provide(level, node) : List.of();
+        }
+        // On its own, a part of a mixed level would report success although the rest was not done.
+        boolean isInMixedLevel = before.devices(level.method()).isEmpty() && setup.level(FencingMethod.OTHER).isPresent()
+                && before.devices(FencingMethod.OTHER).containsAll(names);
+        if (!names.isEmpty() && !isInMixedLevel) {
+            used(node).put(level.method(), names);
+        }
     }
 
     private Map<FencingMethod, List<String>> used(Node node) {
@@ -70,7 +95,26 @@ final class FencingWriter {
 
     private boolean needsOtherLevels(Node node) {
         NodeFencing before = existing.of(node);
-        return before.custom() || !before.tries(List.copyOf(used(node).values())) || setup.hasOtherMethods() && !before.levels().isEmpty();
+        if (!setup.isAligned(node) && !setup.isRearranged()) {
+            return !used(node).equals(before.devices());
+        }
+        return before.custom() || !before.tries(List.copyOf(used(node).values())) || setup.isRearranged() && !before.levels().isEmpty();
+    }
+
+    private boolean keepsItsLevels(Node node) {
+        Map<FencingMethod, List<String>> old = new HashMap<>(used(node));
+        old.keySet().removeIf(setup::isNew);
+        return !setup.isAligned(node) && !setup.isRearranged() && !old.isEmpty() && old.equals(existing.of(node).devices());
+    }
+
+    private void appendLevels(Node node, LevelAppender appender) {
+        for (int index = 0; index < setup.levels().size(); index++) {
+            FencingMethod method = setup.levels().get(index).method();
+            List<String> names = used(node).get(method);
+            if (names != null && setup.isNew(method)) {
+                appender.addLevel(node, names, index + 1);
+            }
+        }
     }
 
     /// Existing levels keep their ids. The only device of a node needs no level.
@@ -94,19 +138,18 @@ final class FencingWriter {
                         () -> spare.add(level));
             }
         }
-        wanted.forEach((index, step) -> draft
-                .put(spare.isEmpty() ? newLevel(node, index, step) : withDevices(spare.removeFirst(), step).withIndex(index)));
+        wanted.forEach((index, step) -> {
+            if (spare.isEmpty()) {
+                draft.addLevel(node.name(), new FencingLevel.NodeTarget(node.name()), Integer.parseInt(index), step);
+            } else {
+                draft.put(withDevices(spare.removeFirst(), step).withIndex(index));
+            }
+        });
         spare.forEach(draft::remove);
     }
 
     private static FencingLevel withDevices(FencingLevel level, List<String> names) {
         return Set.copyOf(level.devices()).equals(Set.copyOf(names)) ? level : level.withDevices(names);
-    }
-
-    private FencingLevel newLevel(Node node, String index, List<String> names) {
-        String name = draft.freeName("fl-" + node.name() + "-" + index);
-        return new FencingLevel(draft.freeId(FencingLevel.class, name), name, new FencingLevel.NodeTarget(node.name()), index, names,
-                Foreign.NONE);
     }
 
     /// Removes a node from the devices that it no longer uses. Devices of a level that merely lacks a value stay.
@@ -125,19 +168,17 @@ final class FencingWriter {
     /// A device is deleted with its last target, because a device without targets can answer for every node.
     private void release(String name, Node node, boolean methodIsRemoved) {
         draft.device(name).ifPresent(device -> {
-            Primitive rest = HostLists.without(device, Set.of(node.name()));
+            FenceTargets targets = devices.targets(device);
+            boolean hasTargets = !targets.named().isEmpty();
+            Optional<Primitive> rest = targets.remove(node.name());
             boolean needed = used.keySet().stream().anyMatch(other -> uses(other, name))
                     || draft.all(FencingLevel.class).anyMatch(level -> level.devices().contains(name));
-            if (hasTargets(rest)) {
-                draft.put(rest);
-            } else if (!needed && (hasTargets(device) || methodIsRemoved)) {
+            if (hasTargets && rest.isPresent()) {
+                draft.put(rest.get());
+            } else if (!needed && (hasTargets || methodIsRemoved)) {
                 draft.remove(device);
             }
         });
-    }
-
-    private static boolean hasTargets(Primitive device) {
-        return device.parameter("pcmk_host_list").or(() -> device.parameter("pcmk_host_map")).isPresent();
     }
 
     private Design enabled(Design design) {

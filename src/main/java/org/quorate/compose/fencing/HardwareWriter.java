@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.quorate.analysis.Node;
 import org.quorate.compose.fencing.NodeValues.Outlet;
+import org.quorate.fencing.FencingDraft;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
@@ -41,7 +42,7 @@ final class HardwareWriter {
             Host host = read;
             for (PlannedLevel level : setup.levels()) {
                 boolean entered = !values.agrees(existing.values(node), level.method());
-                boolean isNew = existing.of(node).devices(level.method()).isEmpty();
+                boolean isNew = existing.of(node).devices(level.method()).isEmpty() && setup.gives(level, node);
                 host = switch (level.method()) {
                     case IPMI -> entered ? withBmc(host, known(values.bmc())) : host;
                     case PDU -> entered ? withOutlets(host, values, existing.values(node)) : host;

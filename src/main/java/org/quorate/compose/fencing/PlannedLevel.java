@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.AgentMetadata;
+import org.quorate.fencing.DeviceParameters;
 import org.quorate.model.AgentName;
 import org.quorate.model.ElementId;
 
@@ -50,7 +51,7 @@ public record PlannedLevel(FencingMethod method, Map<Setting, String> settings) 
     }
 
     boolean needsAddress() {
-        return method != FencingMethod.HYPERVISOR || metadata().map(agent -> agent.parameter("ip").isPresent()).orElse(true);
+        return method != FencingMethod.HYPERVISOR || metadata().map(_ -> DeviceParameters.takesAddress(agent())).orElse(true);
     }
 
     private Optional<AgentMetadata> metadata() {

@@ -1,15 +1,13 @@
 package org.quorate.compose.fencing;
 
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.SbdFacts;
 import org.quorate.compose.fencing.PlannedLevel.Setting;
+import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.Design;
-import org.quorate.model.Sbd;
 import org.quorate.model.edit.Changes;
+import org.quorate.simulate.fencing.SbdSetup;
 
 /// Writes the settings of SBD, which apply to the whole cluster.
 ///
@@ -55,26 +53,12 @@ final class SbdWriter {
         if (!isNew && level.equals(read)) {
             return design;
         }
-        // A node that boots fast would otherwise rejoin before its fencing has ended.
-        Sbd sbd = design.topology().cluster().sbd()
-                .orElseGet(() -> new Sbd(List.of(), facts.isRunning() ? Map.of() : Map.of("SBD_DELAY_START", "yes"), Map.of()))
-                .withDisks(level.disks());
+        Design withDisks = SbdSetup.change(design, existing.facts(), sbd -> sbd.withDisks(level.disks()));
         if (!isNew && level.get(Setting.TIMEOUT).equals(read.get(Setting.TIMEOUT))) {
-            return with(design, sbd);
+            return withDisks;
         }
         int timeout = Integer.parseInt(level.get(Setting.TIMEOUT).orElseThrow());
-        if (level.method() == FencingMethod.SBD_DISK) {
-            Map<String, Integer> header = new LinkedHashMap<>(sbd.header());
-            header.put("watchdog", timeout);
-            header.put("msgwait", 2 * timeout);
-            return with(design, sbd.withHeader(header));
-        }
-        Sbd diskless = sbd.withHeader(Map.of())
-                .withOptions(Changes.option(sbd.options(), "SBD_WATCHDOG_TIMEOUT", Optional.of(Integer.toString(timeout))));
-        return Changes.property(with(design, diskless), facts.option(), Optional.of(2 * timeout + "s"));
-    }
-
-    private static Design with(Design design, Sbd sbd) {
-        return Changes.cluster(design, cluster -> cluster.withSbd(Optional.of(sbd)));
+        return level.method() == FencingMethod.WATCHDOG ? SbdSetup.diskless(withDisks, existing.facts(), timeout)
+                : SbdSetup.change(withDisks, existing.facts(), sbd -> SbdDefaults.withHeader(sbd, timeout));
     }
 }

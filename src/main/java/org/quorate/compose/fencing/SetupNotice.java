@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
 import org.quorate.compose.fencing.FencingSetup.Consent;
 import org.quorate.compose.fencing.FencingTable.LevelColumn;
@@ -100,13 +102,18 @@ public record SetupNotice(Kind kind, List<String> nodes, String text) {
     }
 
     private static Optional<SetupNotice> different(FencingSetup setup) {
-        if (setup.nodes().stream().allMatch(node -> setup.isWritten(node) || setup.isLocked(node))) {
+        List<Node> kept = setup.nodes().stream().filter(node -> !setup.isAligned(node)).toList();
+        if (kept.isEmpty()) {
             return Optional.empty();
         }
-        FencingResult all = setup.with(Consent.ALL_NODES).result();
-        return of(Kind.DIFFERENT, setup.nodes().stream().filter(node -> !setup.isWritten(node) && !setup.isLocked(node)
-                && !setup.existing().of(node).tries(List.copyOf(all.devices().getOrDefault(node, Map.of()).values()))),
+        Fencing planned = Facts.of(setup.result().design().topology()).fencing();
+        Fencing aligned = Facts.of(setup.with(Consent.ALL_NODES).result().design().topology()).fencing();
+        return of(Kind.DIFFERENT, kept.stream().filter(node -> !steps(planned, node).equals(steps(aligned, node))),
                 names -> "%s %s not use these levels yet.".formatted(listed(names), Count.form(names.size(), "does", "do")));
+    }
+
+    private static List<Map.Entry<Boolean, Set<String>>> steps(Fencing fencing, Node node) {
+        return fencing.steps(node.name()).stream().map(step -> Map.entry(step.level().isPresent(), Set.copyOf(step.devices()))).toList();
     }
 
     private static Optional<SetupNotice> disabled(FencingSetup setup) {

@@ -9,6 +9,7 @@ import org.quorate.analysis.Node;
 import org.quorate.compose.fencing.NodeValues.Outlet;
 import org.quorate.compose.table.Table;
 import org.quorate.fencing.FenceEndpoint;
+import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.Numbers;
 import org.quorate.model.Pdu;
 import org.quorate.text.Count;
@@ -139,7 +140,7 @@ record ValueColumn(Kind kind, int supply) {
             case PDU_ADDRESS -> setup.withPduAddress(outlet.pdu(), text);
             case HYPERVISOR -> setup.with(node, values.withVm(text, values.vm()));
             case VM -> setup.with(node, values.withVm(values.hypervisor(), text));
-            case WATCHDOG -> setup.with(node, values.withWatchdog(text.isEmpty() ? ExistingFencing.WATCHDOG_DEVICE : text));
+            case WATCHDOG -> setup.with(node, values.withWatchdog(text.isEmpty() ? SbdDefaults.WATCHDOG_DEVICE : text));
         };
     }
 

@@ -3,7 +3,7 @@ package org.quorate.compose.hosts;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.quorate.analysis.FenceDevice;
-import org.quorate.compose.fencing.BmcDevices;
+import org.quorate.fencing.DeviceParameters;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -126,7 +126,7 @@ record MachineRow(Inventory inventory, MachineKind kind, ElementId id) {
             case ADDRESS -> address(index);
             case SWITCH -> nameOf(port(index).flatMap(Port::through));
             case BMC_ADDRESS -> bmc().flatMap(ManagementController::address).or(this::deviceAddress);
-            case BMC_USER -> bmcDevice().flatMap(device -> inventory.effective(device, BmcDevices::user));
+            case BMC_USER -> bmcDevice().flatMap(device -> inventory.effective(device, DeviceParameters::user));
             case BMC_SWITCH -> nameOf(bmc().flatMap(ManagementController::port).flatMap(Port::through));
             case WATCHDOG -> host().flatMap(Host::watchdog);
             case PDU -> pdu(index).map(Pdu::name);

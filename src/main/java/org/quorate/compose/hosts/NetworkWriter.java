@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Lazy;
-import org.quorate.compose.fencing.BmcDevices;
+import org.quorate.fencing.DeviceLogin;
+import org.quorate.fencing.DeviceParameters;
+import org.quorate.fencing.FenceDevices;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -118,11 +121,15 @@ final class NetworkWriter {
     void bmcUser(MachineRow row, Optional<String> user) {
         String node = row.fencedNode().orElseThrow();
         Primitive device = row.bmcDevice().orElseGet(() -> {
-            String name = inventory.fresh().resourceName("fence-" + node);
-            return BmcDevices.create(inventory.fresh().id(Primitive.class, name), name, node,
-                    row.bmc().flatMap(ManagementController::address).orElseThrow(), firstBmcDevice.get());
+            String name = inventory.fresh().resourceName(FenceDevices.nameFor(node));
+            Optional<Primitive> like = firstBmcDevice.get();
+            Primitive created = FenceDevices.create(inventory.fresh().id(Primitive.class, name), name,
+                    like.map(other -> other.agent().type()).orElse(FenceDevices.BMC_AGENT), row.bmc().flatMap(ManagementController::address),
+                    Optional.empty());
+            return DeviceParameters.withSecret(FenceTargets.of(created).set(List.of(node)),
+                    like.flatMap(DeviceParameters::secret).orElse(DeviceLogin.BMC.secret()));
         });
-        inventory.putBmcDevice(node, BmcDevices.withUser(device, user.orElse("")));
+        inventory.putBmcDevice(node, DeviceParameters.withUser(device, user.orElse("")));
     }
 
     void bmcSwitch(MachineRow row, Optional<String> name) {

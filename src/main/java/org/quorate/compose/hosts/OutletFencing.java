@@ -13,19 +13,15 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
-import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
-import org.quorate.model.Value;
-import org.quorate.model.edit.HostLists;
 
 /// Keeps the host maps and levels of PDU fence devices in step with the outlets of hosts. A host map that contradicted the old
 /// outlets stays as it is, because a finding reports it.
 final class OutletFencing {
-
-    private static final String HOST_MAP = "pcmk_host_map";
 
     private final Inventory inventory;
     /// The device with a host map of each PDU.
@@ -80,10 +76,13 @@ final class OutletFencing {
 
     private void writeHostMap(FenceDevice device, String node, Set<String> outlets) {
         Primitive own = inventory.find(Optional.of(device.primitive().id()), Primitive.class).orElseThrow();
-        String map =
-                HostLists.mapWith(inventory.effective(own, each -> each.parameter(HOST_MAP)).orElse(""), node, String.join(",", outlets));
-        inventory.put(own.withInstanceAttributes(
-                NvSet.with(own.instanceAttributes(), HOST_MAP, Optional.of(map).filter(text -> !text.isEmpty()).map(Value::of))));
+        FenceTargets targets = FenceTargets.of(device.primitive(), device.description()).storedAs(own);
+        Map<String, List<String>> ports = new LinkedHashMap<>();
+        targets.named().stream().filter(other -> !other.equalsIgnoreCase(node)).forEach(other -> ports.put(other, List.of()));
+        if (!outlets.isEmpty()) {
+            ports.put(node, List.copyOf(outlets));
+        }
+        inventory.put(targets.set(ports));
     }
 
     /// The known outlets of a host on each of its PDUs.

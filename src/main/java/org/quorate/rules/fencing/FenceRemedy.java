@@ -8,20 +8,17 @@ import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
+import org.quorate.fencing.FenceDevices;
+import org.quorate.fencing.FencingDraft;
 import org.quorate.finding.Fix;
-import org.quorate.model.Elements;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.Foreign;
 import org.quorate.model.Host;
-import org.quorate.model.NaturalId;
 import org.quorate.model.NvSet;
-import org.quorate.model.Operations;
 import org.quorate.model.Primitive;
-import org.quorate.model.Resource;
-import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.simulate.fencing.FencingBuilder;
 
 /// The fixes that change the targets of fence devices and the fencing levels.
 public final class FenceRemedy {
@@ -88,14 +85,14 @@ public final class FenceRemedy {
     /// controller, where the address of the node's own controller is known.
     public static List<Edit> cover(Facts facts, Node node) {
         Stream<Edit> lists = facts.fencing().devices().stream().filter(device -> device.enabled() && takesNames(device, node))
-                .flatMap(device -> TargetRemedy.add(device, node.name()).stream());
+                .flatMap(device -> TargetRemedy.add(device, node.name()).stream()).map(edit -> edit.completed(FencingBuilder::complete));
         Optional<String> address = facts.fencePaths().wiring().controllerAddress(node)
                 .filter(free -> facts.fencing().devices().stream().noneMatch(device -> device.address().filter(free::equals).isPresent()));
         Stream<Edit> copies = facts.fencing().devices().stream()
                 .filter(device -> device.agent() == FenceAgent.CONTROLLER && device.enabled() && device.targets().size() == 1)
                 .filter(device -> Stream.of("username", "login").anyMatch(name -> NvSet.names(device.primitive().instanceAttributes(), name)))
                 .limit(1)
-                .flatMap(device -> address.stream().map(ip -> withWatchdog(facts, device, node, copy(device, node.name(), ip))));
+                .flatMap(device -> address.stream().map(ip -> withWatchdog(facts, device, node, copy(device, node, ip))));
         return Stream.concat(copies, lists).toList();
     }
 
@@ -105,8 +102,8 @@ public final class FenceRemedy {
         return facts.fencing().device(Fencing.WATCHDOG)
                 .filter(device -> has && device.agent() == FenceAgent.WATCHDOG && device.enabled() && facts.fencing().isByWatchdog()
                         && device.reach(node.name()) == FenceDevice.Reach.NO && device.targets().containsAll(like.targets()))
-                .flatMap(device -> TargetRemedy.add(device, node.name()))
-                .map(adding -> Edit.of(copy.label() + ", and add the node to the watchdog device", copy.then(adding)::apply)).orElse(copy);
+                .map(_ -> Edit.of(copy.label() + ", and add the node to the watchdog device",
+                        design -> new FencingBuilder(copy.apply(design)).addWatchdog(List.of(node)).build())).orElse(copy);
     }
 
     private static boolean takesNames(FenceDevice device, Node node) {
@@ -118,39 +115,22 @@ public final class FenceRemedy {
         return several && device.listed();
     }
 
-    private static Edit copy(FenceDevice device, String node, String address) {
-        String label = "Add a fence device for " + node + " at " + address + ", copied from " + device.name();
+    private static Edit copy(FenceDevice device, Node node, String address) {
+        String label = "Add a fence device for " + node.name() + " at " + address + ", copied from " + device.name();
         return Edit.of(label, design -> {
-            Elements elements = design.topology().elements();
-            List<String> taken = elements.of(Resource.class).map(Resource::name).toList();
-            String name = Remedy.free(taken, "fence-" + node);
-            String parameter = device.primitive().parameter("ipaddr").isPresent() ? "ipaddr" : "ip";
-            List<NvSet> attributes = NvSet.with(TargetRemedy.targets(device).retarget(node).instanceAttributes(), parameter,
-                    Optional.of(Value.of(address)));
-            Primitive copy = Primitive.of(NaturalId.free(elements, Primitive.class, name), name, device.primitive().agent());
-            return Edit.put(label, copy.withInstanceAttributes(withoutIds(attributes))
-                    .withMetaAttributes(withoutIds(device.primitive().metaAttributes()))
-                    .withOperationSet(Operations.of(device.primitive().operations().stream()
-                            .map(operation -> operation.withId(Optional.empty())).toList()))).apply(design);
+            FencingDraft draft = new FencingDraft(design);
+            String name = draft.freeName(FenceDevices.nameFor(node.name()));
+            Primitive copy = FenceDevices.copy(draft.freeId(Primitive.class, name), name, TargetRemedy.targets(device), node.name(), address);
+            return new FencingBuilder(design).addDevice(node, copy).build();
         });
     }
 
-    private static List<NvSet> withoutIds(List<NvSet> sets) {
-        return sets.stream().map(set -> set.withId(Optional.empty())
-                .withPairs(set.pairs().stream().map(pair -> pair.withId(Optional.empty())).toList())).toList();
-    }
-
-    /// Adds a fencing level for a node.
-    public static Edit addLevel(String label, String node, int index, List<String> devices) {
-        return addLevel(label, node, new FencingLevel.NodeTarget(node), index, devices);
-    }
-
-    /// The same for a node whose levels may find it by a pattern or an attribute.
-    public static Edit addLevel(String label, String node, FencingLevel.Target target, int index, List<String> devices) {
+    /// Appends the same levels to each node.
+    public static Edit addLevels(String label, List<Node> nodes, List<List<String>> levels) {
         return Edit.of(label, design -> {
-            String name = Remedy.free(design.topology().all(FencingLevel.class).map(FencingLevel::name).toList(), "fl-" + node + "-" + index);
-            return Edit.put(label, new FencingLevel(NaturalId.free(design.topology().elements(), FencingLevel.class, name), name,
-                    target, Integer.toString(index), devices, Foreign.NONE)).apply(design);
+            FencingBuilder builder = new FencingBuilder(design);
+            nodes.forEach(node -> levels.forEach(devices -> builder.addLevel(node, devices)));
+            return builder.build();
         });
     }
 

@@ -1,28 +1,20 @@
 package org.quorate.simulate.prevention;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
+import org.quorate.fencing.DeviceLogin;
+import org.quorate.fencing.FenceDevices;
 import org.quorate.model.Design;
-import org.quorate.model.Element;
-import org.quorate.model.ElementId;
-import org.quorate.model.FenceDevices;
 import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
-import org.quorate.model.NaturalId;
-import org.quorate.model.Nv;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerSupply;
-import org.quorate.model.Primitive;
-import org.quorate.model.Value;
-import org.quorate.model.edit.Edit;
+import org.quorate.simulate.fencing.FencingBuilder;
 import org.quorate.simulate.prevention.Candidate.Effort;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -39,12 +31,13 @@ final class AddFenceDevice implements Countermeasure {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        List<Node> nodes = trouble.facts().fencing().isEnabled() ? trouble.unfenced().stream().filter(node -> Levels.hasRoom(trouble.facts(), node)).toList() : List.of();
+        List<Node> nodes = trouble.facts().fencing().isEnabled() ? trouble.unfenced().stream().filter(node -> FencingBuilder.hasRoom(trouble.facts(), node)).toList() : List.of();
         List<Node> controlled = nodes.stream().filter(node -> lacks(FenceAgent.CONTROLLER, node, trouble) && host(node, trouble).filter(host -> isReady(host, trouble)).isPresent()).toList();
         List<Node> fed = nodes.stream().filter(node -> lacks(FenceAgent.OUTLET, node, trouble) && host(node, trouble).filter(host -> areReady(host.supplies(), trouble)).isPresent()).toList();
         return Stream.of(adding("the %s of %s (fence_ipmilan)".formatted(Count.form(controlled.size(), "BMC", "BMCs"), Names.listed(hosts(controlled, trouble).map(Host::name).toList(), 3)),
-                        controlled, AddFenceDevice::controller),
-                adding("the outlets of %s (fence_apc_snmp)".formatted(Names.listed(hosts(fed, trouble).flatMap(host -> units(host, trouble)).distinct().toList(), 3)), fed, AddFenceDevice::outlets))
+                        controlled, design -> withBmcs(design, controlled, trouble)),
+                adding("the outlets of %s (fence_apc_snmp)".formatted(Names.listed(hosts(fed, trouble).flatMap(host -> units(host, trouble)).distinct().toList(), 3)), fed,
+                        design -> new FencingBuilder(design).addOutlets(fed).build()))
                 .flatMap(Optional::stream).toList();
     }
 
@@ -78,49 +71,15 @@ final class AddFenceDevice implements Countermeasure {
         return trouble.facts().fencing().devices().stream().noneMatch(device -> trouble.facts().fencePaths().wiring().pdu(device).filter(pdu::equals).isPresent());
     }
 
-    private static Optional<Candidate> adding(String how, List<Node> nodes, BiFunction<Node, Design, List<Primitive>> devices) {
+    private static Optional<Candidate> adding(String how, List<Node> nodes, UnaryOperator<Design> change) {
         return nodes.isEmpty() ? Optional.empty() : Optional.of(Candidate.of("Fence %s through %s".formatted(Names.listed(nodes.stream().map(Node::name).toList(), 3), how),
-                nodes.getFirst().machine(), Effort.CONFIGURATION, design -> added(design, nodes, devices)));
+                nodes.getFirst().machine(), Effort.CONFIGURATION, change));
     }
 
-    private static Design added(Design design, List<Node> nodes, BiFunction<Node, Design, List<Primitive>> devices) {
-        Design added = design;
-        for (Node node : nodes) {
-            List<Primitive> own = devices.apply(node, added);
-            added = Levels.behind(Edit.put("", own).apply(added), node, own.stream().map(Primitive::name).toList());
-        }
-        return added;
-    }
-
-    private static List<Primitive> controller(Node node, Design design) {
-        String address = design.topology().find(node.machine(), Host.class).flatMap(Host::controller).flatMap(ManagementController::address).orElseThrow();
-        String name = free(design, "fence-%s-ipmi".formatted(node.name()));
-        return List.of(FenceDevices.byController(id(design, name), name, node.name(), Optional.of(address), List.of(Nv.of("username", "admin"), secret("password", name))));
-    }
-
-    private static List<Primitive> outlets(Node node, Design design) {
-        Map<Pdu, List<String>> outlets = new LinkedHashMap<>();
-        design.topology().find(node.machine(), Host.class).map(Host::supplies).orElse(List.of()).forEach(supply ->
-                outlets.computeIfAbsent(design.topology().find(supply.source(), Pdu.class).orElseThrow(), _ -> new ArrayList<>()).addAll(supply.outlet().stream().toList()));
-        return outlets.entrySet().stream().map(entry -> {
-            String name = free(design, "fence-%s-%s".formatted(node.name(), entry.getKey().name()));
-            return FenceDevices.byOutlets(id(design, name), name, entry.getKey(), secret("community", name), "%s:%s".formatted(node.name(), String.join(",", entry.getValue())));
-        }).toList();
-    }
-
-    private static Nv secret(String parameter, String device) {
-        return new Nv(parameter, new Value.Secret(device + "-" + parameter), Optional.empty());
-    }
-
-    private static ElementId id(Design design, String name) {
-        return NaturalId.free(design.topology().elements(), Primitive.class, name);
-    }
-
-    private static String free(Design design, String wanted) {
-        String name = wanted;
-        while (design.topology().named(Element.class, name).isPresent()) {
-            name = name + "-too";
-        }
-        return name;
+    private static Design withBmcs(Design design, List<Node> nodes, Trouble trouble) {
+        FencingBuilder builder = new FencingBuilder(design);
+        DeviceLogin login = DeviceLogin.BMC.orAsIn(design.topology(), FenceDevices.BMC_AGENT);
+        nodes.forEach(node -> builder.addBmc(node, trouble.facts().fencePaths().wiring().controllerAddress(node), login));
+        return builder.build();
     }
 }

@@ -5,8 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Durations;
-import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Votes;
 import org.quorate.model.Design;
@@ -19,8 +17,8 @@ import org.quorate.model.Site;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
+import org.quorate.simulate.fencing.SbdSetup;
 import org.quorate.simulate.prevention.Candidate.Effort;
-import org.quorate.simulate.whatif.WatchdogWait;
 
 /// Adds a quorum device at a location without cluster nodes.
 ///
@@ -31,7 +29,6 @@ final class AddQuorumDevice implements Countermeasure {
     private static final String HOST = "qnetd";
     private static final List<String> EXCLUDED = List.of("two_node", "auto_tie_breaker", "auto_tie_breaker_node", "last_man_standing", "last_man_standing_window",
             "allow_downscale", "expected_votes");
-    private static final long SYNC_TIMEOUT = 30_000;
 
     @Override
     public String kind() {
@@ -63,20 +60,7 @@ final class AddQuorumDevice implements Countermeasure {
         }
         QuorumDevice device = new QuorumDevice(NaturalId.free(design.topology().elements(), QuorumDevice.class, "qnetd"), "qnetd", place, "net",
                 algorithm.equals("ffsplit") ? Map.of("votes", "1") : Map.of(), Changes.option(Map.of("host", HOST), "algorithm", Optional.of(algorithm)), Map.of());
-        return patient(Edit.put("", device).apply(free));
-    }
-
-    /// a watchdog that is too quick would reset healthy nodes while the device is asked
-    private static Design patient(Design design) {
-        Facts facts = Facts.of(design.topology());
-        if (design.topology().cluster().sbd().isEmpty() || facts.sbd().watchdogTimeout() > SYNC_TIMEOUT) {
-            return design;
-        }
-        long timeout = SYNC_TIMEOUT + 5_000;
-        Design slower = Changes.cluster(design, cluster -> cluster.withSbd(cluster.sbd().map(sbd -> sbd.withOptions(
-                Changes.option(sbd.options(), "SBD_WATCHDOG_TIMEOUT", Optional.of(Long.toString(timeout / 1000)))))));
-        return facts.fencing().isByWatchdog() ? WatchdogWait.withLongerTimeouts(
-                Changes.property(slower, "stonith-watchdog-timeout", Optional.of(Durations.seconds(2 * timeout)))) : slower;
+        return SbdSetup.outlastingQuorumDevice(Edit.put("", device).apply(free));
     }
 
     /// a site, else a rack, that is well and has no cluster node; empty: none is drawn

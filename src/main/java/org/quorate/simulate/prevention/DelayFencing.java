@@ -1,16 +1,12 @@
 package org.quorate.simulate.prevention;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
-import org.quorate.model.Design;
-import org.quorate.model.NvSet;
-import org.quorate.model.Primitive;
-import org.quorate.model.Value;
-import org.quorate.model.edit.Changes;
+import org.quorate.fencing.DeviceDelays;
+import org.quorate.simulate.fencing.FenceRace;
 import org.quorate.simulate.prevention.Candidate.Effort;
 import org.quorate.text.Names;
 
@@ -18,8 +14,6 @@ import org.quorate.text.Names;
 ///
 /// Source: Pacemaker Explained, Fencing, `pcmk_delay_base` (with `node:delay` pairs since 2.1.2)
 final class DelayFencing implements Countermeasure {
-
-    private static final String DELAY = "10s";
 
     @Override
     public String kind() {
@@ -31,7 +25,9 @@ final class DelayFencing implements Countermeasure {
         if (!trouble.harm().has(Harm.Kind.CHANCE) || !trouble.facts().fenceDelays().isRace()) {
             return List.of();
         }
-        return trouble.facts().nodes().clusterNodes().stream().sorted(Comparator.comparing(node -> -load(node, trouble))).map(node -> delaying(node, trouble)).toList();
+        FenceRace race = new FenceRace(trouble.facts(), trouble.design().info());
+        return !race.canChooseWinner() ? List.of() : trouble.facts().nodes().clusterNodes().stream().sorted(Comparator.comparing(node -> -load(node, trouble)))
+                .map(node -> delaying(node, race)).toList();
     }
 
     /// how much runs on a node before anything happens
@@ -39,23 +35,10 @@ final class DelayFencing implements Countermeasure {
         return trouble.outcomes().getFirst().fates().stream().filter(fate -> fate.from().equals(Optional.of(node.name()))).count();
     }
 
-    private static Candidate delaying(Node survivor, Trouble trouble) {
-        List<FenceDevice> devices = trouble.facts().fencing().covering(survivor.name()).toList();
-        return Candidate.of("Set pcmk_delay_base=%s on %s, so that %s wins a fence race".formatted(DELAY,
+    private static Candidate delaying(Node survivor, FenceRace race) {
+        List<FenceDevice> devices = race.devices(survivor);
+        return Candidate.of("Set pcmk_delay_base=%s on %s, so that %s wins a fence race".formatted(DeviceDelays.LEAD,
                         Names.listed(devices.stream().map(FenceDevice::name).toList(), 3), survivor.name()),
-                devices.stream().map(device -> device.primitive().id()).findFirst(), Effort.OPTION, design -> delayed(design, devices, survivor));
-    }
-
-    private static Design delayed(Design design, List<FenceDevice> devices, Node survivor) {
-        Design delayed = design;
-        for (FenceDevice device : devices) {
-            boolean shared = device.targets().stream().anyMatch(target -> !target.equalsIgnoreCase(survivor.name()));
-            List<String> pairs = new ArrayList<>(List.of(survivor.name() + ":" + DELAY));
-            device.targets().stream().filter(target -> !target.equalsIgnoreCase(survivor.name())).forEach(target -> pairs.add(target + ":0s"));
-            String value = shared ? String.join(";", pairs) : DELAY;
-            delayed = Changes.element(delayed, device.primitive().id(), Primitive.class, each -> each.withInstanceAttributes(
-                    NvSet.with(each.instanceAttributes(), "pcmk_delay_base", Optional.of(Value.of(value)))));
-        }
-        return delayed;
+                devices.stream().map(device -> device.primitive().id()).findFirst(), Effort.OPTION, race.wonBy(survivor)::apply);
     }
 }

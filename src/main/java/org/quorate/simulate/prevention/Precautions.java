@@ -10,14 +10,12 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.model.Design;
 import org.quorate.model.Topology;
-import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Harm.Hurt;
 
 /// The countermeasures for those who know the harm without playing the failure: rules, and what plans a cluster.
 public final class Precautions {
 
-    private static final String DELAY = "SBD_DELAY_START";
     private static final List<Hurt> NO_QUORUM = List.of(new Hurt(0, Harm.Kind.QUORUM, ""));
 
     private Precautions() {
@@ -47,13 +45,7 @@ public final class Precautions {
         List<Hurt> hurts = facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST)
                 .map(node -> new Hurt(0, Harm.Kind.UNFENCED, node.name())).toList();
         return new FenceByWatchdog().against(trouble(facts, facts.faultTree().outage(Set.of()), hurts)).stream().map(Candidate::edit)
-                .findFirst().map(edit -> edit.completed((_, watched) -> delayed(watched)));
-    }
-
-    /// A node that boots fast would be back before its fencing has ended.
-    private static Design delayed(Design design) {
-        return Changes.cluster(design, cluster -> cluster.withSbd(cluster.sbd().map(sbd -> sbd.options().containsKey(DELAY) ? sbd
-                : sbd.withOptions(Changes.option(sbd.options(), DELAY, Optional.of("yes"))))));
+                .findFirst();
     }
 
     private static List<Candidate> withArbiter(Facts facts, Outage outage, List<Hurt> hurts) {
@@ -73,8 +65,7 @@ public final class Precautions {
     private static List<Edit> tried(Trouble trouble, Predicate<Facts> helps, Stream<List<Candidate>> kinds) {
         return kinds.flatMap(candidates -> candidates.stream().filter(candidate -> {
             Facts changed = after(trouble, candidate);
-            return helps.test(changed) && Legality.holds(trouble.facts(), changed)
-                    && Set.copyOf(covered(changed)).containsAll(covered(trouble.facts()));
+            return helps.test(changed) && Legality.holds(trouble.facts(), changed);
         }).limit(1)).map(Candidate::edit).toList();
     }
 
@@ -82,9 +73,5 @@ public final class Precautions {
     private static Facts after(Trouble trouble, Candidate candidate) {
         Topology changed = candidate.edit().apply(trouble.design()).topology();
         return trouble.facts().keep(Facts.class, changed, () -> Facts.of(changed));
-    }
-
-    private static List<String> covered(Facts facts) {
-        return facts.nodes().all().stream().filter(facts.fencing()::isCovered).map(Node::name).toList();
     }
 }

@@ -8,6 +8,7 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
 import org.quorate.model.Design;
+import org.quorate.simulate.fencing.FencingBuilder;
 import org.quorate.simulate.prevention.Candidate.Effort;
 import org.quorate.text.Names;
 
@@ -28,7 +29,7 @@ final class UseSpareDevice implements Countermeasure {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        List<Spare> spares = trouble.unfenced().stream().filter(node -> Levels.has(trouble.facts(), node) && Levels.hasRoom(trouble.facts(), node))
+        List<Spare> spares = trouble.unfenced().stream().filter(node -> !trouble.facts().fencing().levels(node.name()).isEmpty() && FencingBuilder.hasRoom(trouble.facts(), node))
                 .flatMap(node -> spare(node, trouble.facts().fencing())).toList();
         return spares.isEmpty() ? List.of() : List.of(Candidate.of("Add a fencing level for %s".formatted(Names.listed(spares.stream()
                         .map(spare -> spare.node().name() + " with " + Names.listed(spare.devices(), 3)).toList(), 3)),
@@ -44,10 +45,8 @@ final class UseSpareDevice implements Countermeasure {
     }
 
     private static Design levelled(Design design, List<Spare> spares) {
-        Design levelled = design;
-        for (Spare spare : spares) {
-            levelled = Levels.appended(levelled, spare.node(), spare.devices());
-        }
-        return levelled;
+        FencingBuilder builder = new FencingBuilder(design);
+        spares.forEach(spare -> builder.addLevel(spare.node(), spare.devices()));
+        return builder.build();
     }
 }

@@ -22,6 +22,7 @@ import org.quorate.app.inspector.editor.TextEditor;
 import org.quorate.app.inspector.parameter.CorosyncOptions;
 import org.quorate.app.inspector.parameter.KnownOptions;
 import org.quorate.app.inspector.parameter.KnownParameters;
+import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.Cluster;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Corosync;
@@ -101,7 +102,7 @@ final class DesignForms {
                 section("Operation defaults", Field.of("operationDefaults", "", KnownParameters.of("default", KnownOptions::ofOperations, SetForms.sets(names(OptionCatalogue.OPERATION))))),
                 section("Corosync", Field.of("corosync", "", RecordEditor.of(corosync()))).folded(),
                 section("SBD", Field.of("sbd", "", OptionalEditor.of(RecordEditor.of(sbd()), "SBD",
-                        context -> Optional.of(new Sbd(List.of(), Map.of(), Map.of()))))).folded(),
+                        context -> Optional.of(SbdDefaults.initial())))).folded(),
                 section("CIB",
                         Field.of("validateWith", "CIB schema", Editors.optionalText("from the Pacemaker version")).help("CIB schema version (validate-with)"),
                         Field.of("cibAttributes", "CIB attributes", Editors.options()).help("Attributes of the <cib> XML element, such as epoch"),

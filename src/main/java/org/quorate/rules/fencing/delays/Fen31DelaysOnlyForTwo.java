@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.fencing.DeviceDelays;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
@@ -11,7 +12,7 @@ import org.quorate.rules.Rule;
 
 final class Fen31DelaysOnlyForTwo implements Rule {
 
-    private static final List<String> DELAYS = List.of("pcmk_delay_base", "pcmk_delay_max");
+    private static final List<String> DELAYS = List.of(DeviceDelays.BASE, DeviceDelays.MAX);
 
     @Override
     public String id() {

@@ -1,15 +1,19 @@
 package org.quorate.rules.fencing.levels;
 
+import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Verdict.Cause;
+import org.quorate.fencing.Outlets;
 import org.quorate.model.FencingLevel;
+import org.quorate.model.Host;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
 import org.quorate.rules.fencing.TargetRemedy;
+import org.quorate.simulate.fencing.FencingBuilder;
 
 final class Fen22LevelDeviceCoversTarget implements Rule {
 
@@ -31,7 +35,10 @@ final class Fen22LevelDeviceCoversTarget implements Rule {
         Problem problem = Problem.of("Fencing level %s uses %s, which does not target %s.".formatted(level.name(), device.name(), node),
                 level.id(), device.primitive().id()).atValue(device.name())
                 .because("The level always fails for this node.");
-        Problem extended = TargetRemedy.add(device, node).map(problem::fix).orElse(problem);
+        List<String> outlets = facts.fencePaths().wiring().pdu(device)
+                .flatMap(pdu -> facts.topology().find(row.node().machine(), Host.class).map(host -> Outlets.on(pdu, host))).orElse(List.of());
+        Problem extended = (outlets.isEmpty() ? TargetRemedy.add(device, node) : TargetRemedy.setOutlets(device, node, outlets))
+                .map(edit -> edit.completed(FencingBuilder::complete)).map(problem::fix).orElse(problem);
         boolean forOne = level.target() instanceof FencingLevel.NodeTarget;
         return forOne ? FenceRemedy.offerRemoval(extended, facts, level, device.name()) : extended;
     }

@@ -11,11 +11,11 @@ import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
-import org.quorate.model.Numbers;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
+import org.quorate.simulate.fencing.FencingBuilder;
 
 final class Fen23DevicesOutsideLevels implements Rule {
 
@@ -66,18 +66,15 @@ final class Fen23DevicesOutsideLevels implements Rule {
         Problem problem = Problem.of(device.name() + " is in no fencing level of " + node + ".",
                 device.primitive().id(), row.node().element())
                 .because("Pacemaker uses only the devices in the levels, so this device is not a fallback for the node.");
-        int next = row.ways().stream().flatMap(way -> way.level().stream())
-                .flatMap(level -> Numbers.integer(level.index()).stream()).max(Integer::compare).orElse(0) + 1;
         List<String> together = together(facts, row, device);
-        // a level by name would hide those that find the node by a pattern or an attribute
         FencingLevel first = facts.fencing().levels(node).getFirst();
-        boolean fitsAll = first.target() instanceof FencingLevel.NodeTarget || facts.nodes().all().stream().map(Node::name)
-                .filter(other -> facts.fencing().levels(other).contains(first))
-                .allMatch(other -> other.equals(node) || device.agent() != FenceAgent.OUTLET && !device.sharesPort(other)
-                        && device.reach(other) == FenceDevice.Reach.YES);
-        return next > 9 || together.isEmpty() || device.sharesPort(node) || !fitsAll ? problem
-                : problem.choice(FenceRemedy.addLevel("Add %s as fencing level %d of %s"
-                .formatted(String.join(" and ", together), next, node), node, first.target(), next, together));
+        List<Node> sharing = first.target() instanceof FencingLevel.NodeTarget ? List.of(row.node())
+                : facts.nodes().all().stream().filter(other -> facts.fencing().levels(other.name()).contains(first)).toList();
+        boolean fitsAll = sharing.stream().map(Node::name).allMatch(other -> device.agent() != FenceAgent.OUTLET && !device.sharesPort(other)
+                && device.reach(other) == FenceDevice.Reach.YES);
+        return !FencingBuilder.hasRoom(facts, row.node()) || together.isEmpty() || device.sharesPort(node) ? problem
+                : problem.choice(FenceRemedy.addLevels("Add %s as a fencing level of %s".formatted(String.join(" and ", together), node),
+                        fitsAll ? sharing : List.of(row.node()), List.of(together)));
     }
 
     /// Outlets belong into one level, since a host runs on what is left. Empty: all of them would leave it powered.

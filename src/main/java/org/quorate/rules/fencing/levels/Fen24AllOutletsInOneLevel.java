@@ -79,26 +79,23 @@ final class Fen24AllOutletsInOneLevel implements Rule {
             problem = reason.cause() == Cause.PART_OF_POWER ? problem.because(reason.text() + ".") : problem;
         }
         String label = "Put " + String.join(" and ", first.outlets()) + " into one fencing level of " + nodes;
-        return first.outlets().isEmpty() ? problem
-                : problem.fix(same.stream().map(cut -> merge(facts, cut.row(), cut.outlets(), label)).reduce(Edit.of(label, design -> design), Edit::then));
+        List<Edit> merges = same.stream().flatMap(cut -> merge(facts, cut.row(), cut.outlets(), label).stream()).toList();
+        return first.outlets().isEmpty() || merges.size() < same.size() ? problem
+                : problem.fix(merges.stream().reduce(Edit.of(label, design -> design), Edit::then));
     }
 
-    private static Edit merge(Facts facts, FencingMatrix.ByDevice row, List<String> outlets, String label) {
-        String node = row.node().name();
+    /// Completes the first incomplete level, and removes the others. Empty: other nodes share the level and
+    /// need other PDUs.
+    private static Optional<Edit> merge(Facts facts, FencingMatrix.ByDevice row, List<String> outlets, String label) {
         List<FencingLevel> partial = row.ways().stream()
-                .filter(way -> way.cells().stream().allMatch(cell -> facts.fencing().device(cell.device())
-                        .filter(device -> device.agent() == FenceAgent.OUTLET).isPresent()))
-                .flatMap(way -> way.level().stream()).filter(level -> level.target() instanceof FencingLevel.NodeTarget).toList();
+                .filter(way -> way.verdict().has(Cause.PART_OF_POWER)).flatMap(way -> way.level().stream()).toList();
         if (partial.isEmpty()) {
-            List<String> others = row.ways().stream().flatMap(way -> way.cells().stream()).map(FencingMatrix.Cell::device)
-                    .filter(name -> !outlets.contains(name)).toList();
-            Edit levels = FenceRemedy.addLevel(label, node, others.size() + 1, outlets);
-            for (int i = 0; i < others.size(); i++) {
-                levels = levels.then(FenceRemedy.addLevel(label, node, i + 1, List.of(others.get(i))));
-            }
-            return levels;
+            return Optional.of(FenceRemedy.addLevels(label, List.of(row.node()), List.of(outlets)));
         }
+        boolean fitsAll = partial.getFirst().target() instanceof FencingLevel.NodeTarget || facts.fencingMatrix().byDevice()
+                .filter(other -> facts.fencing().levels(other.node().name()).contains(partial.getFirst()))
+                .allMatch(other -> outlets(facts, other.node()).equals(outlets));
         Edit merged = FenceRemedy.setDevices(label, partial.getFirst(), outlets);
-        return partial.stream().skip(1).map(FenceRemedy::removeLevel).reduce(merged, Edit::then);
+        return Optional.of(partial.stream().skip(1).map(FenceRemedy::removeLevel).reduce(merged, Edit::then)).filter(_ -> fitsAll);
     }
 }

@@ -87,8 +87,6 @@ final class Fen56OrderOfDevices implements Rule {
     }
 
     private static Edit inOrder(String first, String second, List<Node> nodes) {
-        String label = ORDER.formatted(first, second);
-        return Edit.of(label, nodes.stream().flatMap(node -> Stream.of(FenceRemedy.addLevel(label, node.name(), 1, List.of(first)),
-                FenceRemedy.addLevel(label, node.name(), 2, List.of(second)))).reduce(Edit::then).orElseThrow()::apply);
+        return FenceRemedy.addLevels(ORDER.formatted(first, second), nodes, List.of(List.of(first), List.of(second)));
     }
 }

@@ -9,11 +9,15 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceTimeouts.Limit;
+import org.quorate.fencing.SbdDefaults;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.fencing.FencingBuilder;
+import org.quorate.simulate.fencing.SbdSetup;
 
 final class Fen40DiskTimeouts implements Rule {
 
@@ -46,7 +50,9 @@ final class Fen40DiskTimeouts implements Rule {
                         .formatted(needed / 1000, 2 * watchdog, watchdog))
                         .at("msgwait")
                         .because("Fencing can report success before the watchdog has reset the node.")
-                        .fix(SbdRemedy.setHeader("msgwait", 2 * watchdog)));
+                        .fix(Edit.of("Set msgwait to %d s on the SBD disks".formatted(2 * watchdog),
+                                design -> SbdSetup.change(design, facts, sbd -> SbdDefaults.withHeader(sbd, watchdog)))
+                                .completed(FencingBuilder::complete)));
     }
 
     /// what Pacemaker gives each device: of its own, or the same for all
@@ -57,17 +63,17 @@ final class Fen40DiskTimeouts implements Rule {
                 .filter(limit -> !limit.equals(all) && isShort(limit, needed))
                 .map(limit -> Problem.of("%s of %s is %s; expected at least %s (1.2 × the %d s msgwait)."
                         .formatted(limit.option(), device.name(), Durations.seconds(limit.millis()),
-                                Durations.seconds(needed * 12 / 10), needed / 1000), device.primitive().id())
+                                Durations.seconds(SbdSetup.leastDiskTimeout(needed)), needed / 1000), device.primitive().id())
                         .at(limit.option())
                         .because(TIMES_OUT)
-                        .fix(ResourceRemedy.setParameter(device.primitive(), limit.option(), Durations.seconds(wanted(facts, needed))))));
+                        .fix(ResourceRemedy.setParameter(device.primitive(), limit.option(), Durations.seconds(SbdSetup.proposedDiskTimeout(facts, needed))))));
         boolean counts = devices.isEmpty() || devices.stream().anyMatch(device -> facts.fenceTimeouts().ofPacemaker(device).equals(all));
         return Stream.concat(own, counts && isShort(all, needed)
                 ? Stream.of(reminded(facts, devices, Problem.of("stonith-timeout is %s; expected at least %s (1.2 × the %d s msgwait)."
-                        .formatted(Durations.seconds(all.millis()), Durations.seconds(needed * 12 / 10), needed / 1000))
+                        .formatted(Durations.seconds(all.millis()), Durations.seconds(SbdSetup.leastDiskTimeout(needed)), needed / 1000))
                         .at("stonith-timeout")
                         .because(TIMES_OUT))
-                        .fix(Remedy.setProperty("stonith-timeout", Durations.seconds(wanted(facts, needed))))) : Stream.empty());
+                        .fix(Remedy.setProperty("stonith-timeout", Durations.seconds(SbdSetup.proposedDiskTimeout(facts, needed))))) : Stream.empty());
     }
 
     /// Nothing says how old the agent is where the CIB does not name its Pacemaker.
@@ -83,7 +89,7 @@ final class Fen40DiskTimeouts implements Rule {
                 .map(limit -> Problem.of("power_timeout of %s is %s; expected more than the %d s msgwait."
                         .formatted(device.name(), Durations.seconds(limit.millis()), needed / 1000), device.primitive().id())
                         .at(limit.option()).because("The agent times out before SBD fencing completes, regardless of Pacemaker's timeout.")
-                        .fix(ResourceRemedy.setParameter(device.primitive(), limit.option(), Long.toString(Math.ceilDiv(needed * 12 / 10, 1000L))))));
+                        .fix(ResourceRemedy.setParameter(device.primitive(), limit.option(), Long.toString(Math.ceilDiv(SbdSetup.leastDiskTimeout(needed), 1000L))))));
     }
 
     private static List<FenceDevice> devices(Facts facts) {
@@ -91,10 +97,6 @@ final class Fen40DiskTimeouts implements Rule {
     }
 
     private static boolean isShort(Limit limit, long needed) {
-        return limit.millis() < needed * 12 / 10;
-    }
-
-    private static long wanted(Facts facts, long needed) {
-        return Math.max(needed * 12 / 10, 60_000L) + facts.totem().effective() + facts.totem().consensus();
+        return limit.millis() < SbdSetup.leastDiskTimeout(needed);
     }
 }

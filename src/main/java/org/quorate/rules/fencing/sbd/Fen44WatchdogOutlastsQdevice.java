@@ -10,10 +10,9 @@ import org.quorate.model.QuorumDevice;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
-import org.quorate.simulate.whatif.WatchdogWait;
+import org.quorate.simulate.fencing.SbdSetup;
 
 final class Fen44WatchdogOutlastsQdevice implements Rule {
 
@@ -58,14 +57,11 @@ final class Fen44WatchdogOutlastsQdevice implements Rule {
                     .because("sbd then relies only on its disks: a node that loses them is reset even if it has quorum.")
                     .as(Severity.INFO));
         }
-        long wanted = sync + 5_000L;
-        Edit longer = SbdRemedy.setOption("SBD_WATCHDOG_TIMEOUT", Long.toString(Math.ceilDiv(wanted, 1000L)));
-        boolean waited = facts.sbd().wanted().flatMap(Durations::millis).filter(timeout -> timeout > 0).isPresent();
-        Edit all = waited ? Remedy.both(longer, Remedy.setProperty(facts.sbd().option(), Durations.seconds(2 * wanted))) : longer;
+        String label = "Set SBD_WATCHDOG_TIMEOUT=%d and raise the timeouts that depend on it".formatted(SbdSetup.proposedTimeout(facts));
         return Optional.of((facts.sbd().outlasts(device) ? problem.as(Severity.WARNING) : problem
                 .withCase(facts.sbd().trustsSlowDevices() ? "old-sbd" : "no-start").because(facts.sbd().trustsSlowDevices()
                 ? "With sbd before 1.4.2, an isolated node can keep running after it is assumed fenced."
                 : "sbd 1.4.2 and later does not finish starting with this timeout, so Pacemaker does not start."))
-                .fix(all.completed((_, changed) -> WatchdogWait.withLongerTimeouts(changed))));
+                .fix(Edit.of(label, SbdSetup::outlastingQuorumDevice)));
     }
 }

@@ -1,13 +1,11 @@
 package org.quorate.rules.fencing.sbd;
 
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
-import org.quorate.model.Sbd;
+import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
@@ -27,7 +25,7 @@ final class Fen52SbdRuns implements Rule {
                     .withCase("not-configured").at(facts.sbd().option())
                     .because("With this setting, Pacemaker exits on every node that does not run sbd.")
                     .choice(Edit.of("Add diskless SBD", design -> Changes.cluster(design,
-                            cluster -> cluster.withSbd(Optional.of(new Sbd(List.of(), Map.of(), Map.of())))))));
+                            cluster -> cluster.withSbd(Optional.of(SbdDefaults.initial()))))));
         }
         return !facts.sbd().isAbsent() ? Stream.empty()
                 : facts.fencing().devices().stream().filter(device -> device.agent() == FenceAgent.SBD && device.enabled())

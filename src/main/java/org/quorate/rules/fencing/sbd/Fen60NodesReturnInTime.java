@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.SbdFacts;
+import org.quorate.fencing.SbdDefaults;
 import org.quorate.finding.Severity;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Sbd;
@@ -12,12 +13,12 @@ import org.quorate.model.VirtualMachine;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.fencing.SbdSetup;
 
 final class Fen60NodesReturnInTime implements Rule {
 
-    private static final String DELAY = "SBD_DELAY_START";
-    /// in less no machine of the kind has started again, in ms
-    private static final long VIRTUAL_BOOT = 20_000;
+    private static final String DELAY = SbdDefaults.DELAY_START;
+    /// The shortest boot of a host, in ms.
     private static final long BOOT = 60_000;
 
     @Override
@@ -52,7 +53,7 @@ final class Fen60NodesReturnInTime implements Rule {
             long fenced = facts.totem().detection() + facts.fenceDelays().longest() + wait;
             long own = known.hasDisks() ? wait : 2 * known.watchdogTimeout();
             long delay = CibBoolean.isTrue(written) ? own : Durations.millis(written).orElse(0L);
-            return fenced - delay <= (mayBeVirtual ? VIRTUAL_BOOT : BOOT) ? Optional.empty() : Optional.of(Problem
+            return fenced - delay <= (mayBeVirtual ? SbdSetup.VIRTUAL_BOOT : BOOT) ? Optional.empty() : Optional.of(Problem
                     .of("SBD fencing takes %s%s a node that boots in less than %s rejoins before fencing completes."
                             .formatted(Durations.seconds(fenced), said, Durations.seconds(fenced - delay)))
                     .withCase("early-return").at(DELAY)

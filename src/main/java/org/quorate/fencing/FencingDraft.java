@@ -1,4 +1,4 @@
-package org.quorate.compose.fencing;
+package org.quorate.fencing;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,12 +15,13 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
+import org.quorate.model.FencingLevel;
 import org.quorate.model.NaturalId;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
 
 /// Collects new, changed and removed objects, so that a large design is copied only once.
-final class FencingDraft {
+public final class FencingDraft {
 
     private final Design design;
     private final Map<ElementId, Element> elements = new LinkedHashMap<>();
@@ -28,12 +29,12 @@ final class FencingDraft {
     private final Set<String> names = new HashSet<>();
     private final Set<ElementId> removed = new LinkedHashSet<>();
 
-    FencingDraft(Design design) {
+    public FencingDraft(Design design) {
         this.design = design;
         design.topology().elements().forEach(this::put);
     }
 
-    void put(Element element) {
+    public void put(Element element) {
         elements.put(element.id(), element);
         names.add(element.name());
         if (element instanceof Primitive primitive && primitive.isFenceDevice()) {
@@ -41,34 +42,42 @@ final class FencingDraft {
         }
     }
 
-    void remove(Element element) {
+    public void remove(Element element) {
         removed.add(element.id());
     }
 
-    <E extends Element> Stream<E> all(Class<E> type) {
+    public <E extends Element> Stream<E> all(Class<E> type) {
         return elements.values().stream().filter(element -> !removed.contains(element.id())).filter(type::isInstance).map(type::cast);
     }
 
-    Optional<Primitive> device(String name) {
+    public Optional<Primitive> device(String name) {
         return Optional.ofNullable(devices.get(name)).map(elements::get).map(Primitive.class::cast);
     }
 
-    void changeDevice(String name, UnaryOperator<Primitive> change) {
+    public void changeDevice(String name, UnaryOperator<Primitive> change) {
         device(name).map(change).ifPresent(this::put);
     }
 
+    /// @param node gives the level its name
+    public FencingLevel addLevel(String node, FencingLevel.Target target, int index, List<String> deviceNames) {
+        String name = freeName(LevelFactory.nameFor(node, index));
+        FencingLevel level = LevelFactory.create(freeId(FencingLevel.class, name), name, target, index, deviceNames);
+        put(level);
+        return level;
+    }
+
     /// A valid CIB id that no object has as its name.
-    String freeName(String wanted) {
+    public String freeName(String wanted) {
         String name = wanted.replaceAll("[^A-Za-z0-9._-]", "-");
         return IntStream.iterate(1, number -> number + 1).mapToObj(number -> number == 1 ? name : name + "-" + number)
                 .filter(names::add).findFirst().orElseThrow();
     }
 
-    ElementId freeId(Class<? extends Element> kind, String name) {
+    public ElementId freeId(Class<? extends Element> kind, String name) {
         return NaturalId.free(elements::containsKey, kind, name);
     }
 
-    Design design() {
+    public Design design() {
         Elements changed = Elements.of(elements.values());
         Design kept = changed.equals(design.topology().elements()) ? design : design.withTopology(design.topology().withElements(changed));
         return removed.isEmpty() ? kept : Edit.remove("", List.copyOf(removed)).apply(kept);

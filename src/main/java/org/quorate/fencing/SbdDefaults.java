@@ -1,0 +1,66 @@
+package org.quorate.fencing;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.model.Sbd;
+import org.quorate.model.edit.Changes;
+
+/// Creates SBD configurations, and derives the timeouts that depend on the watchdog timeout. All times are in seconds.
+///
+/// Source: sbd(8); Pacemaker Explained, `stonith-watchdog-timeout`
+public final class SbdDefaults {
+
+    public static final String WATCHDOG_DEVICE = "/dev/watchdog";
+    public static final String DELAY_START = "SBD_DELAY_START";
+    public static final String WAIT_PROPERTY = "stonith-watchdog-timeout";
+
+    private static final int DEFAULT_FENCING_TIMEOUT = 60;
+    /// Before Pacemaker 2.1.6, the wait must end within the timeout of the previous level, which takes this long to fail at worst.
+    private static final int FAILING_LEVEL = 50;
+
+    private SbdDefaults() {
+    }
+
+    /// For a cluster that does not run sbd yet. Without the delay, a node that boots fast rejoins before its fencing has ended.
+    public static Sbd initial() {
+        return new Sbd(List.of(), Map.of(DELAY_START, "yes"), Map.of());
+    }
+
+    /// For a cluster that runs sbd with unknown options.
+    public static Sbd running(List<String> disks) {
+        return new Sbd(disks, Map.of(), Map.of());
+    }
+
+    public static Sbd diskless(Sbd sbd, int watchdogTimeout) {
+        return withOption(sbd.withDisks(List.of()).withHeader(Map.of()), "SBD_WATCHDOG_TIMEOUT", Integer.toString(watchdogTimeout));
+    }
+
+    public static Sbd withHeader(Sbd sbd, int watchdogTimeout) {
+        Map<String, Integer> header = new LinkedHashMap<>(sbd.header());
+        header.put("watchdog", watchdogTimeout);
+        header.put("msgwait", waitFor(watchdogTimeout));
+        return sbd.withHeader(header);
+    }
+
+    public static Sbd withOption(Sbd sbd, String name, String value) {
+        return sbd.withOptions(Changes.option(sbd.options(), name, Optional.of(value)));
+    }
+
+    /// The time after which a node is assumed fenced.
+    public static int waitFor(int watchdogTimeout) {
+        return 2 * watchdogTimeout;
+    }
+
+    /// The properties of a new cluster whose last fencing level is the watchdog.
+    public static Map<String, String> properties(int watchdogTimeout) {
+        Map<String, String> properties = new LinkedHashMap<>();
+        properties.put(WAIT_PROPERTY, waitFor(watchdogTimeout) + "s");
+        int fencingTimeout = waitFor(watchdogTimeout) + FAILING_LEVEL;
+        if (fencingTimeout > DEFAULT_FENCING_TIMEOUT) {
+            properties.put("stonith-timeout", fencingTimeout + "s");
+        }
+        return properties;
+    }
+}

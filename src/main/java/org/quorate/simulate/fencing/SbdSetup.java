@@ -1,0 +1,153 @@
+package org.quorate.simulate.fencing;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.quorate.analysis.Durations;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.FenceTimeouts;
+import org.quorate.analysis.Fencing;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Release;
+import org.quorate.fencing.DeviceParameters;
+import org.quorate.fencing.FenceDevices;
+import org.quorate.fencing.FenceTargets;
+import org.quorate.fencing.FencingDraft;
+import org.quorate.fencing.SbdDefaults;
+import org.quorate.model.Design;
+import org.quorate.model.Info;
+import org.quorate.model.Numbers;
+import org.quorate.model.Primitive;
+import org.quorate.model.Sbd;
+import org.quorate.model.edit.Changes;
+import org.quorate.simulate.whatif.WatchdogWait;
+
+/// Configures SBD in a design, with the timeouts that its other settings require.
+///
+/// Source: sbd(8); corosync-qdevice(8); Pacemaker Explained, `stonith-watchdog-timeout`
+public final class SbdSetup {
+
+    /// The shortest boot of a VM, in ms.
+    public static final long VIRTUAL_BOOT = 20_000;
+
+    private static final int DEFAULT_SYNC_TIMEOUT = 30_000;
+    private static final int SYNC_MARGIN = 5_000;
+    /// systemd aborts the start of sbd after 90 s.
+    private static final long LONGEST_START_DELAY = 80_000;
+    private static final String WATCHDOG_AGENT_SINCE = "2.1.2";
+
+    private SbdSetup() {
+    }
+
+    /// The design's watchdog timeout in seconds, raised if its quorum device can take that long to answer.
+    public static int proposedTimeout(Facts facts) {
+        long present = facts.sbd().watchdogTimeout();
+        long sync = facts.topology().quorumDevice()
+                .map(device -> Numbers.integer(device.options().get("sync_timeout")).orElse(DEFAULT_SYNC_TIMEOUT)).orElse(0);
+        return (int) Math.ceilDiv(present > sync ? present : sync + SYNC_MARGIN, 1000);
+    }
+
+    public static String watchdogDevice(Design design) {
+        return design.topology().cluster().sbd().map(sbd -> sbd.options().get("SBD_WATCHDOG_DEV")).orElse(SbdDefaults.WATCHDOG_DEVICE);
+    }
+
+    /// Enables watchdog fencing.
+    ///
+    /// @param before the facts before the change of fencing
+    public static Design diskless(Design design, Facts before, int timeout) {
+        Design configured = change(design, before, sbd -> SbdDefaults.diskless(sbd, timeout));
+        return Changes.property(configured, before.sbd().option(), Optional.of(SbdDefaults.waitFor(timeout) + "s"));
+    }
+
+    /// Changes the SBD configuration, and creates it first if the design has none.
+    public static Design change(Design design, Facts before, UnaryOperator<Sbd> change) {
+        Sbd sbd = design.topology().cluster().sbd()
+                .orElseGet(() -> before.sbd().isRunning() ? SbdDefaults.running(List.of()) : SbdDefaults.initial());
+        return Changes.cluster(design, cluster -> cluster.withSbd(Optional.of(change.apply(sbd))));
+    }
+
+    /// Raises the timeouts of diskless SBD so that no node is reset while it waits for the quorum device.
+    public static Design outlastingQuorumDevice(Design design) {
+        Facts facts = Facts.of(design.topology());
+        int timeout = proposedTimeout(facts);
+        if (design.topology().cluster().sbd().isEmpty() || facts.sbd().hasDisks() || 1000L * timeout <= facts.sbd().watchdogTimeout()) {
+            return design;
+        }
+        boolean waitsTooBriefly = facts.sbd().wanted().flatMap(Durations::millis)
+                .filter(wait -> wait > 0 && wait < 1000L * SbdDefaults.waitFor(timeout)).isPresent();
+        Design raised = waitsTooBriefly ? diskless(design, facts, timeout) : change(design, facts, sbd -> SbdDefaults.diskless(sbd, timeout));
+        return WatchdogWait.withLongerTimeouts(raised);
+    }
+
+    /// Adds nodes to the watchdog device. A new device also lists the nodes that the watchdog fenced without it, and no others:
+    /// Pacemaker would assume an unlisted remote node fenced even if sbd does not run there.
+    public static void listInWatchdogDevice(Facts facts, Info info, FencingDraft draft, List<Node> nodes) {
+        Optional<FenceDevice> present = facts.fencing().device(Fencing.WATCHDOG);
+        Set<String> names = new LinkedHashSet<>();
+        present.ifPresent(device -> names.addAll(device.targets()));
+        facts.nodes().all().stream().filter(facts.fencing()::isByWatchdog).forEach(node -> names.add(node.name()));
+        nodes.forEach(node -> names.add(node.name()));
+        if (present.isEmpty() && !names.isEmpty() && !Release.version(facts.topology(), info).isBefore(WATCHDOG_AGENT_SINCE)) {
+            draft.put(FenceDevices.watchdog(draft.freeId(Primitive.class, Fencing.WATCHDOG), names));
+        }
+        present.filter(FenceDevice::listed).ifPresent(
+                device -> draft.changeDevice(device.name(), stored -> FenceTargets.of(device.primitive()).storedAs(stored).set(names)));
+    }
+
+    /// The least timeout of a fence device that writes to the SBD disks, in ms.
+    public static long leastDiskTimeout(long messageWait) {
+        return messageWait * 12 / 10;
+    }
+
+    /// The fencing timeout that also leaves time for a new membership, in ms.
+    public static long proposedDiskTimeout(Facts facts, long messageWait) {
+        return Math.max(leastDiskTimeout(messageWait), 60_000L) + facts.totem().effective() + facts.totem().consensus();
+    }
+
+    static Design withSufficientTimes(Design before, Design after) {
+        Facts facts = Facts.of(after.topology());
+        Design raised = facts.fencing().isByWatchdog() ? WatchdogWait.withLongerTimeouts(after) : after;
+        Optional<Sbd> previous = before.topology().cluster().sbd();
+        if (previous.equals(after.topology().cluster().sbd())) {
+            return raised;
+        }
+        Design waiting = facts.sbd().messageWait().map(wait -> withDiskTimeouts(raised, facts, wait)).orElse(raised);
+        return previous.isEmpty() ? withStartDelay(waiting, facts) : waiting;
+    }
+
+    private static Design withDiskTimeouts(Design design, Facts facts, long messageWait) {
+        FenceTimeouts timeouts = facts.fenceTimeouts();
+        long least = leastDiskTimeout(messageWait);
+        Design raised = design;
+        for (FenceDevice device : facts.fencing().devices().stream().filter(each -> each.agent() == FenceAgent.SBD).toList()) {
+            FenceTimeouts.Limit limit = timeouts.ofPacemaker(device);
+            if (limit.millis() < least) {
+                Optional<Primitive> holder = Optional.of(device.primitive()).filter(_ -> !limit.equals(timeouts.ofAll()));
+                raised = new WatchdogWait.ShortTimeout(holder, limit, proposedDiskTimeout(facts, messageWait)).raising().apply(raised);
+            }
+            Optional<FenceTimeouts.Limit> ofAgent = timeouts.ofAgent(device).filter(each -> each.millis() <= messageWait);
+            if (ofAgent.isPresent()) {
+                raised = Changes.element(raised, device.primitive().id(), Primitive.class,
+                        each -> DeviceParameters.with(each, ofAgent.get().option(), Long.toString(Math.ceilDiv(least, 1000))));
+            }
+        }
+        return raised;
+    }
+
+    /// `SBD_DELAY_START=yes` covers the wait for the watchdog, but not the time before fencing begins.
+    private static Design withStartDelay(Design design, Facts facts) {
+        long beforeFencing = facts.totem().detection() + facts.fenceDelays().longest();
+        long delay = beforeFencing + facts.sbd().messageWait().orElseGet(facts.sbd()::waitMillis);
+        boolean isDelayed = design.topology().cluster().sbd().filter(sbd -> sbd.options().containsKey(SbdDefaults.DELAY_START)).isPresent();
+        if (!isDelayed || beforeFencing <= VIRTUAL_BOOT) {
+            return design;
+        }
+        long seconds = Math.ceilDiv(Math.min(delay, LONGEST_START_DELAY), 1000);
+        boolean isLonger = 1000 * seconds > delay - beforeFencing;
+        return isLonger ? change(design, facts, sbd -> SbdDefaults.withOption(sbd, SbdDefaults.DELAY_START, Long.toString(seconds))) : design;
+    }
+}
