@@ -32,6 +32,7 @@ public final class FenceDeviceRules {
                 new Fen58AgentsAcceptTheirValues(),
                 new Fen59DevicesAnswer(),
                 new Fen63NotByAFloatingAddress(),
-                new Fen64ActionsStopTheNode());
+                new Fen64ActionsStopTheNode(),
+                new Fen65SnmpLoginIsUsed());
     }
 }
