@@ -20,8 +20,12 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.quorate.model.AgentName;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.Sbd;
 
 /// The shape of the code, as docs/architecture.md draws it.
 @AnalyzeClasses(packages = "org.quorate", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -80,6 +84,15 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule THE_LAB_READS_NO_PREDICTION = noClasses().that().resideInAPackage("org.quorate.lab")
             .should().dependOnClassesThat().haveNameMatching("org\\.quorate\\.(lab\\.compare|simulate(?!\\.whatif\\.Event\\b)).*");
+
+    /// The other packages in this list read fencing from input, or translate it for output.
+    @ArchTest
+    static final ArchRule ONE_BUILDER_OF_FENCING = noClasses().that()
+            .resideOutsideOfPackages("org.quorate.fencing", "org.quorate.model", "org.quorate.agents", "org.quorate.analysis",
+                    "org.quorate.cib", "org.quorate.importing..", "org.quorate.export..", "org.quorate.lab")
+            .and().doNotHaveSimpleName("PlannedLevel")
+            .should().accessTargetWhere(target(name("<init>")).and(target(owner(assignableTo(FencingLevel.class).or(assignableTo(Sbd.class))))))
+            .orShould().accessTargetWhere(target(name("stonith")).and(target(owner(assignableTo(AgentName.class)))));
 
     @ArchTest
     static final ArchRule NO_CYCLES = slices().matching("org.quorate.(*)..").should().beFreeOfCycles();
@@ -151,6 +164,18 @@ class ArchitectureTest {
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             for (Path file : files.filter(Files::isRegularFile).filter(each -> !each.endsWith("cli/Commands.java")).toList()) {
                 assertThat(Files.readString(file).contains("%n")).as(file.toString()).isFalse();
+            }
+        }
+    }
+
+    @Test
+    void editorsSpellNoFencingSetting() throws IOException {
+        String setting = "\"(pcmk_host_(list|map)|pcmk_delay_(base|max)|stonith-watchdog-timeout|SBD_WATCHDOG_TIMEOUT|SBD_DELAY_START|stonith:\\w+)\"";
+        for (String editors : List.of("compose", "template", "blueprint", "designfile", "spreadsheet", "simulate/prevention", "rules")) {
+            try (Stream<Path> files = Files.walk(Path.of("src/main/java/org/quorate", editors))) {
+                // An assumption describes the cluster as it is.
+                assertThat(files.filter(Files::isRegularFile).filter(file -> !file.endsWith("Assumption.java")))
+                        .allSatisfy(file -> assertThat(Pattern.compile(setting).matcher(Files.readString(file)).find()).as("%s", file).isFalse());
             }
         }
     }

@@ -11,6 +11,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.ClusterNode;
@@ -36,7 +37,6 @@ import org.quorate.model.Switch;
 import org.quorate.model.Tag;
 import org.quorate.model.Template;
 import org.quorate.model.VirtualMachine;
-import org.quorate.model.edit.HostLists;
 
 /// What belongs to elements: what is inside of them, what they are in the cluster, the fence devices that are theirs alone,
 /// and the constraints among them.
@@ -141,7 +141,7 @@ final class Closure {
     /// A PDU's device without the nodes that are not among them; anything else as it is.
     Element within(Element element, Set<ElementId> ids) {
         return element instanceof Primitive device && switchesOneOf(device, ids)
-                ? HostLists.without(device, facts.fencing().device(device.name()).stream().flatMap(each -> each.targets().stream())
+                ? FenceTargets.of(device).without(facts.fencing().device(device.name()).stream().flatMap(each -> each.targets().stream())
                         .filter(name -> !isAmong(name, ids)).collect(Collectors.toSet())) : element;
     }
 

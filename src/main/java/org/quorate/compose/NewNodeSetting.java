@@ -68,7 +68,8 @@ final class NewNodeSetting {
         List<FencingLevel> present = draft.facts().fencing().levels(node.name());
         List<String> unused = draft.topology().fenceDevices().filter(device -> fences(device, node)).map(Primitive::name)
                 .filter(name -> present.stream().noneMatch(level -> level.devices().contains(name))).toList();
-        Optional<String> device = unused.stream().filter(name -> wanted.map(Primitive::name).orElse(name).equals(name)).findFirst();
+        // Without levels, the other devices become the earlier levels.
+        Optional<String> device = (present.isEmpty() ? unused.reversed() : unused).stream().filter(name -> wanted.map(Primitive::name).orElse(name).equals(name)).findFirst();
         if (device.isEmpty()) {
             return Verdict.refused("Add %s fence device for %s before you add a fencing level"
                     .formatted(present.isEmpty() ? "a" : "another", node.name()));

@@ -72,7 +72,19 @@ public final class FenceTargets {
     public FenceTargets storedAs(Primitive inDesign) {
         boolean inherits = inDesign.template().isPresent() || inDesign.instanceAttributes().stream().anyMatch(
                 set -> set.reference().isPresent() || set.pairs().stream().anyMatch(pair -> pair.value() instanceof Value.Shared));
-        return new FenceTargets(inherits ? device : inDesign, inDesign, description);
+        return new FenceTargets(inherits ? withOwnValuesOf(inDesign) : inDesign, inDesign, description);
+    }
+
+    /// Includes earlier edits of the stored device.
+    private Primitive withOwnValuesOf(Primitive inDesign) {
+        Primitive merged = device;
+        for (String parameter : listsAndDelays().map(NodeList::parameter).toList()) {
+            Optional<String> own = inDesign.parameter(parameter);
+            if (own.isPresent()) {
+                merged = DeviceParameters.with(merged, parameter, own.get());
+            }
+        }
+        return merged;
     }
 
     /// The named nodes for which Pacemaker selects the device, and which the agent accepts.

@@ -14,6 +14,8 @@ import org.quorate.Designs;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
+import org.quorate.fencing.FenceTargets;
+import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Clone;
 import org.quorate.model.ClusterNode;
@@ -37,7 +39,6 @@ import org.quorate.model.Rack;
 import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
-import org.quorate.model.edit.HostLists;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.template.Templates;
@@ -75,7 +76,7 @@ class CopyingTest {
         Design after = duplicated(room, "node1");
         Host host = get(after, Host.class, "node3");
         assertThat(host.place()).contains(id("rack-a"));
-        assertThat(host.controller().orElseThrow().address()).contains("10.0.9.3");
+        assertThat(host.controller().orElseThrow().address()).isEmpty();
         assertThat(host.supplies()).singleElement().satisfies(supply -> {
             assertThat(supply.source()).contains(id("pdu-a"));
             assertThat(supply.outlet()).isEmpty();
@@ -87,7 +88,7 @@ class CopyingTest {
         });
         Primitive device = get(after, Primitive.class, "fence-node3");
         assertThat(device.parameter("pcmk_host_list")).contains("node3");
-        assertThat(device.parameter("ip")).contains("10.0.9.3");
+        assertThat(device.parameter("ip")).isEmpty();
         assertThat(after.topology().elements().size()).isEqualTo(room.topology().elements().size() + 3);
     }
 
@@ -184,11 +185,11 @@ class CopyingTest {
     }
 
     @Test
-    void aCopiedPduHasTheAddressThatItsFenceDeviceCalls() {
+    void aCopiedPduAndItsFenceDeviceHaveNoAddress() {
         Design source = threeRacks();
         Design after = duplicated(source, get(source, Rack.class, "rack-b").id().value());
 
-        assertThat(after.topology().all(Pdu.class).map(Pdu::address)).hasSize(8).doesNotHaveDuplicates();
+        assertThat(after.topology().all(Pdu.class).map(Pdu::address)).hasSize(8).filteredOn(Optional::isEmpty).hasSize(2);
         assertThat(after.topology().all(Pdu.class))
                 .allSatisfy(pdu -> assertThat(get(after, Primitive.class, "fence-" + pdu.name()).parameter("ip")).isEqualTo(pdu.address()));
     }
@@ -244,7 +245,8 @@ class CopyingTest {
         Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
         Design after = Copying.duplicate(design, List.of(id("rack-a"))).orElseThrow().edit().apply(design);
         assertThat(Room.facts(after).fencing().levels("node4")).extracting(FencingLevel::index).containsExactly("1", "2", "3");
-        assertThat(new Checker(Rules.standard()).check(after).count(Severity.ERROR)).isZero();
+        assertThat(new Checker(Rules.standard()).check(after).findings()).filteredOn(finding -> finding.severity() == Severity.ERROR)
+                .extracting(Finding::rule).containsOnly("FEN-15");
         assertThat(after.topology().all(PowerFeed.class)).hasSize(2);
     }
 
@@ -306,7 +308,7 @@ class CopyingTest {
     void theDevicesOfPdusComeAlongThoughTheyFenceNobodyYet() {
         Design source = threeRacks();
         List<Primitive> idle = source.topology().fenceDevices().filter(device -> device.name().startsWith("fence-pdu"))
-                .map(device -> HostLists.without(device, Set.of("node1", "node2", "node3"))).toList();
+                .map(device -> FenceTargets.of(device).without(Set.of("node1", "node2", "node3"))).toList();
         Design design = Edit.put("", idle).then(Edit.remove("", List.of(id("node2")))).apply(source);
         assertThat(Copying.clip(design, List.of(id("rack-b"))).topology().fenceDevices().filter(idle::contains)).hasSize(2);
         assertThat(Copying.duplicate(design, List.of(id("rack-b"))).orElseThrow().shows()).hasSize(1);

@@ -15,11 +15,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
+import org.quorate.compose.fencing.Setups;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.OrderConstraint;
@@ -73,19 +73,17 @@ class LinkingTest {
     }
 
     @Test
-    void a_fence_device_takes_over_a_node_or_becomes_its_next_level() {
-        Verdict verdict = link(room, "fence-node1", "node2");
-        assertThat(get(best(room, verdict), Primitive.class, "fence-node1").parameter("pcmk_host_list")).contains("node1,node2");
-        assertThat(get(choice(room, verdict, 1), FencingLevel.class, "fl-node2-1").devices()).containsExactly("fence-node1");
+    void a_bmc_or_an_unknown_outlet_takes_no_other_node() {
+        assertThat(link(room, "fence-node1", "node2").choices()).isEmpty();
+        assertThat(link(Room.designs().fence("fence-pdu", "fence_apc_snmp", "node2").design(), "fence-pdu", "node1").choices()).isEmpty();
     }
 
     @Test
     void a_second_device_makes_the_first_one_level_one() {
-        Design two = Room.designs().fence("fence-pdu", "fence_apc_snmp", "node2").design();
-        Design levels = choice(two, link(two, "fence-pdu", "node1"), 1);
-        assertThat(levels.topology().all(FencingLevel.class)).extracting(FencingLevel::index, FencingLevel::devices)
-                .containsExactly(org.assertj.core.groups.Tuple.tuple("1", List.of("fence-node1")), org.assertj.core.groups.Tuple.tuple("2", List.of("fence-pdu")));
-        assertThat(get(levels, Primitive.class, "fence-pdu").parameter("pcmk_host_list")).contains("node2,node1");
+        Design two = Room.designs().fence("disk", "fence_sbd", "node2").design();
+        Design levels = best(two, link(two, "disk", "node1"));
+        assertThat(Setups.levels(levels, "node1")).containsExactly("1 fence-node1", "2 disk");
+        assertThat(get(levels, Primitive.class, "disk").parameter("pcmk_host_list")).contains("node2,node1");
     }
 
     @Test

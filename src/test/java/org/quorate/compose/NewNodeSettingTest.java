@@ -1,14 +1,12 @@
 package org.quorate.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.compose.fencing.Setups;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
-import org.quorate.model.FencingLevel;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.RemoteNodeEntry;
@@ -24,10 +22,11 @@ class NewNodeSettingTest {
     }
 
     @Test
-    void levelsAreNumberedInTurn() {
-        assertThat(twice(PaletteItem.FENCING_LEVEL, Room.id("node1")).topology().all(FencingLevel.class))
-                .extracting(FencingLevel::index, FencingLevel::devices)
-                .containsExactly(tuple("1", List.of("fence-node1")), tuple("2", List.of("fence-node1")));
+    void aFirstLevelKeepsTheOtherDevicesInUse() {
+        Design two = Room.designs().fence("disk", "fence_sbd", "node1").design();
+        Design after = Room.best(two, Room.drop(two, PaletteItem.FENCING_LEVEL, Optional.of(Room.id("node1"))));
+        assertThat(Setups.levels(after, "node1")).containsExactly("1 fence-node1", "2 disk");
+        assertThat(Room.drop(after, PaletteItem.FENCING_LEVEL, Optional.of(Room.id("node1"))).choices()).isEmpty();
     }
 
     @Test

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
@@ -91,7 +90,7 @@ class PaletteDropTest {
         assertThat(verdict.sentence()).isEqualTo("node3 becomes a cluster node with 1 vote in rack-a, powered by pdu-a and pdu-b");
         assertThat(host.place()).contains(id("rack-a"));
         assertThat(host.supplies()).extracting(PowerSupply::source).containsExactly(on("pdu-a"), on("pdu-b"));
-        assertThat(host.controller().orElseThrow().address()).contains("10.0.9.3");
+        assertThat(host.controller().orElseThrow().address()).isEmpty();
         assertThat(host.ports()).singleElement().satisfies(port -> {
             assertThat(port.network()).isEqualTo(id("ring0"));
             assertThat(port.through()).contains(id("sw-1"));
@@ -220,13 +219,13 @@ class PaletteDropTest {
         assertThat(device.parameter("ip")).contains("10.0.9.2");
         assertThat(device.parameter("username")).contains("admin");
         assertThat(device.parameter("pcmk_host_list")).contains("node2");
-        assertThat(device.instanceAttributes().getFirst().pair("password").map(Nv::value)).contains(new Value.Secret("fence-node2-password"));
+        assertThat(device.instanceAttributes().getFirst().pair("password").map(Nv::value)).contains(new Value.Secret("bmc-password"));
         assertThat(Room.facts(after).fencing().covering("node2")).extracting(each -> each.name()).contains("fence-node2");
     }
 
     @Test
-    void a_second_fence_device_of_a_node_is_not_called_after_another_node() {
-        assertThat(best(room, drop(room, FENCE_DEVICE, on("node1"))).topology().named(Primitive.class, "fence-node1-2")).isPresent();
+    void a_bmc_gets_no_second_fence_device() {
+        assertThat(drop(room, FENCE_DEVICE, on("node1")).choices()).isEmpty();
     }
 
     @Test

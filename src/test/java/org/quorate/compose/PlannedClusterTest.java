@@ -19,6 +19,7 @@ import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.rules.Checker;
+import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rules;
 
 class PlannedClusterTest {
@@ -98,6 +99,6 @@ class PlannedClusterTest {
         Design design = planned(2, 3, 1, 2, Plan.Service.NGINX, "10.0.0.200");
         Design more = Copying.duplicate(design, List.of(Room.id(design, Host.class, "remote1"))).orElseThrow().edit().apply(design);
         assertThat(Room.get(more, Primitive.class, "watchdog").parameter("pcmk_host_list")).contains("node1,node2,node3,remote1,remote2");
-        assertSound(more);
+        assertSound(ResourceRemedy.setParameter(Room.get(more, Primitive.class, "fence-remote2"), "ip", "10.0.9.99").apply(more));
     }
 }

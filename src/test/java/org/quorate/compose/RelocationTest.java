@@ -169,8 +169,9 @@ class RelocationTest {
 
     @Test
     void a_fence_device_dropped_onto_a_node_fences_it_too() {
-        Design after = best(room, move(room, "fence-node1", "node2"));
-        assertThat(get(after, org.quorate.model.Primitive.class, "fence-node1").parameter("pcmk_host_list")).contains("node1,node2");
+        Design shared = Room.designs().fence("disk", "fence_sbd", "node1").design();
+        Design after = best(shared, move(shared, "disk", "node2"));
+        assertThat(get(after, org.quorate.model.Primitive.class, "disk").parameter("pcmk_host_list")).contains("node1,node2");
     }
 
     private static List<String> allowed(Design design, String resource) {

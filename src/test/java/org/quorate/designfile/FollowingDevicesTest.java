@@ -49,8 +49,9 @@ class FollowingDevicesTest {
     }
 
     @Test
-    void theCopyOfAnOrdinaryNodeNeedsNoLineForItsFencing() throws Exception {
+    void theCopyOfAnOrdinaryNodeKeepsTheShortFormForTheOthers() throws Exception {
         DesignText.Parsed parsed = sample("  resources:\n");
-        assertThat(DesignText.write(duplicated(parsed), parsed.comments())).contains("node4").doesNotContain("fence-", "fl-");
+        assertThat(DesignText.write(duplicated(parsed), parsed.comments())).contains("fence-node4", "fencing: {by:")
+                .doesNotContain("fence-node2", "fl-node2");
     }
 }

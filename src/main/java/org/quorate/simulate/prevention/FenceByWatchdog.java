@@ -11,7 +11,7 @@ import org.quorate.text.Names;
 
 /// Nodes that cannot be fenced get a watchdog, which needs neither power nor network from elsewhere.
 ///
-/// Source: sbd(8); Pacemaker Explained, `stonith-watchdog-timeout`, and "fence_watchdog", which alone covers remote nodes. Of two nodes
+/// Source: sbd(8); Pacemaker Explained, `stonith-watchdog-timeout`, and `fence_watchdog`, which alone covers remote nodes. Of two nodes
 /// without a quorum device both would be reset, and of two halves all
 final class FenceByWatchdog implements Countermeasure {
 

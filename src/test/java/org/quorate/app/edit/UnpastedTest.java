@@ -13,12 +13,12 @@ import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
 import org.quorate.app.control.Copied;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
-import org.quorate.model.edit.HostLists;
 
 @ExtendWith(WindowExtension.class)
 class UnpastedTest {
@@ -50,7 +50,7 @@ class UnpastedTest {
     @Test
     void aPduTakesItsIdleFenceDeviceAlongAndBack(TestWindow window) throws Exception {
         Design source = TestWindow.threeNodes();
-        Primitive idle = HostLists.without(source.topology().named(Primitive.class, "fence-pdu-c1").orElseThrow(), Set.of("node3"));
+        Primitive idle = FenceTargets.of(source.topology().named(Primitive.class, "fence-pdu-c1").orElseThrow()).without(Set.of("node3"));
         List<ElementId> levels = source.topology().all(FencingLevel.class).filter(level -> level.devices().contains(idle.name()))
                 .map(FencingLevel::id).toList();
         window.open(Edit.remove("", levels).then(Edit.put("", idle)).apply(source));

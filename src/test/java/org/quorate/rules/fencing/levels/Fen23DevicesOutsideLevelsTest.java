@@ -35,7 +35,7 @@ class Fen23DevicesOutsideLevelsTest {
                 .apply(sample);
 
         assertThat(rule.check(Facts.of(design.topology())).flatMap(problem -> problem.fixes().stream())).isNotEmpty()
-                .allSatisfy(fix -> adding("node4", "index=4", "[fence-pdu-s21, fence-pdu-s22]").asChoice().verify(design, fix));
+                .allSatisfy(fix -> adding("node4", "index=2", "[fence-pdu-s21, fence-pdu-s22]").asChoice().verify(design, fix));
     }
 
     @Test
