@@ -237,7 +237,7 @@ public final class Copying {
     /// The device for watchdogs lists the copies of the hosts that it lists: each has a watchdog of its own.
     /// Of nodes that come from another design, it lists those whose hosts have one.
     private static List<Primitive> watching(Design design, List<Element> copies, Map<String, String> names) {
-        Set<String> made = copies.stream().filter(Host.class::isInstance).map(Element::name).collect(Collectors.toSet());
+        Set<String> made = copies.stream().map(Element::name).collect(Collectors.toSet());
         Set<ElementId> watched = copies.stream().filter(copy -> copy instanceof Host host && host.watchdog().isPresent()).map(Element::id).collect(Collectors.toSet());
         Set<String> known = design.topology().all(Host.class).map(Host::name).flatMap(name -> Optional.ofNullable(names.get(name)).stream()).collect(Collectors.toSet());
         List<String> foreign = copies.stream().filter(copy -> !known.contains(copy.name()) && Naming.machineOfNode(copy).filter(watched::contains).isPresent())

@@ -49,6 +49,9 @@ final class FenceLinking {
             return NewNodeSetting.noRoom(node);
         }
         FenceDevice effective = draft.facts().fencing().device(device.name()).orElseThrow();
+        if (effective.agent() == FenceAgent.PRETENCE) {
+            return Verdict.refused(device.name() + " only reports success. In the inspector, add it to a level that also powers off the node");
+        }
         Optional<Edit> edit = effective.agent() == FenceAgent.OUTLET ? byOutlets(effective, node) : byDevice(effective, node);
         if (edit.isEmpty()) {
             return Verdict.refused("%s cannot fence %s without that node's own address, outlets or port. Use Cluster > Set up fencing"

@@ -8,6 +8,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Preferences;
 import org.quorate.fencing.LevelFactory;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -41,6 +42,8 @@ final class NewNodeSetting {
             return Verdict.refused("Drop a location constraint on a resource or a node");
         }
         Optional<Resource> resource = placed.or(() -> draft.facts().resources().topLevel().flatMap(each -> draft.placedWith(each).stream())
+                .filter(each -> target.map(Node::isClusterNode).orElse(true)
+                        || draft.facts().resources().primitives(each).noneMatch(Preferences::runsOnClusterNodesOnly))
                 .findFirst());
         List<Node> nodes = placed.isEmpty() && target.isPresent() ? List.of(target.get()) : draft.facts().nodes().all();
         if (resource.isEmpty() || nodes.isEmpty()) {
@@ -69,7 +72,8 @@ final class NewNodeSetting {
         List<String> unused = draft.topology().fenceDevices().filter(device -> fences(device, node)).map(Primitive::name)
                 .filter(name -> present.stream().noneMatch(level -> level.devices().contains(name))).toList();
         // Without levels, the other devices become the earlier levels.
-        Optional<String> device = (present.isEmpty() ? unused.reversed() : unused).stream().filter(name -> wanted.map(Primitive::name).orElse(name).equals(name)).findFirst();
+        Optional<String> device = (present.isEmpty() ? unused.reversed() : unused).stream()
+                .filter(name -> wanted.map(Primitive::name).orElse(name).equals(name)).findFirst();
         if (device.isEmpty()) {
             return Verdict.refused("Add %s fence device for %s before you add a fencing level"
                     .formatted(present.isEmpty() ? "a" : "another", node.name()));
@@ -93,7 +97,8 @@ final class NewNodeSetting {
 
     private boolean fences(Primitive device, Node node) {
         return draft.facts().fencing().device(device.name())
-                .filter(each -> each.enabled() && each.reach(node.name()) != FenceDevice.Reach.NO).isPresent();
+                .filter(each -> each.enabled() && each.agent() != FenceAgent.PRETENCE && each.reach(node.name()) != FenceDevice.Reach.NO)
+                .isPresent();
     }
 
     /// A cluster node holds its attributes itself.

@@ -29,7 +29,7 @@ import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.VolumeUse;
-import org.quorate.simulate.fencing.SbdSetup;
+import org.quorate.simulate.prevention.Precautions;
 import org.quorate.text.Names;
 
 /// Places and what surrounds the machines, from the palette.
@@ -217,10 +217,10 @@ final class NewPlace {
         String name = fresh.wanted("qnetd1");
         QuorumDevice device = quorumDevice(fresh.id(QuorumDevice.class, name), name, place.map(Element::id),
                 draft.facts().nodes().clusterNodes().size());
-        Edit edit = Edit.put("Add quorum device " + name, device).completed((_, added) -> SbdSetup.outlastingQuorumDevice(added));
-        boolean raisesTimeout = !edit.apply(draft.design()).topology().cluster().equals(draft.design().topology().cluster());
+        Edit edit = Edit.of("Add quorum device " + name, design -> Precautions.withQuorumDevice(design, device));
+        boolean adjusts = !edit.apply(draft.design()).topology().cluster().equals(draft.design().topology().cluster());
         return Verdict.of(new Offer(name + " becomes the quorum device, with " + device.algorithm().orElseThrow()
-                + (raisesTimeout ? "; the watchdog timeout is raised to wait for it" : ""), edit, List.of(device.id()))
+                + (adjusts ? "; quorum options and watchdog timeouts are adjusted to it" : ""), edit, List.of(device.id()))
                 .assuming(List.of(Assumed.quorumHost(name))));
     }
 

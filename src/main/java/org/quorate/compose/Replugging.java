@@ -14,7 +14,6 @@ import org.quorate.model.Pdu;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
-import org.quorate.simulate.prevention.Rewiring;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 

@@ -24,6 +24,7 @@ public record DeviceLogin(String user, String secret) {
     }
 
     public Primitive writtenTo(Primitive device) {
-        return DeviceParameters.withSecret(DeviceParameters.usesCommunity(device) ? device : DeviceParameters.withUser(device, user), secret);
+        return DeviceParameters.withSecret(DeviceParameters.usesCommunity(device) ? device : DeviceParameters.withUser(device, user),
+                secret);
     }
 }

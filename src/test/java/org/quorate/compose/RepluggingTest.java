@@ -39,8 +39,10 @@ class RepluggingTest {
                 new PowerSupply(Optional.of(Room.id("pdu-b1")), Optional.empty()),
                 new PowerSupply(Optional.of(Room.id("pdu-b2")), Optional.empty()));
         assertThat(Room.get(plugged, Primitive.class, "fence-pdu-a1").parameter("pcmk_host_map")).contains("remote1:2");
-        assertThat(MissingFencingValues.after(design.topology(), plugged.topology())).contains("Fencing needs the outlet numbers of node1.");
-        assertThat(Room.get(withOutlets(plugged, "node1", "3"), Primitive.class, "fence-pdu-b2").parameter("pcmk_host_map")).contains("node2:1;remote2:2;node1:3");
+        assertThat(MissingFencingValues.after(design.topology(), plugged.topology()))
+                .contains("Fencing needs the outlet numbers of node1.");
+        assertThat(Room.get(withOutlets(plugged, "node1", "3"), Primitive.class, "fence-pdu-b2").parameter("pcmk_host_map"))
+                .contains("node2:1;remote2:2;node1:3");
         assertThat(Room.get(plugged, FencingLevel.class, "fl-node1-2").devices()).containsExactly("fence-pdu-b1", "fence-pdu-b2");
         assertThat(Replugging.after(design.topology(), plugged.topology())).isEmpty();
     }
@@ -59,7 +61,8 @@ class RepluggingTest {
     private static Design withOutlets(Design design, String node, String outlet) {
         FencingSetup setup = FencingSetup.of(design, Room.facts(design));
         int row = setup.nodes().stream().map(Node::name).toList().indexOf(node);
-        return FencingTable.of(setup).with(new Table.Position(row, 3), outlet).with(new Table.Position(row, 5), outlet).setup().result().design();
+        return FencingTable.of(setup).with(new Table.Position(row, 3), outlet).with(new Table.Position(row, 5), outlet).setup().result()
+                .design();
     }
 
     @Test
@@ -89,7 +92,8 @@ class RepluggingTest {
         Design moved = moved(design, "remote2", "rack-c");
         Design alone = Edit.remove("", List.copyOf(Contents.with(moved, List.of(Room.id("rack-b"))))).apply(moved);
         assertThat(Room.facts(alone).fencing().levels("remote2")).extracting(FencingLevel::index).containsExactly("1", "3");
-        Design plugged = withOutlets(Replugging.after(design.topology(), alone.topology()).orElseThrow().edit().apply(alone), "remote2", "2");
+        Design plugged =
+                withOutlets(Replugging.after(design.topology(), alone.topology()).orElseThrow().edit().apply(alone), "remote2", "2");
         assertThat(Room.get(plugged, Host.class, "remote2").supplies()).extracting(supply -> supply.outlet().orElse(""))
                 .containsExactly("2", "2");
         assertThat(Room.get(plugged, Primitive.class, "fence-pdu-c1").parameter("pcmk_host_map")).contains("node3:1;remote2:2");

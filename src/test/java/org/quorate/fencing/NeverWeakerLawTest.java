@@ -27,11 +27,25 @@ import org.quorate.model.FencingLevel;
 class NeverWeakerLawTest {
 
     private static final int WAYS = TargetNaming.ALL.size();
+    private static final String NEW_NODE = "CLUSTER_NODE|REMOTE_NODE|VIRTUAL_MACHINE|copy";
+    /// Sources of changes, each with the rules whose findings do not follow from a value that Quorate chose.
+    private static final List<Map.Entry<String, String>> EXEMPT = List.of(
+            // The user must still enter the fencing of a new node, and an unknown address or target.
+            Map.entry(NEW_NODE, "FEN-(03|04|06|15|22|46|53)"), Map.entry("FENCE_DEVICE", "FEN-1[35]"),
+            // Weaknesses of the hardware. A first switch also lets rules run that were skipped.
+            Map.entry(NEW_NODE, "DOM-.*"), Map.entry("SWITCH", "DOM-.*|NET-05|NOD-10"),
+            // The design's own settings do not suit the new number or kind of nodes.
+            Map.entry(NEW_NODE, "QUO-(04|11|19)|FEN-(43|60)|REM-(22|23|30)|RES-13"),
+            // The user has chosen where a resource runs, or has left that open.
+            Map.entry("SERVICE|BUNDLE|LOCATION", "REM-2[12]|RES-(28|42)"),
+            // The user has chosen a method that the dialog does not propose.
+            Map.entry("level WATCHDOG", "FEN-4[23]"));
 
     @Test
     void randomDesignsUseEveryTargetParameterOfTheCatalogue() throws IOException {
         String catalogue = Files.readString(Path.of("src/main/resources/agents/catalogue.txt"));
-        List<String> inCatalogue = Pattern.compile("[:;] targets (\\w+)").matcher(catalogue).results().map(found -> found.group(1)).toList();
+        List<String> inCatalogue =
+                Pattern.compile("[:;] targets (\\w+)").matcher(catalogue).results().map(found -> found.group(1)).toList();
         assertThat(inCatalogue).isNotEmpty();
         assertThat(TargetNaming.ALL.stream().flatMap(naming -> naming.parameters().stream()).map(parameter -> parameter.split("=")[0]))
                 .containsAll(inCatalogue);
@@ -76,7 +90,8 @@ class NeverWeakerLawTest {
     }
 
     private static Stream<Map.Entry<String, Design>> random(int from, int to) {
-        return Stream.concat(sound(from, to), IntStream.range(from, to).mapToObj(seed -> Map.entry("faulty " + seed, RandomFencing.faulty(seed))));
+        return Stream.concat(sound(from, to),
+                IntStream.range(from, to).mapToObj(seed -> Map.entry("faulty " + seed, RandomFencing.faulty(seed))));
     }
 
     private static Stream<Map.Entry<String, Design>> imported() throws IOException {
@@ -98,11 +113,12 @@ class NeverWeakerLawTest {
     }
 
     private static boolean isSound(Design design) {
-        return FencingLaws.warnings(design).noneMatch(finding -> finding.severity() == Severity.ERROR && !finding.rule().startsWith("DOM-"));
+        return FencingLaws.warnings(design)
+                .noneMatch(finding -> finding.severity() == Severity.ERROR && !finding.rule().startsWith("DOM-"));
     }
 
     private static boolean isExempt(OfferedChange change, Finding finding) {
-        return false;
+        return EXEMPT.stream().anyMatch(each -> change.source().matches(each.getKey()) && finding.rule().matches(each.getValue()));
     }
 
     private static void assertNone(Stream<Map.Entry<String, Design>> designs, Function<Design, List<String>> faults) {

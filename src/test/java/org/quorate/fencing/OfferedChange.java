@@ -47,8 +47,9 @@ record OfferedChange(String source, String label, List<ElementId> subjects, Edit
 
     static List<OfferedChange> all(Design design) {
         Facts facts = Facts.of(design.topology());
-        return Stream.of(fixes(design, facts), suggestions(design, facts), drops(design, facts), links(design, facts), copies(design, facts),
-                addedLevels(design, facts)).flatMap(List::stream).toList();
+        return Stream
+                .of(fixes(design, facts), suggestions(design, facts), drops(design, facts), links(design, facts), copies(design, facts),
+                        addedLevels(design, facts)).flatMap(List::stream).toList();
     }
 
     private static OfferedChange of(String source, Edit edit) {
@@ -137,7 +138,8 @@ record OfferedChange(String source, String label, List<ElementId> subjects, Edit
     }
 
     private static List<ElementId> someObjects(Design design, Facts facts) {
-        Stream<ElementId> hardware = Stream.of(Rack.class, Pdu.class).flatMap(kind -> design.topology().all(kind).limit(1).map(Element::id));
+        Stream<ElementId> hardware =
+                Stream.of(Rack.class, Pdu.class).flatMap(kind -> design.topology().all(kind).limit(1).map(Element::id));
         return Stream.concat(someNodes(facts).stream(), hardware).toList();
     }
 }

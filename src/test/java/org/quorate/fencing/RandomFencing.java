@@ -83,7 +83,8 @@ final class RandomFencing {
             case OMITTED_TARGET -> targets.remove(nodes.lastKey());
             case MISSPELT_TARGET -> targets.put(2, "ndoe2");
             case STALE_TARGET -> targets.put(7, "retired");
-            default -> { }
+            default -> {
+            }
         }
         if (naming.perNode()) {
             targets.forEach((number, node) -> naming.addDevice(designs, "first" + number, Map.of(number, node)));
@@ -107,7 +108,8 @@ final class RandomFencing {
             }
         }
         if (fenced) {
-            sharedMethods.addAll(fault == Fault.SPLIT_PDUS ? List.of(List.of("power1"), List.of("power2")) : List.of(List.of("power1", "power2")));
+            sharedMethods.addAll(
+                    fault == Fault.SPLIT_PDUS ? List.of(List.of("power1"), List.of("power2")) : List.of(List.of("power1", "power2")));
         }
         nodes.forEach(this::addHost);
     }
@@ -137,7 +139,8 @@ final class RandomFencing {
     private void addLevels() {
         boolean needsLevels = fault == Fault.NONE && sharedMethods.stream().anyMatch(devices -> devices.size() > 1);
         switch (needsLevels ? Levels.BY_NAME : Levels.values()[random.nextInt(naming.perNode() ? 2 : 4)]) {
-            case NONE -> { }
+            case NONE -> {
+            }
             case BY_NAME -> nodes.forEach((number, node) -> addLevels(number, new FencingLevel.NodeTarget(node)));
             case BY_PATTERN -> addLevels(1, new FencingLevel.PatternTarget("node.*"));
             case BY_ATTRIBUTE -> addLevels(1, new FencingLevel.AttributeTarget("room", "a"));

@@ -123,7 +123,8 @@ final class UncopiedReferences {
     /// @param leftOut of the copy itself, since the design has no use for it
     /// @return empty when the design has all of that itself
     static Optional<String> sentence(String pasted, Design into, List<Element> leftOut) {
-        boolean lacksSbd = leftOut.stream().anyMatch(each -> each instanceof FencingLevel level && level.devices().contains(Fencing.WATCHDOG));
+        boolean lacksSbd =
+                leftOut.stream().anyMatch(each -> each instanceof FencingLevel level && level.devices().contains(Fencing.WATCHDOG));
         String why = lacksSbd ? " This design has no SBD, so the copy has no watchdog fencing." : "";
         return listed(pasted, into, leftOut).map(parts -> "Not copied: " + parts + "." + why);
     }

@@ -5,10 +5,12 @@ import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentTrait;
+import org.quorate.agents.Verb;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Platform;
+import org.quorate.fencing.DeviceParameters;
 import org.quorate.fencing.FenceDevices;
 import org.quorate.model.AgentName;
 import org.quorate.model.Host;
@@ -72,7 +74,13 @@ public enum FencingMethod {
     public List<String> agents() {
         return AgentCatalogue.bundled().entries().stream().map(AgentCatalogue.Entry::name)
                 .filter(name -> name.standard().equals("stonith") && of(AgentDescriptions.bundled().describe(name).byDefault()) == this)
-                .map(AgentName::type).toList();
+                .filter(FencingMethod::hasUsualParameters).map(AgentName::type).toList();
+    }
+
+    /// Most plugins of cluster-glue need parameters that the dialog does not ask for.
+    private static boolean hasUsualParameters(AgentName agent) {
+        return DeviceParameters.takesAddress(agent)
+                || AgentDescriptions.bundled().describe(agent).byDefault().words(Verb.TARGETS).isEmpty();
     }
 
     boolean suits(Node node, Topology topology) {

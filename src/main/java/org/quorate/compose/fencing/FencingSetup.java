@@ -23,6 +23,7 @@ import org.quorate.model.SharedStorage;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.fencing.LevelAppender;
+import org.quorate.simulate.fencing.SbdSetup;
 
 /// The fencing that a user plans for some nodes: ordered levels, and values per node. Immutable.
 ///
@@ -121,7 +122,8 @@ public final class FencingSetup {
 
     /// The kind of SBD that suits the cluster; empty if a level already uses SBD.
     public Optional<FencingMethod> sbdMethod() {
-        return Optional.of(existing.facts().sbd().hasDisks() ? FencingMethod.SBD_DISK : FencingMethod.WATCHDOG)
+        boolean needsDisk = existing.facts().sbd().hasDisks() || !SbdSetup.isSafeWithoutDisks(existing.facts());
+        return Optional.of(needsDisk ? FencingMethod.SBD_DISK : FencingMethod.WATCHDOG)
                 .filter(methodsFor(levels.size())::contains);
     }
 

@@ -54,6 +54,7 @@ public final class MissingFencingValues {
 
     private static Optional<String> sentence(Stream<Host> hosts, String value) {
         List<String> names = hosts.map(Host::name).toList();
-        return names.isEmpty() ? Optional.empty() : Optional.of("Fencing needs the %s of %s.".formatted(value, Names.listed(names, MOST_NAMES)));
+        return names.isEmpty() ? Optional.empty()
+                : Optional.of("Fencing needs the %s of %s.".formatted(value, Names.listed(names, MOST_NAMES)));
     }
 }

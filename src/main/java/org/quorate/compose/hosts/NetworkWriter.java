@@ -124,7 +124,8 @@ final class NetworkWriter {
             String name = inventory.fresh().resourceName(FenceDevices.nameFor(node));
             Optional<Primitive> like = firstBmcDevice.get();
             Primitive created = FenceDevices.create(inventory.fresh().id(Primitive.class, name), name,
-                    like.map(other -> other.agent().type()).orElse(FenceDevices.BMC_AGENT), row.bmc().flatMap(ManagementController::address),
+                    like.map(other -> other.agent().type()).orElse(FenceDevices.BMC_AGENT),
+                    row.bmc().flatMap(ManagementController::address),
                     Optional.empty());
             return DeviceParameters.withSecret(FenceTargets.of(created).set(List.of(node)),
                     like.flatMap(DeviceParameters::secret).orElse(DeviceLogin.BMC.secret()));

@@ -52,12 +52,13 @@ public final class FenceRace {
 
     public Edit wonBy(Node winner) {
         Node other = winner.equals(pair.getFirst()) ? pair.getLast() : pair.getFirst();
-        return changing("Let %s win a fence race: delay its fencing by %s".formatted(winner.name(), DeviceDelays.LEAD), (device, stored) -> {
-            if (!devices(winner).contains(device)) {
-                return DeviceDelays.withoutFixed(stored);
-            }
-            return devices(other).contains(device) ? DeviceDelays.perNode(stored, winner.name(), other.name()) : DeviceDelays.fixed(stored);
-        });
+        return changing("Let %s win a fence race: delay its fencing by %s".formatted(winner.name(), DeviceDelays.LEAD),
+                (device, stored) -> {
+                    if (!devices(winner).contains(device)) {
+                        return DeviceDelays.withoutFixed(stored);
+                    }
+                    return devices(other).contains(device) ? DeviceDelays.perNode(stored, winner.name(), other.name()) : DeviceDelays.fixed(stored);
+                });
     }
 
     public Edit randomDelay() {

@@ -51,6 +51,12 @@ public final class SbdSetup {
         return (int) Math.ceilDiv(present > sync ? present : sync + SYNC_MARGIN, 1000);
     }
 
+    /// False if an even split, or the loss of one of two nodes, would reset every node.
+    public static boolean isSafeWithoutDisks(Facts facts) {
+        int nodes = facts.votes().nodes().size();
+        return facts.topology().quorumDevice().isPresent() || (nodes > 2 && (nodes % 2 == 1 || facts.votes().tieBreaker()));
+    }
+
     public static String watchdogDevice(Design design) {
         return design.topology().cluster().sbd().map(sbd -> sbd.options().get("SBD_WATCHDOG_DEV")).orElse(SbdDefaults.WATCHDOG_DEVICE);
     }
@@ -79,7 +85,8 @@ public final class SbdSetup {
         }
         boolean waitsTooBriefly = facts.sbd().wanted().flatMap(Durations::millis)
                 .filter(wait -> wait > 0 && wait < 1000L * SbdDefaults.waitFor(timeout)).isPresent();
-        Design raised = waitsTooBriefly ? diskless(design, facts, timeout) : change(design, facts, sbd -> SbdDefaults.diskless(sbd, timeout));
+        Design raised =
+                waitsTooBriefly ? diskless(design, facts, timeout) : change(design, facts, sbd -> SbdDefaults.diskless(sbd, timeout));
         return WatchdogWait.withLongerTimeouts(raised);
     }
 
@@ -148,6 +155,7 @@ public final class SbdSetup {
         }
         long seconds = Math.ceilDiv(Math.min(delay, LONGEST_START_DELAY), 1000);
         boolean isLonger = 1000 * seconds > delay - beforeFencing;
-        return isLonger ? change(design, facts, sbd -> SbdDefaults.withOption(sbd, SbdDefaults.DELAY_START, Long.toString(seconds))) : design;
+        return isLonger ? change(design, facts, sbd -> SbdDefaults.withOption(sbd, SbdDefaults.DELAY_START, Long.toString(seconds)))
+                : design;
     }
 }

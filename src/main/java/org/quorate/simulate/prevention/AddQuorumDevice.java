@@ -54,12 +54,16 @@ final class AddQuorumDevice implements Countermeasure {
     }
 
     private static Design added(Design design, String algorithm, Optional<ElementId> place) {
+        QuorumDevice device = new QuorumDevice(NaturalId.free(design.topology().elements(), QuorumDevice.class, "qnetd"), "qnetd", place, "net",
+                algorithm.equals("ffsplit") ? Map.of("votes", "1") : Map.of(), Changes.option(Map.of("host", HOST), "algorithm", Optional.of(algorithm)), Map.of());
+        return with(design, device);
+    }
+
+    static Design with(Design design, QuorumDevice device) {
         Design free = design;
         for (String option : EXCLUDED) {
             free = Changes.quorumOption(free, option, Optional.empty());
         }
-        QuorumDevice device = new QuorumDevice(NaturalId.free(design.topology().elements(), QuorumDevice.class, "qnetd"), "qnetd", place, "net",
-                algorithm.equals("ffsplit") ? Map.of("votes", "1") : Map.of(), Changes.option(Map.of("host", HOST), "algorithm", Optional.of(algorithm)), Map.of());
         return SbdSetup.outlastingQuorumDevice(Edit.put("", device).apply(free));
     }
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.Votes;
 import org.quorate.simulate.fencing.FencingBuilder;
+import org.quorate.simulate.fencing.SbdSetup;
 import org.quorate.simulate.prevention.Candidate.Effort;
 import org.quorate.text.Names;
 
@@ -24,16 +24,11 @@ final class FenceByWatchdog implements Countermeasure {
     public List<Candidate> against(Trouble trouble) {
         Facts facts = trouble.facts();
         List<Node> nodes = trouble.unfenced().stream().filter(node -> !facts.fencing().isByWatchdog(node) && FencingBuilder.hasRoom(facts, node)).toList();
-        if (nodes.isEmpty() || facts.sbd().hasDisks() || !facts.fencing().isEnabled() || !isSafe(facts)) {
+        if (nodes.isEmpty() || facts.sbd().hasDisks() || !facts.fencing().isEnabled() || !SbdSetup.isSafeWithoutDisks(facts)) {
             return List.of();
         }
         return List.of(Candidate.of(label(nodes, facts), nodes.getFirst().machine().or(() -> Optional.of(nodes.getFirst().element())), Effort.EQUIPMENT,
                 design -> new FencingBuilder(design).addWatchdog(nodes).build()));
-    }
-
-    private static boolean isSafe(Facts facts) {
-        Votes votes = facts.votes();
-        return facts.topology().quorumDevice().isPresent() || votes.nodes().size() > 2 && (votes.nodes().size() % 2 == 1 || votes.tieBreaker());
     }
 
     private static String label(List<Node> nodes, Facts facts) {

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Node;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -20,7 +21,8 @@ import org.quorate.model.Site;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Candidate.Effort;
 
-/// One of the hosts that died with their rack or site moves into another one, with its power and the fence devices behind that.
+/// One of the hosts that died with their rack or site moves into another one, with its power. A host that PDUs fence is not
+/// moved, because its new outlets are unknown.
 final class MoveHost implements Countermeasure {
 
     private static final int MOST = 8;
@@ -34,6 +36,7 @@ final class MoveHost implements Countermeasure {
     public List<Candidate> against(Trouble trouble) {
         boolean needed = Stream.of(Harm.Kind.QUORUM, Harm.Kind.UNFENCED, Harm.Kind.DOWN).anyMatch(trouble.harm()::has);
         return !needed ? List.of() : trouble.facts().nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST)
+                .filter(node -> trouble.facts().fencing().covering(node.name()).noneMatch(device -> device.agent() == FenceAgent.OUTLET))
                 .flatMap(node -> trouble.topology().find(node.machine(), Host.class).filter(host -> !trouble.works(host.place())).stream()
                         .flatMap(host -> places(host, trouble).map(place -> moving(node, host, place, trouble))))
                 .limit(MOST).toList();
@@ -60,20 +63,17 @@ final class MoveHost implements Countermeasure {
     private static Candidate moving(Node node, Host host, PhysicalElement place, Trouble trouble) {
         boolean drawn = trouble.topology().find(place.id()).isPresent();
         String where = drawn ? place.name() : place instanceof Rack ? "a separate rack" : "a separate site";
-        return Candidate.of("Move %s to %s".formatted(node.name(), where), Optional.of(host.id()), Effort.MACHINE, design -> moved(design, node, host, place));
+        return Candidate.of("Move %s to %s".formatted(node.name(), where), Optional.of(host.id()), Effort.MACHINE, design -> moved(design, host, place));
     }
 
-    private static Design moved(Design design, Node node, Host host, PhysicalElement place) {
-        Rewiring rewiring = new Rewiring(node);
+    private static Design moved(Design design, Host host, PhysicalElement place) {
         List<PowerSupply> supplies = new ArrayList<>();
         for (PowerSupply supply : host.supplies()) {
             Optional<Pdu> old = design.topology().find(supply.source(), Pdu.class);
             Optional<ElementId> source = old.isEmpty() ? supply.source() : counterpart(design, old.get(), place).map(Element::id);
             supplies.add(new PowerSupply(source.filter(each -> serves(design, each, place)), Optional.empty()));
-            old.ifPresent(pdu -> rewiring.replace(pdu.id(), source));
         }
-        Design moved = Edit.put("", List.of(place, host.withPlace(Optional.of(place.id())).withSupplies(supplies))).apply(design);
-        return rewiring.in(moved);
+        return Edit.put("", List.of(place, host.withPlace(Optional.of(place.id())).withSupplies(supplies))).apply(design);
     }
 
     /// the PDU of the rack on the same feed, else the feed itself

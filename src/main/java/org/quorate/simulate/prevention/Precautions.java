@@ -9,6 +9,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.model.Design;
+import org.quorate.model.QuorumDevice;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Harm.Hurt;
@@ -38,6 +39,11 @@ public final class Precautions {
         List<Edit> plain = tried(trouble(facts, outage, hurts), helps, new FenceByWatchdog(), new PowerController());
         return !plain.isEmpty() || facts.topology().quorumDevice().isPresent() ? plain
                 : tried(trouble(facts, outage, hurts), helps, Stream.of(withArbiter(facts, outage, hurts)));
+    }
+
+    /// Adds a quorum device, removes the quorum options that exclude one, and lets watchdogs wait for it.
+    public static Design withQuorumDevice(Design design, QuorumDevice device) {
+        return AddQuorumDevice.with(design, device);
     }
 
     /// Fences all hosts of the cluster by their watchdogs as well; empty where that is not safe.

@@ -4,12 +4,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Numbers;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.fencing.FencingLoss;
 
 final class Fen20LevelIndex implements Rule {
 
@@ -44,7 +46,10 @@ final class Fen20LevelIndex implements Rule {
         boolean high = number(level) > LAST;
         return IntStream.rangeClosed(1, LAST).map(index -> high ? LAST + 1 - index : index).filter(index -> !taken.contains(index)).boxed()
                 .findFirst()
-                .map(free -> problem.fix(Remedy.change("Set the index of " + level.name() + " to " + free, level.id(), FencingLevel.class,
-                        each -> each.withIndex(Integer.toString(free))))).orElse(problem);
+                .map(free -> Remedy.change("Set the index of " + level.name() + " to " + free, level.id(), FencingLevel.class,
+                        each -> each.withIndex(Integer.toString(free))))
+                // A node's first valid level puts its other devices out of use.
+                .filter(edit -> !FencingLoss.isCaused(facts, Facts.of(edit.apply(Design.EMPTY.withTopology(facts.topology())).topology())))
+                .map(problem::fix).orElse(problem);
     }
 }

@@ -1,5 +1,6 @@
 package org.quorate.rules.remote.spread;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,7 +41,13 @@ final class Rem21PreferenceIsNotConfinement implements Rule {
         if (preferred.isEmpty() || preferred.stream().anyMatch(node -> node.kind() != Node.Kind.GUEST)) {
             return Optional.empty();
         }
-        Set<String> names = preferred.stream().map(Node::name).collect(Collectors.toSet());
+        Set<String> names = preferred.stream().map(Node::name).collect(Collectors.toCollection(HashSet::new));
+        // An exclusive constraint allows its node on purpose, whatever its score.
+        for (LocationConstraint each : facts.locations().of(resource)) {
+            if (each.discovery().equals(Optional.of("exclusive")) && each.place() instanceof LocationConstraint.OnNode on) {
+                names.add(on.node());
+            }
+        }
         List<Node> places = facts.colocations().places(resource, facts.locations());
         List<Node> others = places.stream().filter(node -> !names.contains(node.name())).toList();
         // a preference that a colocation overrules says nothing of where it is meant to run

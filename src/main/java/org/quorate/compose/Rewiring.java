@@ -1,4 +1,4 @@
-package org.quorate.simulate.prevention;
+package org.quorate.compose;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,22 +20,22 @@ import org.quorate.model.edit.Edit;
 
 /// What a node's new outlets mean for its fencing: the devices of the new PDUs take the places of those of the old ones; where a new PDU
 /// has no device, the level goes. The new devices do not target the node until the user enters its outlets.
-public final class Rewiring {
+final class Rewiring {
 
     private final Node node;
     private final Map<ElementId, Optional<ElementId>> units = new LinkedHashMap<>();
 
-    public Rewiring(Node node) {
+    Rewiring(Node node) {
         this.node = node;
     }
 
     /// @param unit empty: no PDU takes its place
-    public void replace(ElementId old, Optional<ElementId> unit) {
+    void replace(ElementId old, Optional<ElementId> unit) {
         units.put(old, unit);
     }
 
     /// @param design in which the node's host has its new supplies
-    public Design in(Design design) {
+    Design in(Design design) {
         Facts facts = Facts.of(design.topology());
         Map<String, Optional<String>> devices = new LinkedHashMap<>();
         units.forEach((old, unit) -> device(facts, old).filter(device -> device.reach(node.name()) == FenceDevice.Reach.YES)
