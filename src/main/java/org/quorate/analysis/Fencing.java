@@ -126,7 +126,12 @@ public final class Fencing {
     ///
     /// Source: daemons/fenced/fenced_remote.c (`request_peer_fencing`, `stonith_choose_peer`), fenced_commands.c (`stonith_watchdog_targets`)
     public boolean isByWatchdog(Node node) {
-        return node.kind() != Node.Kind.GUEST && isByWatchdog() && isWatched(node.name())
+        return isByWatchdog() && waitsForWatchdog(node);
+    }
+
+    /// Whether Pacemaker assumes a node fenced after the watchdog timeout. It does so even if sbd has disks.
+    boolean waitsForWatchdog(Node node) {
+        return node.kind() != Node.Kind.GUEST && sbd.waits() && isWatched(node.name())
                 && (levels(node.name()).isEmpty() || levels(node.name()).stream().anyMatch(level -> level.devices().contains(WATCHDOG)));
     }
 

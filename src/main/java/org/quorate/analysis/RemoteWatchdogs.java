@@ -11,7 +11,7 @@ public final class RemoteWatchdogs {
     }
 
     public static List<Node> of(Facts facts) {
-        return facts.nodes().of(Node.Kind.REMOTE).filter(node -> facts.fencing().isEnabled() && facts.fencing().isByWatchdog(node))
+        return facts.nodes().of(Node.Kind.REMOTE).filter(node -> facts.fencing().isEnabled() && facts.fencing().waitsForWatchdog(node))
                 .toList();
     }
 

@@ -57,7 +57,8 @@ public final class FenceRace {
                     if (!devices(winner).contains(device)) {
                         return DeviceDelays.withoutFixed(stored);
                     }
-                    return devices(other).contains(device) ? DeviceDelays.perNode(stored, winner.name(), other.name()) : DeviceDelays.fixed(stored);
+                    boolean isShared = devices(other).contains(device);
+                    return isShared ? DeviceDelays.perNode(stored, winner.name(), other.name()) : DeviceDelays.fixed(stored);
                 });
     }
 
