@@ -113,8 +113,11 @@ class FencingLawsTest {
         return design.topology().all(Primitive.class).filter(primitive -> !primitive.isFenceDevice()).toList();
     }
 
+    /// The watchdog needs no device, and has none before Pacemaker 2.1.2.
     private static List<String> dangling(Design design) {
+        boolean hasWatchdog = Facts.of(design.topology()).fencing().isByWatchdog();
         return design.topology().all(FencingLevel.class).flatMap(level -> level.devices().stream())
+                .filter(name -> !(hasWatchdog && name.equals(Fencing.WATCHDOG)))
                 .filter(name -> design.topology().named(Primitive.class, name).isEmpty()).toList();
     }
 
