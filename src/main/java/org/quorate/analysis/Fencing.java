@@ -3,11 +3,13 @@ package org.quorate.analysis;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.model.CibBoolean;
@@ -42,6 +44,8 @@ public final class Fencing {
     private final Map<String, FenceDevice> byName = new HashMap<>();
     private final DevicesByTarget byTarget;
     private final Lazy<Optional<FenceDevice>> watchdogWithList;
+    /// By the lower-case name of their node. Levels by pattern or attribute have the empty name.
+    private final Lazy<Map<String, List<FencingLevel>>> levelsByTarget;
     private final boolean known;
     /// by node, as far as somebody has asked
     private final Map<String, List<FencingLevel>> levelsByNode = new ConcurrentHashMap<>();
@@ -55,6 +59,8 @@ public final class Fencing {
         devices.forEach(device -> byName.putIfAbsent(device.name(), device));
         this.watchdogWithList = new Lazy<>(() -> devices.stream()
                 .filter(device -> device.agent() == FenceAgent.WATCHDOG && device.listed() && ignored(device).isEmpty()).findFirst());
+        this.levelsByTarget = new Lazy<>(() -> topology.all(FencingLevel.class).collect(Collectors.groupingBy(
+                level -> level.target() instanceof FencingLevel.NodeTarget(String name) ? name.toLowerCase(Locale.ROOT) : "")));
         this.known = known;
     }
 
@@ -235,7 +241,8 @@ public final class Fencing {
     }
 
     private List<FencingLevel> levelsFor(String node) {
-        List<FencingLevel> matching = topology.all(FencingLevel.class)
+        List<FencingLevel> matching = Stream.of(node.toLowerCase(Locale.ROOT), "").distinct()
+                .flatMap(key -> levelsByTarget.get().getOrDefault(key, List.of()).stream())
                 .filter(level -> matches(level.target(), node))
                 .filter(level -> Numbers.integer(level.index()).filter(index -> index >= 1 && index <= 9).isPresent()).toList();
         Optional<FencingLevel.Target> target = matching.stream().map(FencingLevel::target)

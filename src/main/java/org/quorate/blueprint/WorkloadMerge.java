@@ -156,7 +156,12 @@ final class WorkloadMerge {
 
     /// Appends the workload's devices to each way in which the node is fenced already.
     private void extendFencing(FencingLevel wanted, String node) {
-        List<Fencing.Step> steps = facts.fencing().steps(node);
+        List<Fencing.Step> steps = new ArrayList<>(facts.fencing().steps(node));
+        // Levels that omit the watchdog would put it out of use.
+        if (facts.nodes().find(node).filter(facts.fencing()::isByWatchdog).isPresent()
+                && steps.stream().noneMatch(step -> step.devices().contains(Fencing.WATCHDOG))) {
+            steps.add(new Fencing.Step(Optional.empty(), List.of(Fencing.WATCHDOG)));
+        }
         if (steps.isEmpty()) {
             throw new BlueprintException("%s has no fence device that %s could follow. Set up fencing first.".formatted(node,
                     String.join(", ", wanted.devices())));

@@ -12,8 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.Designs;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.analysis.Facts;
+import org.quorate.compose.fencing.Setups;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.Severity;
@@ -70,6 +72,15 @@ class BundledBlueprintsTest {
             "gfs2-kvm-guests, bare-metal, guests, a"})
     void otherValuesPassToo(String workload, String platform, String parameter, String value) throws Exception {
         assertSound(combination(workload, platform).create(Map.of(parameter, value)));
+    }
+
+    @Test
+    void theFirstLevelsOfAComputeNodeKeepItsWatchdog() throws Exception {
+        Design existing = Designs.cluster().hosts(3).links(1).remote("compute1").remote("compute2").remote("compute3").fenceEach().sbd()
+                .property("stonith-watchdog-timeout", "10s").design();
+        assertThat(Setups.levels(combination("openstack-compute", "bare-metal").addTo(ExistingCluster.of(existing), Map.of()).design(),
+                "compute1"))
+                .containsExactly("1 fence-compute1,fence-nova", "2 watchdog,fence-nova");
     }
 
     @ParameterizedTest

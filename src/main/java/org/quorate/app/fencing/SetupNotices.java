@@ -60,7 +60,7 @@ final class SetupNotices extends VBox {
         String id = "fencing-" + notice.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
         HBox line = switch (notice.kind()) {
             case CONFLICT, DISABLED -> line(id, "mdi2a-alert-octagon", "error-icon", notice.text());
-            case MISSING_VALUES, MISSING_DISK, DIFFERENT -> line(id, "mdi2a-alert", "warning-icon", notice.text());
+            case MISSING_VALUES, MISSING_DISK, REMOTE_WATCHDOG, DIFFERENT -> line(id, "mdi2a-alert", "warning-icon", notice.text());
             case LOCKED -> line(id, "mdi2l-lock-outline", "unknown-icon", notice.text());
         };
         switch (notice.kind()) {
@@ -68,7 +68,7 @@ final class SetupNotices extends VBox {
             case LOCKED -> link(line, "Override…", () -> consent.accept(Consent.OVERRIDE));
             case DIFFERENT -> link(line, "Use these levels", () -> consent.accept(Consent.ALL_NODES));
             case DISABLED -> link(line, "Enable fencing", () -> consent.accept(Consent.ENABLE_FENCING));
-            case CONFLICT, MISSING_DISK -> {
+            case CONFLICT, MISSING_DISK, REMOTE_WATCHDOG -> {
             }
         }
         return line;

@@ -101,7 +101,7 @@ final class CoverageCheck {
 
     private Cell explained(Node node, Failure failure, FencingPrediction.Target target) {
         Outcome.Fencing fencing = target.fencing();
-        Optional<Integer> level = fencing.level().or(() -> plannedLevel(node, fencing));
+        Optional<Integer> level = result.setup().isLocked(node) ? fencing.level() : plannedLevel(node, fencing).or(fencing::level);
         List<String> skipped = skipped(node, failure, level.orElse(Integer.MAX_VALUE));
         List<String> reasons = Stream.concat(target.steps().stream().map(TimelineStep::text), skipped.stream()).toList();
         boolean unitIsDown = fencing.reason() instanceof FencingReason.Tried tried && tried.attempts().stream()
@@ -118,7 +118,7 @@ final class CoverageCheck {
                         Optional.of(target.steps().getLast().typical()), reasons, unitIsDown));
     }
 
-    /// A node with one complete level needs no fencing topology. Its devices then identify the level of the setup.
+    /// The number of the level in the setup. The node may have no fencing topology, or keep other indexes.
     private Optional<Integer> plannedLevel(Node node, Outcome.Fencing fencing) {
         List<PlannedLevel> levels = result.setup().levels();
         return IntStream.rangeClosed(1, levels.size()).boxed().filter(number -> fencing.possible()

@@ -16,6 +16,7 @@ import org.quorate.analysis.Node;
 import org.quorate.compose.fencing.FencingSetup.Consent;
 import org.quorate.compose.fencing.FencingTable.LevelColumn;
 import org.quorate.model.FencingLevel;
+import org.quorate.model.Topology;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -36,12 +37,15 @@ public record SetupNotice(Kind kind, List<String> nodes, String text) {
         LOCKED,
         /// Nodes keep other fencing until [Consent#ALL_NODES] is given.
         DIFFERENT,
+        /// Remote nodes newly rely on their watchdogs.
+        REMOTE_WATCHDOG,
         DISABLED
     }
 
     public static List<SetupNotice> of(FencingTable table) {
         FencingSetup setup = table.setup();
-        return Stream.of(conflict(table), missing(table), disk(setup), locked(setup), different(setup), disabled(setup))
+        return Stream
+                .of(conflict(table), missing(table), disk(setup), locked(setup), different(setup), remoteWatchdog(setup), disabled(setup))
                 .flatMap(Optional::stream).toList();
     }
 
@@ -106,14 +110,27 @@ public record SetupNotice(Kind kind, List<String> nodes, String text) {
         if (kept.isEmpty()) {
             return Optional.empty();
         }
-        Fencing planned = Facts.of(setup.result().design().topology()).fencing();
-        Fencing aligned = Facts.of(setup.with(Consent.ALL_NODES).result().design().topology()).fencing();
+        Topology asPlanned = setup.result().design().topology();
+        Topology forAll = setup.with(Consent.ALL_NODES).result().design().topology();
+        if (asPlanned.equals(forAll)) {
+            return Optional.empty();
+        }
+        Fencing planned = Facts.of(asPlanned).fencing();
+        Fencing aligned = Facts.of(forAll).fencing();
         return of(Kind.DIFFERENT, kept.stream().filter(node -> !steps(planned, node).equals(steps(aligned, node))),
                 names -> "%s %s not use these levels yet.".formatted(listed(names), Count.form(names.size(), "does", "do")));
     }
 
     private static List<Map.Entry<Boolean, Set<String>>> steps(Fencing fencing, Node node) {
         return fencing.steps(node.name()).stream().map(step -> Map.entry(step.level().isPresent(), Set.copyOf(step.devices()))).toList();
+    }
+
+    private static Optional<SetupNotice> remoteWatchdog(FencingSetup setup) {
+        Stream<Node> added = setup.level(FencingMethod.WATCHDOG).stream().flatMap(level -> setup.nodes().stream()
+                .filter(node -> !node.isClusterNode() && setup.isWritten(node) && setup.gives(level, node))
+                .filter(node -> setup.existing().of(node).devices(FencingMethod.WATCHDOG).isEmpty()));
+        return of(Kind.REMOTE_WATCHDOG, added,
+                names -> "Set up a watchdog and sbd on %s. Otherwise, resources can run twice.".formatted(listed(names)));
     }
 
     private static Optional<SetupNotice> disabled(FencingSetup setup) {

@@ -1,7 +1,9 @@
 package org.quorate.rules.fencing;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
@@ -125,11 +127,11 @@ public final class FenceRemedy {
         });
     }
 
-    /// Appends the same levels to each node.
-    public static Edit addLevels(String label, List<Node> nodes, List<List<String>> levels) {
+    /// Appends levels to each node.
+    public static Edit addLevels(String label, Collection<Node> nodes, Function<Node, List<List<String>>> levels) {
         return Edit.of(label, design -> {
             FencingBuilder builder = new FencingBuilder(design);
-            nodes.forEach(node -> levels.forEach(devices -> builder.addLevel(node, devices)));
+            nodes.forEach(node -> levels.apply(node).forEach(devices -> builder.addLevel(node, devices)));
             return builder.build();
         });
     }

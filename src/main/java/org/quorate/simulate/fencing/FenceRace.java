@@ -35,8 +35,7 @@ public final class FenceRace {
     }
 
     /// Lets the first node win a race that a change has created.
-    static Design withoutNewRace(Design before, Design after) {
-        Facts facts = Facts.of(after.topology());
+    static Design withoutNewRace(Design before, Design after, Facts facts) {
         if (!facts.fenceDelays().isRace() || Facts.of(before.topology()).fenceDelays().isRace()) {
             return after;
         }

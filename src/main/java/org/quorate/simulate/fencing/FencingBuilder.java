@@ -101,7 +101,12 @@ public final class FencingBuilder {
 
     /// Adds the delay and the timeouts that a change of fencing makes necessary.
     public static Design complete(Design before, Design after) {
-        return after.equals(before) ? before : SbdSetup.withSufficientTimes(before, FenceRace.withoutNewRace(before, after));
+        if (after.equals(before)) {
+            return before;
+        }
+        Facts facts = Facts.of(after.topology());
+        Design delayed = FenceRace.withoutNewRace(before, after, facts);
+        return SbdSetup.withSufficientTimes(before, delayed, delayed == after ? facts : Facts.of(delayed.topology()));
     }
 
     /// Extends a device that controls the PDU, or else creates one.

@@ -87,7 +87,7 @@ public final class SbdSetup {
                 .filter(wait -> wait > 0 && wait < 1000L * SbdDefaults.waitFor(timeout)).isPresent();
         Design raised =
                 waitsTooBriefly ? diskless(design, facts, timeout) : change(design, facts, sbd -> SbdDefaults.diskless(sbd, timeout));
-        return WatchdogWait.withLongerTimeouts(raised);
+        return WatchdogWait.withLongerTimeouts(raised, Facts.of(raised.topology()));
     }
 
     /// Adds nodes to the watchdog device. A new device also lists the nodes that the watchdog fenced without it, and no others:
@@ -115,9 +115,8 @@ public final class SbdSetup {
         return Math.max(leastDiskTimeout(messageWait), 60_000L) + facts.totem().effective() + facts.totem().consensus();
     }
 
-    static Design withSufficientTimes(Design before, Design after) {
-        Facts facts = Facts.of(after.topology());
-        Design raised = facts.fencing().isByWatchdog() ? WatchdogWait.withLongerTimeouts(after) : after;
+    static Design withSufficientTimes(Design before, Design after, Facts facts) {
+        Design raised = WatchdogWait.withLongerTimeouts(after, facts);
         Optional<Sbd> previous = before.topology().cluster().sbd();
         if (previous.equals(after.topology().cluster().sbd())) {
             return raised;

@@ -27,8 +27,10 @@ final class FenceByWatchdog implements Countermeasure {
         if (nodes.isEmpty() || facts.sbd().hasDisks() || !facts.fencing().isEnabled() || !SbdSetup.isSafeWithoutDisks(facts)) {
             return List.of();
         }
-        return List.of(Candidate.of(label(nodes, facts), nodes.getFirst().machine().or(() -> Optional.of(nodes.getFirst().element())), Effort.EQUIPMENT,
-                design -> new FencingBuilder(design).addWatchdog(nodes).build()));
+        Candidate candidate = Candidate.of(label(nodes, facts), nodes.getFirst().machine().or(() -> Optional.of(nodes.getFirst().element())), Effort.EQUIPMENT,
+                design -> new FencingBuilder(design).addWatchdog(nodes).build());
+        return List.of(nodes.stream().allMatch(Node::isClusterNode) ? candidate
+                : candidate.withCaveat("Remote nodes need a watchdog and sbd; otherwise, resources can run twice."));
     }
 
     private static String label(List<Node> nodes, Facts facts) {

@@ -64,9 +64,9 @@ public final class WatchdogWait {
     }
 
     /// Raises all timeouts that can end the wait. Use it after an edit that adds a watchdog level or lengthens the wait.
-    public static Design withLongerTimeouts(Design design) {
+    public static Design withLongerTimeouts(Design design, Facts facts) {
         Design raised = design;
-        for (ShortTimeout each : new WatchdogWait(Facts.of(design.topology()), design.info()).shortTimeouts()) {
+        for (ShortTimeout each : new WatchdogWait(facts, design.info()).shortTimeouts()) {
             raised = each.raising().apply(raised);
         }
         return raised;

@@ -11,6 +11,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.compose.fencing.Coverage.Failure;
 import org.quorate.designfile.DesignFile;
+import org.quorate.model.Design;
 import org.quorate.model.Host;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Rack;
@@ -72,5 +73,11 @@ class CoverageTest {
     void anIncompleteLaterLevelLeavesTheFirstUnchanged() {
         FencingSetup ipmi = Setups.paste(Setups.of(Setups.rooms(3).design()), 0, 1, "10.0.9.1\n10.0.9.2\n10.0.9.3");
         assertThat(row(Setups.of(ipmi.result().design()).adding(FencingMethod.PDU), 1)).startsWith("FENCED 1", "NOT_FENCED");
+    }
+
+    @Test
+    void levelsHaveTheNumbersOfTheDialogWhileANewOneIsIncomplete() {
+        Design watched = Setups.of(Designs.cluster().nodes(3).fenceEach().design()).adding(FencingMethod.WATCHDOG).result().design();
+        assertThat(row(Setups.of(watched).adding(FencingMethod.PDU), 0)).startsWith("FENCED 1", "LEVEL_SKIPPED 3");
     }
 }

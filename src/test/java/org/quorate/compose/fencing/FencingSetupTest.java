@@ -214,4 +214,11 @@ class FencingSetupTest {
         Design watched = Setups.of(fenced).adding(FencingMethod.WATCHDOG).with(2, Setting.TIMEOUT, "35").result().design();
         assertThat(watched.topology().cluster().property("stonith-timeout")).contains("120s");
     }
+
+    @Test
+    void aNewWatchdogOfARemoteNodeIsNamed() {
+        FencingSetup setup = Setups.of(Designs.cluster().nodes(3).remote("r1").fenceEach().design()).adding(FencingMethod.WATCHDOG);
+        assertThat(notices(setup)).containsExactly("REMOTE_WATCHDOG r1");
+        assertThat(notices(Setups.of(setup.result().design()))).isEmpty();
+    }
 }

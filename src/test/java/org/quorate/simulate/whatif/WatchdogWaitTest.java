@@ -66,6 +66,8 @@ class WatchdogWaitTest {
                 each -> each
                         .withInstanceAttributes(NvSet.with(each.instanceAttributes(), "pcmk_reboot_timeout", Optional.of(Value.of("60")))));
         assertThat(Play.on(design).then("rack-b").fenced().getFirst().possible()).isFalse();
-        assertThat(Play.on(WatchdogWait.withLongerTimeouts(design)).then("rack-b").fenced().getFirst().possible()).isTrue();
+        assertThat(
+                Play.on(WatchdogWait.withLongerTimeouts(design, Facts.of(design.topology()))).then("rack-b").fenced().getFirst().possible())
+                .isTrue();
     }
 }

@@ -74,7 +74,7 @@ final class Fen23DevicesOutsideLevels implements Rule {
                 && device.reach(other) == FenceDevice.Reach.YES);
         return !FencingBuilder.hasRoom(facts, row.node()) || together.isEmpty() || device.sharesPort(node) ? problem
                 : problem.choice(FenceRemedy.addLevels("Add %s as a fencing level of %s".formatted(String.join(" and ", together), node),
-                        fitsAll ? sharing : List.of(row.node()), List.of(together)));
+                        fitsAll ? sharing : List.of(row.node()), _ -> List.of(together)));
     }
 
     /// Outlets belong into one level, since a host runs on what is left. Empty: all of them would leave it powered.

@@ -79,9 +79,11 @@ final class Fen24AllOutletsInOneLevel implements Rule {
             problem = reason.cause() == Cause.PART_OF_POWER ? problem.because(reason.text() + ".") : problem;
         }
         String label = "Put " + String.join(" and ", first.outlets()) + " into one fencing level of " + nodes;
-        List<Edit> merges = same.stream().flatMap(cut -> merge(facts, cut.row(), cut.outlets(), label).stream()).toList();
-        return first.outlets().isEmpty() || merges.size() < same.size() ? problem
-                : problem.fix(merges.stream().reduce(Edit.of(label, design -> design), Edit::then));
+        List<Node> withoutLevels = same.stream().filter(cut -> cut.way().level().isEmpty()).map(cut -> cut.row().node()).toList();
+        List<Edit> merges = same.stream().filter(cut -> cut.way().level().isPresent())
+                .flatMap(cut -> merge(facts, cut.row(), cut.outlets(), label).stream()).toList();
+        return first.outlets().isEmpty() || withoutLevels.size() + merges.size() < same.size() ? problem
+                : problem.fix(merges.stream().reduce(FenceRemedy.addLevels(label, withoutLevels, _ -> List.of(first.outlets())), Edit::then));
     }
 
     /// Completes the first incomplete level, and removes the others. Empty: other nodes share the level and
@@ -89,9 +91,6 @@ final class Fen24AllOutletsInOneLevel implements Rule {
     private static Optional<Edit> merge(Facts facts, FencingMatrix.ByDevice row, List<String> outlets, String label) {
         List<FencingLevel> partial = row.ways().stream()
                 .filter(way -> way.verdict().has(Cause.PART_OF_POWER)).flatMap(way -> way.level().stream()).toList();
-        if (partial.isEmpty()) {
-            return Optional.of(FenceRemedy.addLevels(label, List.of(row.node()), List.of(outlets)));
-        }
         boolean fitsAll = partial.getFirst().target() instanceof FencingLevel.NodeTarget || facts.fencingMatrix().byDevice()
                 .filter(other -> facts.fencing().levels(other.node().name()).contains(partial.getFirst()))
                 .allMatch(other -> outlets(facts, other.node()).equals(outlets));

@@ -55,9 +55,11 @@ final class Fen56OrderOfDevices implements Rule {
                 Stream.concat(same.stream().flatMap(each -> each.devices().stream()).map(device -> device.primitive().id()),
                         same.stream().flatMap(each -> each.nodes().stream()).map(Node::element)).distinct().toList()).because(RACE);
         for (int first : agents.size() == 2 ? List.of(0, 1) : List.<Integer>of()) {
-            problem = problem.choice(same.stream()
-                    .map(each -> inOrder(each.devices().get(first).name(), each.devices().get(1 - first).name(), each.nodes()))
-                    .reduce(Edit.of(ORDER.formatted(agents.get(first), agents.get(1 - first)), design -> design), Edit::then));
+            Map<Node, List<List<String>>> levels = new LinkedHashMap<>();
+            same.forEach(each -> each.nodes().forEach(node -> levels.put(node,
+                    List.of(List.of(each.devices().get(first).name()), List.of(each.devices().get(1 - first).name())))));
+            problem = problem.choice(FenceRemedy.addLevels(ORDER.formatted(agents.get(first), agents.get(1 - first)), levels.keySet(),
+                    node -> levels.getOrDefault(node, List.of())));
         }
         return problem;
     }
@@ -87,6 +89,6 @@ final class Fen56OrderOfDevices implements Rule {
     }
 
     private static Edit inOrder(String first, String second, List<Node> nodes) {
-        return FenceRemedy.addLevels(ORDER.formatted(first, second), nodes, List.of(List.of(first), List.of(second)));
+        return FenceRemedy.addLevels(ORDER.formatted(first, second), nodes, _ -> List.of(List.of(first), List.of(second)));
     }
 }

@@ -1,8 +1,11 @@
 package org.quorate.rules.fencing.sbd;
 
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.analysis.Verdict.Cause;
 import org.quorate.finding.Severity;
 import org.quorate.model.Host;
@@ -18,9 +21,19 @@ final class Fen46SbdOnRemotes implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.fencingMatrix().byDevice().filter(row -> row.dependsOn(Cause.NEEDS_SBD_THERE))
-                .map(row -> facts.topology().find(row.node().machine(), Host.class).flatMap(Host::watchdog).isPresent()
-                        ? unfinished(row) : problem(facts, row));
+        Set<Node> watched = Set.copyOf(RemoteWatchdogs.of(facts));
+        return facts.fencingMatrix().byDevice()
+                .filter(row -> hasOnlySbd(row) || watched.contains(row.node()) && !hasWatchdog(facts, row.node()))
+                .map(row -> hasWatchdog(facts, row.node()) ? unfinished(row) : problem(facts, row));
+    }
+
+    /// A device without an eligible node has its own finding, and the input may only lack the cluster nodes.
+    private static boolean hasOnlySbd(FencingMatrix.ByDevice row) {
+        return row.dependsOn(Cause.NEEDS_SBD_THERE) && row.ways().stream().noneMatch(way -> way.verdict().has(Cause.NO_EXECUTOR));
+    }
+
+    private static boolean hasWatchdog(Facts facts, Node node) {
+        return facts.topology().find(node.machine(), Host.class).flatMap(Host::watchdog).isPresent();
     }
 
     /// The watchdog is there, and nobody says that sbd is.

@@ -32,8 +32,13 @@ class Fen46SbdOnRemotesTest {
                 .fence("bmc", "fence_ipmilan", "r1").level("r1", 1, "bmc").level("r1", 2, "watchdog");
 
         RuleVerdict.of(rule, design).finds(on("r1").ofCase("no-watchdog").as(Severity.WARNING));
-        RuleVerdict.of(rule, design.change(Host.class, "r1-host", host -> host.withWatchdog(Optional.of("/dev/watchdog"))))
-                .finds(on("r1").ofCase("manual-setup"));
+        RuleVerdict.of(rule, design.change(Host.class, "r1-host", host -> host.withWatchdog(Optional.of("/dev/watchdog")))).findsNothing();
+    }
+
+    @Test
+    void aFallbackOnAnUnknownWatchdogIsAWarning() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(3).remote("r1").fenceEach().sbd().property("stonith-watchdog-timeout", "10"))
+                .finds(on("r1").ofCase("no-watchdog").as(Severity.WARNING));
     }
 
     @Test
