@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Drift;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
@@ -125,8 +127,21 @@ final class Verdicts {
                 .flatMap(outcomes -> Stream.concat(outcomes.singles(scope.singles()).stream(), outcomes.pairs(scope.pairs()).stream()))
                 .filter(outcome -> before.facts.fencing().isEnabled() == isFenced || outcome.isGain() == isFenced);
         return Stream.of(keys.stream().flatMap(key -> consequence(key, before, after).stream()), failures, loosened(before, after, true),
-                loosened(after, before, false)).flatMap(each -> each)
+                loosened(after, before, false), newRemoteWatchdogs(before.facts, after.facts)).flatMap(each -> each)
                 .sorted(java.util.Comparator.comparingInt(Consequence::rank)).toList();
+    }
+
+    private static Stream<Consequence> newRemoteWatchdogs(Facts before, Facts after) {
+        List<String> known = RemoteWatchdogs.of(before).stream().map(Node::name).toList();
+        List<Node> nodes = RemoteWatchdogs.of(after).stream().filter(node -> !known.contains(node.name())).toList();
+        if (nodes.isEmpty()) {
+            return Stream.empty();
+        }
+        String text = ("Fencing of %s now relies on a watchdog that Pacemaker cannot verify. "
+                + "Unless sbd_remote runs there with %s, resources can run twice.")
+                .formatted(Ranges.of(nodes.stream().map(Node::name).toList()), RemoteWatchdogs.timeoutSetting(after));
+        return Stream.of(new Consequence("remote watchdogs", "Remote watchdog", Optional.of(Severity.WARNING), "", text,
+                nodes.stream().map(Node::element).toList()));
     }
 
     /// The services that one design holds where they run and the other one does not.

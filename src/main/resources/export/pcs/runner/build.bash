@@ -84,7 +84,8 @@ complete_copy() {
     mv output notes
     if is_live && grep -Eq 'name="(stonith|fencing)-watchdog-timeout" value="[^0]' new.xml && ! sbd_runs; then
         stop "The configuration sets stonith-watchdog-timeout, but SBD is not running: \
-Pacemaker would stop on every node. Enable SBD first: pcs stonith sbd enable"
+Pacemaker would stop on every node. Enable SBD first: pcs stonith sbd enable. \
+That removes the property, so restart the cluster and run this script again."
     fi
     if [[ -z $BACK ]]; then must helper verify new.xml; fi
 }

@@ -173,8 +173,33 @@ class ComparisonTest {
         assertThat(compared(without, with).hazards())
                 .anyMatch(hazard -> hazard.isStop() && hazard.what().contains("SBD") && hazard.instead().isEmpty());
         assertThat(compared(without, with).script(Optional.empty()).text())
-                .contains("sbd is new. Before the build: pcs stonith sbd enable SBD_WATCHDOG_TIMEOUT=7");
-        assertThat(compared(with, without).script(Optional.empty()).text()).contains("After the push: pcs stonith sbd disable");
+                .contains("sbd is new. Run: pcs stonith sbd enable SBD_WATCHDOG_TIMEOUT=7");
+        assertThat(compared(with, without).script(Optional.empty()).text()).contains("Run: pcs stonith sbd disable");
+    }
+
+    private static Designs withWatchdogs(String wait) {
+        return cluster().sbd().property("stonith-watchdog-timeout", wait);
+    }
+
+    @Test
+    void theWatchdogTimeoutIsSetAgainAfterPcsRemovesIt() {
+        Design after = withWatchdogs("20").sbdOption("SBD_WATCHDOG_TIMEOUT", "7").design();
+
+        assertThat(compared(withWatchdogs("20").design(), after).script(Optional.empty()).text())
+                .contains("on all nodes; then pcs property set stonith-watchdog-timeout=20 (").doesNotContain("Before the build");
+        assertThat(compared(withWatchdogs("0").design(), after).script(Optional.empty()).text()).contains("Before the build")
+                .doesNotContain("then pcs property set");
+    }
+
+    @Test
+    void onlyNewRelianceOnARemoteWatchdogIsAWarning() {
+        Design relying = withWatchdogs("20").remote("r1").design();
+        Comparison comparison = compared(withWatchdogs("0").remote("r1").design(), relying);
+
+        assertThat(comparison.consequences()).anyMatch(each -> !each.isGain() && each.now().contains("r1 now relies on a watchdog"));
+        assertThat(comparison.hazards()).isEmpty();
+        assertThat(compared(relying, withWatchdogs("30").remote("r1").design()).consequences())
+                .noneMatch(each -> each.key().equals("remote watchdogs"));
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.Encryption;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.SbdFacts;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.corosync.PcsDefaults;
@@ -166,8 +167,29 @@ public final class ChangeScript {
     /// Pacemaker stops where it is to wait for watchdogs and finds no SBD, so the order counts.
     private String sbd(ObjectChange change, Side old) {
         List<String> enable = whole.setup().flatMap(Setup::sbd).map(PcsPlan.Watchdogs::enable).orElse(List.of("stonith", "sbd", "enable"));
-        return (change.kind() == ObjectChange.Kind.REMOVED ? "After the push: pcs stonith sbd disable"
-                : "Before the build: " + newDisks(old) + "pcs " + words(enable)) + "; then stop and start the cluster on all nodes";
+        String restart = "; then stop and start the cluster on all nodes";
+        if (change.kind() == ObjectChange.Kind.REMOVED) {
+            return (parts.isEmpty() ? "Run: " : "After the push: ") + "pcs stonith sbd disable" + restart;
+        }
+        return (parts.isEmpty() ? "Run: " : "Before the build: ") + newDisks(old) + "pcs " + words(enable) + restart + restoreWait(old);
+    }
+
+    /// `pcs stonith sbd enable` removes the property. A new one is left to the push, which checks the remote nodes first.
+    ///
+    /// Source: pcs 0.11.5 lib/commands/sbd.py (`enable_sbd`), lib/sbd.py (`validate_stonith_watchdog_timeout`)
+    private String restoreWait(Side old) {
+        Optional<String> wait = watchdogWait(after.topology());
+        if (wait.isEmpty() || watchdogWait(old.topology()).isEmpty()) {
+            return "";
+        }
+        SbdFacts sbd = Facts.of(after.topology()).sbd();
+        boolean needsForce = !sbd.isWithoutDisks() || !wait.get().matches("\\d+");
+        return "; then pcs property set %s%s (pcs removes this property, and watchdog fencing is off without it)"
+                .formatted(ShellQuoting.word(sbd.option() + "=" + wait.get()), needsForce ? " --force" : "");
+    }
+
+    private static Optional<String> watchdogWait(Topology topology) {
+        return topology.cluster().property(Facts.of(topology).sbd().option()).filter(value -> !value.matches("0*[a-z]*"));
     }
 
     /// sbd takes no disk without a header. Where the earlier disks are not known, any may be in use.
