@@ -15,8 +15,11 @@ settings() { configuration "$1" | sed -n 's/^ *//; s/\/>$/>/; / id="/p'; }
 configuration() { CIB_file=$1 cibadmin --query -o configuration; }
 standing() { crm_simulate -x "$1" | sed -n 's/^ *\* //p'; }
 foresee() { s=$(crm_simulate -R -x "$1" | sed -n '/^Transition Summary:/,$ s/^ *\*/  >/p'); echo "${s:-  nothing}"; }
+moves_and_bans() { configuration "$1" | sed -n 's/.*<rsc_location.* id="\(cli-[^"]*\)".*/\1/p' | sort; }
 
 show_changes() {
     echo "The push changes these values, even if set manually. Hidden ones may be secrets; see before.xml and new.xml:"
     awk -f <(changes_program) <(configuration before.xml) <(configuration new.xml)
+    comm -23 <(moves_and_bans before.xml) <(moves_and_bans new.xml) |
+        sed "s/.*/  ! The push removes &, created by 'pcs resource move' or 'ban'./"
 }

@@ -21,7 +21,9 @@ import org.quorate.model.Value;
 ///
 /// @param preset    the only valid initial value
 /// @param outermost the outermost parent of the resource, or else the resource itself
-public record RuntimeValue(Place place, Pattern name, Kind kind, Optional<String> preset, String resource, String outermost) {
+/// @param isNamedState whether it is an attribute or property that is named after the resource or one of its parameters
+public record RuntimeValue(Place place, Pattern name, Kind kind, Optional<String> preset, String resource, String outermost,
+        String agent, boolean isNamedState) {
 
     /// The part of the configuration that holds the value.
     public enum Place {
@@ -71,7 +73,9 @@ public record RuntimeValue(Place place, Pattern name, Kind kind, Optional<String
             default -> parameters.apply(name).orElse("");
         };
         return ROWS.stream().filter(row -> row.agent().equals(agent) && row.isEnabled(parameters))
-                .map(row -> new RuntimeValue(row.place(), row.pattern(variables), row.kind(), row.preset(), resource, outermost)).toList();
+                .map(row -> new RuntimeValue(row.place(), row.pattern(variables), row.kind(), row.preset(), resource, outermost, agent,
+                        row.place() != Place.LOCATION && row.name().contains("{")))
+                .toList();
     }
 
     /// Whether an agent writes a node attribute with this fixed name into the configuration instead of the status.

@@ -60,6 +60,11 @@ public final class RuntimeValues {
         return merge(edited, design, sides -> sides.value().isMeasured() || lacksInitial(sides) ? sides.target() : deployed(sides));
     }
 
+    /// Gives a design the state that is named after resources of the cluster, even if the design renames or removes them.
+    public static Topology withNamedStateOf(Topology design, Topology cluster) {
+        return new RuntimeMerge(RuntimeWriters.ofNamedState(cluster), cluster, Sides::source).into(design);
+    }
+
     private static boolean lacksInitial(Sides sides) {
         return sides.value().kind() == RuntimeValue.Kind.INITIAL && sides.target().isEmpty();
     }

@@ -65,6 +65,30 @@ public final class RuntimeWriters {
                 .map(RuntimeValue::resource).distinct().toList();
     }
 
+    /// Names the replicated resources that replace one with the same agent, but look for its state under another name.
+    public List<String> withoutStateOf(RuntimeWriters earlier) {
+        List<String> agents = earlier.stateUnknownTo(this).map(RuntimeValue::agent).toList();
+        return stateUnknownTo(earlier).filter(value -> agents.contains(value.agent())).map(RuntimeValue::resource).distinct().toList();
+    }
+
+    private Stream<RuntimeValue> stateUnknownTo(RuntimeWriters other) {
+        List<String> known = other.replicatedState().map(value -> value.name().pattern()).toList();
+        return replicatedState().filter(value -> !known.contains(value.name().pattern()));
+    }
+
+    private Stream<RuntimeValue> replicatedState() {
+        return values.values().stream().flatMap(List::stream)
+                .filter(value -> value.isNamedState() && replicated.contains(value.outermost()));
+    }
+
+    /// Recognises only the state that scripts keep when they rename or remove its resource.
+    static RuntimeWriters ofNamedState(Topology topology) {
+        RuntimeWriters writers = new RuntimeWriters(topology);
+        writers.values.values().forEach(list -> list.removeIf(value -> !value.isNamedState()));
+        writers.values.values().removeIf(List::isEmpty);
+        return writers;
+    }
+
     public boolean writesProperty(String name) {
         return find(Place.PROPERTY, "", name).isPresent();
     }

@@ -60,7 +60,8 @@ public final class Comparison {
         this.after = after;
         this.status = status;
         this.checker = checker.forCluster();
-        deployed = after.withTopology(RuntimeValues.withUnchangedState(after.topology(), before.topology()));
+        deployed = after.withTopology(
+                RuntimeValues.withNamedStateOf(RuntimeValues.withUnchangedState(after.topology(), before.topology()), before.topology()));
         changes = Differences.between(before, deployed);
         paperwork = MetadataChanges.between(before, after);
         elsewhere = elsewhere(before, after);

@@ -3,6 +3,7 @@ package org.quorate.diff;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.Facts;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
@@ -35,6 +36,7 @@ public final class Hazards {
         Hazards hazards = new Hazards(before, after);
         hazards.fencing(old, now);
         hazards.leaving();
+        hazards.replicationState();
         hazards.stops(changes);
         return List.copyOf(hazards.found);
     }
@@ -50,6 +52,13 @@ public final class Hazards {
         if (!lost.isEmpty()) {
             found.add(new Hazard("%s can no longer be fenced.".formatted(Names.first(lost, 6)),
                     "Configure working fencing first.", lost, false));
+        }
+    }
+
+    private void replicationState() {
+        for (String resource : new RuntimeWriters(after.topology()).withoutStateOf(new RuntimeWriters(before.topology()))) {
+            found.add(new Hazard(resource + " starts without its replication state, so a stale replica can be promoted.",
+                    "Keep the old name, or first check that all replicas are in sync.", List.of(), false));
         }
     }
 

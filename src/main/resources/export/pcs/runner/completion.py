@@ -131,3 +131,4 @@ def keep_moves_and_bans(new, old):
         if name.startswith("cli-") and name not in ids and constraint.get("rsc") in ids:
             new.find("constraints").append(constraint)
             print(f"  = constraint {name}, created by 'pcs resource move' or 'ban', is kept")
+            print("      To remove it: pcs resource clear", *filter(None, map(constraint.get, ("rsc", "node"))))

@@ -18,7 +18,8 @@ PLACES = {
     ("crm_config", "cluster_property_set"): "property",
 }
 
-Written = collections.namedtuple("Written", "pattern kind resource clone")
+# is_named: the value is an attribute or property that is named after the resource or one of its parameters
+Written = collections.namedtuple("Written", "pattern kind resource clone agent is_named")
 
 
 def read_table(file=os.path.join(os.path.dirname(os.path.abspath(__file__)), "runtime-values.txt")):
@@ -35,7 +36,7 @@ def written_by(primitive, template, clone, table):
         if agent == template.get("type") and (not default or variables.get(parameter, default).lower() in TRUE):
             parts = [re.sub(r"\{(\w+)\}", lambda found: variables.get(found[1], ""), part) for part in name.split("*")]
             pattern = re.compile(".*".join(map(re.escape, parts)), re.IGNORECASE)
-            yield place, Written(pattern, kind, primitive.get("id"), clone)
+            yield place, Written(pattern, kind, primitive.get("id"), clone, agent, place != "location" and "{" in name)
 
 
 class Writers:
@@ -49,6 +50,15 @@ class Writers:
                 template = templates.get(primitive.get("template"), primitive)
                 for place, value in written_by(primitive, template, outermost.get("id"), table):
                     self.values[place, value.resource if place == "resource-utilization" else None].append(value)
+
+    def state_unknown_to(self, other):
+        """Returns the key and description of each named value that no agent of another configuration writes."""
+        return [
+            (key, value)
+            for key, values in self.values.items()
+            for value in values
+            if value.is_named and value.pattern not in [each.pattern for each in other.values[key]]
+        ]
 
     def pairs_of(self, owner):
         """Yields the set, the pair and the kind of each written value of a node, a resource or the cluster."""
@@ -90,18 +100,33 @@ def remove_constraints(configuration, writers):
 
 
 def keep(new, present, table):
-    """Gives the new configuration exactly what its agents have written in the present one, and initial values."""
-    writers, present_owners = Writers(new, table), owners_in(present)
+    """Gives the new configuration what agents have written in the present one, and initial values.
+
+    The state of a renamed or removed resource stays, so that a rollback finds it.
+    """
+    writers, present_writers, present_owners = Writers(new, table), Writers(present, table), owners_in(present)
+    leaving, coming = present_writers.state_unknown_to(writers), writers.state_unknown_to(present_writers)
+    warn_of_lost_state(new, leaving, coming)
+    for key, value in leaving:
+        writers.values[key].append(value)
     keep_remote_entries(new, present, writers)
     # Counts the definitions of each id and the references to it.
     ids = collections.Counter(each.get("id") or each.get("id-ref") for each in new.iter())
     for key, owner in owners_in(new).items():
         present_owner = present_owners.get(key, ET.Element(owner.tag))
         written = list(writers.pairs_of(present_owner))
-        remove_copies(owner, key[1], writers, {(values.tag, pair.get("name")): pair for values, pair, _ in written})
+        present_pairs = {(values.tag, pair.get("name")): pair for values, pair, _ in written}
+        remove_copies(owner, key[1], writers, present_pairs, coming)
         for values, pair, _ in written:
             set_like(values, present_owner, owner, ids).insert(list(values).index(pair), copy.deepcopy(pair))
-    keep_constraints(new, present, writers, Writers(present, table))
+    keep_constraints(new, present, writers, present_writers)
+
+
+def warn_of_lost_state(new, leaving, coming):
+    agents = {value.agent for _, value in leaving}
+    clones = {each.get("id") for each in new.findall("resources/*") if each.tag in ("clone", "master", "bundle")}
+    for resource in sorted({value.resource for _, value in coming if value.agent in agents and value.clone in clones}):
+        print(f"  ! {resource} starts without its current replication state, so a stale replica can be promoted")
 
 
 def keep_remote_entries(new, present, writers):
@@ -114,10 +139,13 @@ def keep_remote_entries(new, present, writers):
             ET.SubElement(new.find("nodes"), "node", node.attrib)
 
 
-def remove_copies(owner, owner_name, writers, present_pairs):
+def remove_copies(owner, owner_name, writers, present_pairs, coming):
     for values, pair, kind in writers.pairs_of(owner):
         name, is_initial = pair.get("name"), kind.startswith("initial")
         present = present_pairs.get((values.tag, name))
+        # Only a backup has state for a resource that the cluster lacks.
+        if present is None and any(value.pattern.fullmatch(name) for _, value in coming):
+            continue
         if is_initial and present is None:
             if "=" in kind:
                 pair.set("value", kind.partition("=")[2])

@@ -80,6 +80,30 @@ class RuntimeValuesInScriptsTest {
     }
 
     @Test
+    void aRenameWarnsAndLeavesTheStateForARollback() throws IOException {
+        String cib = file("live.xml", text("paf-running.xml"));
+        String renamed = file("renamed.yaml", text("paf.yaml").replace("pgsqld", "database"));
+        assertThat(Answer.to("diff", cib, renamed).out()).contains("database starts without its").doesNotContain("master-pgsqld");
+
+        assertThat(guarded(renamed, "cib", "--replace")).contains("! database starts without its");
+        assertThat(live()).contains("master-pgsqld", "\"1001\"");
+
+        file("live.xml", live().replaceAll("<nvpair[^>]*\"1001\"[^>]*>", ""));
+        guarded(renamed, "cib", "--replace", "--back", file("saved.xml", text("paf-running.xml")));
+        assertThat(live()).containsOnlyOnce("\"1001\"").containsOnlyOnce("\"990\"");
+    }
+
+    @Test
+    void scriptsExplainWhatHappensToABan() throws IOException {
+        String ban = "<rsc_location id='cli-ban-pg-ip-on-pg2' rsc='pg-ip' node='pg2' score='-INFINITY'/>";
+        String cib = file("live.xml", text("paf-running.xml").replace("</constraints>", ban + "</constraints>"));
+        assertThat(guarded(path("paf.yaml"), "cib", "--plan")).contains("pcs resource clear pg-ip pg2");
+
+        file("change.bash", Answer.to("diff", cib, path("paf.yaml"), "--format", "pcs").out());
+        assertThat(change("build")).contains("! The push removes cli-ban-pg-ip-on-pg2");
+    }
+
+    @Test
     void anInitialValueIsSetOnce() throws IOException {
         String design = file("design.xml", RuntimeCases.azure("-5"));
         guarded(design, "cib");
@@ -116,10 +140,11 @@ class RuntimeValuesInScriptsTest {
         assertThat(folder.resolve("new.xml")).content().contains("\"970\"").doesNotContain("\"site\"");
     }
 
-    private void change(String command) {
+    private String change(String command) {
         RealTool.require("pcs");
         Outcome outcome = new ScriptRun(folder, PCS_ON_A_FILE + "bash change.bash " + command).run(Map.of());
         assertThat(outcome.exit()).as(outcome.said()).isZero();
+        return outcome.output();
     }
 
     private void writeChange(String design, String next) throws IOException {
