@@ -69,6 +69,8 @@ cluster:
         ip: 203.0.113.50
         password_script: /etc/pacemaker/pdu-password
         pcmk_host_map: shop1:1;shop2:1;remote1:7
+        snmp_sec_level: authNoPriv
+        snmp_version: 3
         username: fencing
       operations: [{name: monitor, interval: 60s}]
     - primitive: remote1
