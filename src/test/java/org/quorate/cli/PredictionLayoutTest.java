@@ -20,6 +20,8 @@ class PredictionLayoutTest {
     void simulateStartsWithTheServices() {
         assertThat(printed("simulate", SAMPLE, "--fail", "rack-a")).isEqualTo("""
                 If rack-a fails, backup-1 stays stopped and web-2 is down for about 171 s.
+                Assumption: Pacemaker cannot verify sbd and the watchdog on remote1: assuming that both work.
+                            Otherwise, resources can run twice.
                 Quorum: kept by node2 and node3 (2 votes, 2 required)
                 Down:   node1, remote1, pdu-a1, pdu-a2
 
@@ -50,6 +52,8 @@ class PredictionLayoutTest {
                 11 of 43 single failures leave services stopped. 1 also causes loss of quorum.
                 4 single failures interrupt services during failover, for up to about 101 s (rack-c) plus the
                 database's own recovery.
+                Assumption: Pacemaker cannot verify sbd and the watchdog on remote1 and remote2: assuming that both
+                            work. Otherwise, resources can run twice.
 
                 FAILURE                 QUORUM  STOPPED RESOURCES
                 hall-1                  LOST    all 4 VMs, all 6 services
@@ -68,7 +72,7 @@ class PredictionLayoutTest {
                 Capacity: At least 96 GiB of memory stays free (lowest after rack-a fails).
                 Sizing:   3 of at most 32 corosync members.
                           One member holds up to 2 connections, or 4 after node1 fails.
-                          68 probes at cluster start. Estimated CIB size: 78 kB with its status.
+                          68 probes at cluster start. Estimated CIB size: 77 kB with its status.
 
                 Room for 20 more guests of 8 GiB; 12 after the loss of any node.
                 Memory is the limit. Guests share CPUs. All 4 guests have a known size.
