@@ -13,7 +13,6 @@ import org.quorate.app.action.Command;
 import org.quorate.compose.Naming;
 import org.quorate.compose.UnitAddresses;
 import org.quorate.model.ElementId;
-import org.quorate.model.Network;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Remedy;
 import org.quorate.simulate.prevention.Precautions;
@@ -29,15 +28,18 @@ class AssumedTest {
 
     @Test
     void onlyTheEditThatAssumesSaysSoAndOnce(TestWindow window) throws Exception {
-        window.commit(Edit.of("Add what is known", _ -> Designs.cluster().hosts(1).network("mgmt", Network.Purpose.MANAGEMENT)
-                .switches("sw", "mgmt").controller("host1", "10.0.7.1", "mgmt", "sw").design()));
-        assertThat(said(window, " at 10.0.7.")).isEmpty();
-        window.run(Command.INSERT_CLUSTER_NODE);
-        assertThat(said(window, " at 10.0.7."))
-                .containsExactly("Assumed BMC address: node2 at 10.0.7.2. You can change this in the inspector.");
+        window.run(Command.INSERT_QUORUM_DEVICE);
+        ElementId device = window.design().topology().quorumDevice().orElseThrow().id();
+        Edit assuming = Naming.alone(window.design(), device, "witness").choices().getFirst().edit();
+        window.commit(Edit.of("Enter the same value", assuming::apply));
+        assertThat(said(window, "qnetd host: witness")).isEmpty();
+        window.run(Command.UNDO);
+        window.commit(assuming);
+        assertThat(said(window, "qnetd host: witness"))
+                .containsExactly("Assumed qnetd host: witness. You can change this in the inspector.");
         window.run(Command.UNDO);
         window.run(Command.REDO);
-        assertThat(said(window, " at 10.0.7.")).doesNotHaveDuplicates();
+        assertThat(said(window, "qnetd host: witness")).doesNotHaveDuplicates();
     }
 
     @Test

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import javafx.geometry.Bounds;
 import javafx.scene.control.Hyperlink;
-import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
@@ -143,12 +142,12 @@ class EverydayEditingTest {
     }
 
     @Test
-    void theAddressThatANewControllerGetsIsSaid() throws Exception {
+    void theAddressOfANewBmcIsRequested() throws Exception {
         window.commit(Edit.of("Draw", _ -> Designs.cluster().hosts(1).network("mgmt", Network.Purpose.MANAGEMENT).switches("sw", "mgmt")
                 .controller("host1", "10.0.9.1", "mgmt", "sw").design()));
         run(Command.INSERT_CLUSTER_NODE);
-        assertThat(window.lookup((Label label) -> String.valueOf(label.getText()).contains("BMC address: node2 at 10.0.9.2")).queryAll())
-                .hasSize(1);
+        assertThat(window.design().topology().named(Host.class, "node2").flatMap(Host::controller).orElseThrow().address()).isEmpty();
+        assertThat(window.labels("#power-card > .label")).containsExactly("Fencing needs the BMC address of node2.");
     }
 
     @Test

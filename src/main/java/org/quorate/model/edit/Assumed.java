@@ -14,7 +14,7 @@ public record Assumed(String what, String value) {
         return new Assumed("qnetd host", name);
     }
 
-    /// A sentence for each kind: `Assumed BMC address: node2 at 10.0.9.2.`
+    /// A sentence for each kind: `Assumed qnetd host: qnetd1.`
     public static Optional<String> said(List<Assumed> all) {
         return all.isEmpty() ? Optional.empty()
                 : Optional.of(all.stream().map(Assumed::what).distinct().map(what -> said(what, all)).collect(Collectors.joining(" ")));

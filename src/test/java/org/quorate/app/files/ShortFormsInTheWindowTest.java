@@ -15,6 +15,7 @@ import org.quorate.compose.PaletteItem;
 import org.quorate.compose.Verdict;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.Host;
 import org.quorate.model.edit.Edit;
 
 /// Nodes that are added and renamed in the window, where the file leaves out what follows for them.
@@ -47,6 +48,10 @@ class ShortFormsInTheWindowTest {
     void aNewNodeIsFencedLikeTheOthersAndChangesNoLineOfTheirs() {
         Verdict drop = PaletteDrop.of(session.design(), session.facts(), PaletteItem.CLUSTER_NODE, Optional.of(ElementId.of("r1")));
         session.commit(((Verdict.Offers) drop).best().edit());
+        assertThat(session.design().topology().fenceDevices()).as("until the BMC has an address").hasSize(3);
+        Host host = session.design().topology().named(Host.class, "gamma2").orElseThrow();
+        session.commit(Edit.put("Set address",
+                host.withController(host.controller().map(bmc -> bmc.withAddress(Optional.of("10.0.9.14"))))));
         assertThat(session.design().topology().fenceDevices()).hasSize(4);
         assertThat(store.text()).isEqualTo(TEXT.replace("cluster:\n  name", """
                     - name: gamma2
