@@ -31,10 +31,12 @@ public final class RuntimeValues {
         return merge(design, Topology.EMPTY, RuntimeValues::initial);
     }
 
-    /// The same for the agents of a later design. The attributes and properties of an agent that it removes are ordinary values.
+    /// The same for the agents of a later design. Of an agent that it removes, only values with fixed names remain.
     public static Topology initial(Topology design, Topology later) {
         Topology withoutConstraints = merge(design, Topology.EMPTY, Sides::target);
-        return new RuntimeMerge(new RuntimeWriters(later), Topology.EMPTY, RuntimeValues::initial).into(withoutConstraints);
+        Topology withoutNamedState =
+                new RuntimeMerge(RuntimeWriters.ofNamedState(design), Topology.EMPTY, Sides::source).into(withoutConstraints);
+        return new RuntimeMerge(new RuntimeWriters(later), Topology.EMPTY, RuntimeValues::initial).into(withoutNamedState);
     }
 
     private static Optional<Nv> initial(Sides sides) {

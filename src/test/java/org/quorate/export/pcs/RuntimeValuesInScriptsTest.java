@@ -84,6 +84,8 @@ class RuntimeValuesInScriptsTest {
         String cib = file("live.xml", text("paf-running.xml"));
         String renamed = file("renamed.yaml", text("paf.yaml").replace("pgsqld", "database"));
         assertThat(Answer.to("diff", cib, renamed).out()).contains("database starts without its").doesNotContain("master-pgsqld");
+        file("change.bash", Answer.to("diff", cib, renamed, "--format", "pcs", "--allow-unsafe").out());
+        assertThat(folder.resolve("change.bash")).content().contains("database").doesNotContain("master-pgsqld");
 
         assertThat(guarded(renamed, "cib", "--replace")).contains("! database starts without its");
         assertThat(live()).contains("master-pgsqld", "\"1001\"");
