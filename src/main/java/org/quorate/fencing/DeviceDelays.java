@@ -1,5 +1,6 @@
 package org.quorate.fencing;
 
+import java.util.List;
 import org.quorate.model.Primitive;
 
 /// Writes the delays of a fence device.
@@ -30,5 +31,14 @@ public final class DeviceDelays {
 
     public static Primitive withoutFixed(Primitive device) {
         return DeviceParameters.with(device, BASE, "");
+    }
+
+    /// Gives a device the delays of another, including the agent's own.
+    public static Primitive asIn(Primitive other, Primitive device) {
+        Primitive delayed = device;
+        for (String parameter : List.of(BASE, MAX, "delay")) {
+            delayed = DeviceParameters.with(delayed, parameter, other.parameter(parameter).orElse(""));
+        }
+        return delayed;
     }
 }

@@ -153,4 +153,11 @@ class FencingCreatorsTest {
         PaletteDrop.of(design, Facts.of(design.topology()), PaletteItem.VIRTUAL_MACHINE, Optional.empty()).choices()
                 .forEach(offer -> assertThat(rules(offer.edit().apply(design))).doesNotContain("RES-19"));
     }
+
+    @Test
+    void theFixForANewNodeAlsoGivesItThePduLevelOfItsRack() {
+        FencingSetup all = dialog(Setups.fenced());
+        Design without = all.forNodes(all.nodes().subList(2, 3)).removing(1).removing(0).result().design();
+        assertThat(Setups.levels(fixed(without, "FEN-03"), "node3")).containsExactly("1 fence-node3", "2 fence-pdu-a1,fence-pdu-a2");
+    }
 }

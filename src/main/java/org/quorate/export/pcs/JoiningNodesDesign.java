@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.fencing.DeviceDelays;
 import org.quorate.model.CibRule;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
@@ -38,9 +39,15 @@ final class JoiningNodesDesign {
         Stream<Element> nodes = wanted.all(ClusterNode.class).filter(node -> names.contains(node.name()))
                 .map(node -> node.withAttributes(List.of()).withUtilization(List.of()));
         for (Element element : Stream.concat(nodes, fencing(wanted).stream()).toList()) {
-            elements = with(elements, element);
+            elements = with(elements, element instanceof Primitive device ? withEarlierDelays(device, before.topology()) : element);
         }
         return before.withTopology(before.topology().withElements(with(elements, keptEmpty(elements, names))));
+    }
+
+    /// Until a third node has joined, two nodes can still race to fence each other.
+    private static Primitive withEarlierDelays(Primitive device, Topology before) {
+        return before.named(Primitive.class, device.name()).filter(earlier -> earlier.agent().equals(device.agent()))
+                .map(earlier -> DeviceDelays.asIn(earlier, device)).orElse(device);
     }
 
     /// All of it: devices that several nodes share change together.

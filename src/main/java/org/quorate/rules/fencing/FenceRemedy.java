@@ -12,10 +12,12 @@ import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
 import org.quorate.fencing.FenceDevices;
 import org.quorate.fencing.FencingDraft;
+import org.quorate.fencing.Outlets;
 import org.quorate.finding.Fix;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
 import org.quorate.model.NvSet;
+import org.quorate.model.Pdu;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
@@ -94,8 +96,17 @@ public final class FenceRemedy {
                 .filter(device -> device.agent() == FenceAgent.CONTROLLER && device.enabled() && device.targets().size() == 1)
                 .filter(device -> Stream.of("username", "login").anyMatch(name -> NvSet.names(device.primitive().instanceAttributes(), name)))
                 .limit(1)
-                .flatMap(device -> address.stream().map(ip -> withWatchdog(facts, device, node, copy(device, node, ip))));
+                .flatMap(device -> address.stream().map(ip -> withWatchdog(facts, device, node, withOutlets(facts, node, copy(device, node, ip)))));
         return Stream.concat(copies, lists).toList();
+    }
+
+    /// A node also gets PDU fencing if all its outlets are known, and each of its PDUs already fences other nodes.
+    private static Edit withOutlets(Facts facts, Node node, Edit copy) {
+        List<Pdu> pdus = facts.topology().find(node.machine(), Host.class).map(host -> Outlets.pdusOf(host, facts.topology())).orElse(List.of());
+        List<Pdu> fencing = facts.fencing().devices().stream().filter(device -> device.enabled() && device.agent() == FenceAgent.OUTLET)
+                .flatMap(device -> facts.fencePaths().wiring().pdu(device).stream()).toList();
+        return pdus.isEmpty() || !fencing.containsAll(pdus) ? copy : Edit.of(copy.label() + ", and a level for its PDUs",
+                design -> new FencingBuilder(copy.apply(design)).addOutlets(List.of(node)).build());
     }
 
     /// A node joins the list of the watchdog device where its like is in it, and only if its host is known to have a watchdog.
