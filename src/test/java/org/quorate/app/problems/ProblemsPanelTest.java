@@ -40,6 +40,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Changes;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 
@@ -52,6 +53,15 @@ class ProblemsPanelTest {
     private static Design threeNodesThatSayTwo() {
         return Changes.corosync(TestWindow.threeNodes(),
                 _ -> new Corosync(Optional.empty(), List.of(), Map.of(), Map.of("two_node", "1"), Map.of()));
+    }
+
+    /// Has no PDU fencing, so moving a host is one of several fixes.
+    private static Design twoNodesInOneRack() {
+        Design sample = TestWindow.threeNodes();
+        List<ElementId> pduDevices =
+                sample.topology().fenceDevices().filter(device -> device.name().startsWith("fence-pdu-")).map(Primitive::id).toList();
+        return Changes.element(Edit.remove("", pduDevices).apply(sample), ElementId.of("node3"), Host.class,
+                host -> host.withPlace(Optional.of(ElementId.of("rack-b"))));
     }
 
     /// the cluster with ten planted mistakes
@@ -131,8 +141,7 @@ class ProblemsPanelTest {
 
     @Test
     void oneOfSeveralRemediesIsChosenByKeyboard(TestWindow window) throws Exception {
-        window.open(Changes.element(TestWindow.threeNodes(), ElementId.of("node3"), Host.class,
-                host -> host.withPlace(Optional.of(ElementId.of("rack-b")))));
+        window.open(twoNodesInOneRack());
         Frames.until(() -> window.finds("DOM-01"));
         window.settle();
         select(window, "DOM-01");
@@ -145,8 +154,7 @@ class ProblemsPanelTest {
 
     @Test
     void choosingARemedyMovesNothing(TestWindow window) throws Exception {
-        window.open(Changes.element(TestWindow.threeNodes(), ElementId.of("node3"), Host.class,
-                host -> host.withPlace(Optional.of(ElementId.of("rack-b")))));
+        window.open(twoNodesInOneRack());
         Frames.until(() -> window.finds("DOM-01"));
         window.settle();
         select(window, "DOM-01");

@@ -265,7 +265,7 @@ class ChangesByHandTest {
 
         assertThat(python.run(folder, "helper.py", "new-nodes", "built.xml", "nodes.xml").said().lines()).containsExactly("far", "guest");
         assertThat(python.run(folder, "helper.py", "describe-node", "nodes.xml", "far").said().lines())
-                .containsExactly("remote", "far", "3121", "cluster", "node", "add-remote", "--no-default-ops", "--", "far", "far");
+                .containsExactly("far", "3121", "cluster", "node", "add-remote", "--no-default-ops", "--", "far", "far");
     }
 
     @ParameterizedTest
