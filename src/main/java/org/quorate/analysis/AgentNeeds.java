@@ -67,7 +67,7 @@ public final class AgentNeeds {
     private static boolean isUnnotified(Facts facts, Primitive primitive, boolean whereUnsaid) {
         return switch (facts.resources().outermost(primitive)) {
             case Bundle _ -> false;
-            case Clone clone -> Misplaced.meta(facts.topology(), clone, NOTIFY)
+            case Clone clone -> Misplaced.meta(facts, clone, NOTIFY)
                     .or(() -> NvSet.text(facts.topology().cluster().resourceDefaults(), NOTIFY))
                     .map(value -> !CibBoolean.isTrue(value))
                     .orElse(whereUnsaid);

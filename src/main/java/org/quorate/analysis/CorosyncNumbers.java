@@ -47,14 +47,14 @@ final class CorosyncNumbers {
     private CorosyncNumbers() {
     }
 
-    static List<Unread> unread(Topology topology) {
+    static List<Unread> unread(Topology topology, ClusterSoftware software) {
         CorosyncNumbers numbers = new CorosyncNumbers();
         Corosync corosync = topology.cluster().corosync();
         corosync.totem().forEach((option, value) -> {
             if (TOTEM.contains(option)) {
                 numbers.look(List.of(), "totem", option, value, NUMBER_OF_32_BITS);
             }
-            numbers.lookForWord(option, value, Release.isCorosync2(topology));
+            numbers.lookForWord(option, value, software.isCorosync2());
         });
         corosync.links().forEach(link -> link.options().forEach((option, value) -> Optional.ofNullable(LINK.get(option))
                 .ifPresent(most -> numbers.look(List.of(), "link " + link.number(), option, value, most))));

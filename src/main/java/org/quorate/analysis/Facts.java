@@ -19,6 +19,7 @@ import org.quorate.model.Topology;
 public final class Facts {
 
     private final Topology topology;
+    private final ClusterSoftware software;
     private final AgentDescriptions agents;
     private final List<ClusterNode> strays;
     private final Optional<Observed> observed;
@@ -61,13 +62,14 @@ public final class Facts {
         this.observed = observed;
         ties = new Lazy<>(() -> Tie.in(written));
         this.topology = topology;
+        software = new ClusterSoftware(topology);
         agents = AgentDescriptions.of(topology);
         this.strays = List.copyOf(strays);
         origins = new Lazy<>(() -> Origins.of(topology));
-        sbd = new Lazy<>(() -> new SbdFacts(topology, agents, origins()));
+        sbd = new Lazy<>(() -> new SbdFacts(topology, version(), agents, origins()));
         gaps = new Lazy<>(() -> Gap.of(this));
-        corosyncUnread = new Lazy<>(() -> CorosyncNumbers.unread(topology));
-        pacemakerUnread = new Lazy<>(() -> PacemakerValues.unread(topology));
+        corosyncUnread = new Lazy<>(() -> CorosyncNumbers.unread(topology, software));
+        pacemakerUnread = new Lazy<>(() -> PacemakerValues.unread(topology, version()));
         resources = new Lazy<>(() -> Resources.of(topology, agents));
         nodes = new Lazy<>(() -> Nodes.of(topology));
         toldAttributes = new Lazy<>(() -> ToldAttributes.of(topology, agents, nodes()));
@@ -76,16 +78,16 @@ public final class Facts {
         votes = new Lazy<>(() -> Votes.of(topology, sbd().breaksTies()));
         preferences = new Lazy<>(() -> Preferences.of(this));
         locations = new Lazy<>(() -> Locations.of(topology, resources(), preferences()));
-        fencing = new Lazy<>(() -> Fencing.of(topology, agents, nodes(), sbd(), origins()));
+        fencing = new Lazy<>(() -> Fencing.of(topology, software, agents, nodes(), sbd(), origins()));
         fencePaths = new Lazy<>(() -> new FencePaths(topology, fencing(), fenceTimeouts(), locations()));
         guests = new Lazy<>(() -> new Guests(remotes(), resources(), locations()));
-        fenceDelays = new Lazy<>(() -> new FenceDelays(topology, fencing(), nodes(), votes()));
-        fenceTimeouts = new Lazy<>(() -> new FenceTimeouts(topology, sbd()));
+        fenceDelays = new Lazy<>(() -> new FenceDelays(topology, version(), fencing(), nodes(), votes()));
+        fenceTimeouts = new Lazy<>(() -> new FenceTimeouts(topology, version(), sbd()));
         fencingMatrix = new Lazy<>(() -> FencingMatrix.of(fencing(), fencePaths(), nodes(), resources(), locations()));
-        links = new Lazy<>(() -> Links.of(topology, nodes()));
+        links = new Lazy<>(() -> Links.of(topology, software, nodes()));
         faultTree = new Lazy<>(() -> FaultTreeReading.of(topology, links(), agents));
         failureDomains = new Lazy<>(() -> FailureDomains.of(topology, faultTree()));
-        totem = new Lazy<>(() -> Totem.of(topology));
+        totem = new Lazy<>(() -> Totem.of(topology, software));
         capacity = new Lazy<>(() -> Capacity.of(topology, nodes(), resources(), locations()));
         colocations = new Lazy<>(() -> Colocations.of(topology, resources()));
         startOrder = new Lazy<>(() -> StartOrder.of(topology, resources(), locations()));
@@ -128,6 +130,16 @@ public final class Facts {
     /// have the ids of the design's; an edit is made to those, not to these.
     public Topology topology() {
         return topology;
+    }
+
+    /// The Pacemaker version, however the input specifies it.
+    public PacemakerVersion version() {
+        return software.pacemaker();
+    }
+
+    /// The versions of Pacemaker, Corosync and pcs.
+    public ClusterSoftware software() {
+        return software;
     }
 
     /// The descriptions of agents, built-in and from the user's profile.
@@ -182,7 +194,7 @@ public final class Facts {
 
     /// How corosync encrypts; empty: it is corosync 2, which has other defaults.
     public Optional<Encryption> encryption() {
-        return Release.isCorosync2(topology) ? Optional.empty() : Optional.of(Encryption.of(topology));
+        return software.isCorosync2() ? Optional.empty() : Optional.of(Encryption.of(topology));
     }
 
     /// Options of corosync whose values it refuses.

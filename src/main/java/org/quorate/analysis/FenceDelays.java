@@ -14,12 +14,14 @@ import org.quorate.model.Topology;
 public final class FenceDelays {
 
     private final Topology topology;
+    private final PacemakerVersion version;
     private final Fencing fencing;
     private final Nodes nodes;
     private final Votes votes;
 
-    FenceDelays(Topology topology, Fencing fencing, Nodes nodes, Votes votes) {
+    FenceDelays(Topology topology, PacemakerVersion version, Fencing fencing, Nodes nodes, Votes votes) {
         this.topology = topology;
+        this.version = version;
         this.fencing = fencing;
         this.nodes = nodes;
         this.votes = votes;
@@ -28,12 +30,12 @@ public final class FenceDelays {
     /// The fixed wait of a device before it fences a node, in ms: Pacemaker's, then that of the agent itself.
     public long base(FenceDevice device, String node) {
         String written = device.primitive().parameter("pcmk_delay_base").orElse("0");
-        return Durations.millis(written).or(() -> isReadPerNode(topology) ? mapped(written, node) : Optional.empty()).orElse(0L) + ofAgent(device);
+        return Durations.millis(written).or(() -> isReadPerNode(version) ? mapped(written, node) : Optional.empty()).orElse(0L) + ofAgent(device);
     }
 
     /// Whether `pcmk_delay_base` can say a delay for each node. Before 2.1.2 Pacemaker takes such a text for no delay.
-    static boolean isReadPerNode(Topology topology) {
-        return !Release.isBefore(topology, "2.1.2");
+    static boolean isReadPerNode(PacemakerVersion version) {
+        return !version.isBefore("2.1.2");
     }
 
     /// Whether a fence device has a delay for each node, and not one for all.

@@ -2,7 +2,6 @@ package org.quorate.analysis;
 
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.model.CibBoolean;
@@ -18,14 +17,16 @@ public final class FenceTimeouts {
     private static final long DEFAULT = 60_000;
     /// of `fence_sbd`; since 4.12 it is 30 s
     private static final long POWER_TIMEOUT = 20_000;
-    /// Releases of Pacemaker that are older than fence agents 4.7. Later agents leave it to Pacemaker to end them.
-    private static final Pattern WITH_OLD_AGENTS = Pattern.compile("(1\\.|2\\.0\\.[0-4]\\b).*");
+    /// The Pacemaker that came with fence agents 4.7. These leave it to Pacemaker to end them.
+    private static final String WITH_NEW_AGENTS = "2.0.5";
 
     private final Topology topology;
+    private final PacemakerVersion version;
     private final SbdFacts sbd;
 
-    FenceTimeouts(Topology topology, SbdFacts sbd) {
+    FenceTimeouts(Topology topology, PacemakerVersion version, SbdFacts sbd) {
         this.topology = topology;
+        this.version = version;
         this.sbd = sbd;
     }
 
@@ -48,7 +49,7 @@ public final class FenceTimeouts {
 
     /// After what time `fence_sbd` gives up by itself; empty: it does not.
     public Optional<Limit> ofAgent(FenceDevice device) {
-        boolean old = topology.cluster().property("dc-version").filter(version -> WITH_OLD_AGENTS.matcher(version).matches()).isPresent();
+        boolean old = version.isBefore(WITH_NEW_AGENTS);
         boolean counts = device.primitive().parameter("disable_timeout").map(value -> !CibBoolean.isTrue(value)).orElse(old);
         if (!device.behaviour().is(AgentTrait.OWN_TIMEOUT) || !counts) {
             return Optional.empty();

@@ -8,12 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.model.CibBoolean;
-import org.quorate.model.Distribution;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Group;
 import org.quorate.model.NamePattern;
@@ -27,8 +25,6 @@ import org.quorate.model.Topology;
 /// Source: Pacemaker Explained, "Fencing"; daemons/fenced/fenced_remote.c (levels)
 public final class Fencing {
 
-    private static final Pattern RHEL_BUILD = Pattern.compile("2\\.(?:0\\.[2-9]|1\\.\\d+)-[\\w.]*\\.el\\d");
-
     private static final String TARGET_ROLE = "target-role";
 
     private static final Comparator<FenceDevice> WITHOUT_LEVELS = Comparator
@@ -38,6 +34,7 @@ public final class Fencing {
     public static final String WATCHDOG = "watchdog";
 
     private final Topology topology;
+    private final ClusterSoftware software;
     private final Nodes nodes;
     private final SbdFacts sbd;
     private final List<FenceDevice> devices;
@@ -50,8 +47,9 @@ public final class Fencing {
     /// by node, as far as somebody has asked
     private final Map<String, List<FencingLevel>> levelsByNode = new ConcurrentHashMap<>();
 
-    private Fencing(Topology topology, Nodes nodes, SbdFacts sbd, List<FenceDevice> devices, boolean known) {
+    private Fencing(Topology topology, ClusterSoftware software, Nodes nodes, SbdFacts sbd, List<FenceDevice> devices, boolean known) {
         this.topology = topology;
+        this.software = software;
         this.nodes = nodes;
         this.sbd = sbd;
         this.devices = devices;
@@ -64,8 +62,8 @@ public final class Fencing {
         this.known = known;
     }
 
-    static Fencing of(Topology topology, AgentDescriptions agents, Nodes nodes, SbdFacts sbd, Origins origins) {
-        return new Fencing(topology, nodes, sbd,
+    static Fencing of(Topology topology, ClusterSoftware software, AgentDescriptions agents, Nodes nodes, SbdFacts sbd, Origins origins) {
+        return new Fencing(topology, software, nodes, sbd,
                 topology.fenceDevices().map(device -> FenceDevice.of(device, role(device, topology), agents.describe(device.agent()))).toList(),
                 origins.hasDevices(topology.cluster()));
     }
@@ -163,25 +161,24 @@ public final class Fencing {
         return !names.isEmpty() && names.stream().allMatch(name -> device(name).filter(device -> device.agent() == FenceAgent.PRETENCE).isPresent());
     }
 
-    /// Whether several nodes are fenced at the same time: `concurrent-fencing`. Where it is not set, Pacemaker 2.1 fences one node after
-    /// the other, unless it is built for RHEL, and later ones do not.
-    ///
-    /// Source: `pacemaker-schedulerd metadata` of 2.1.5; Pacemaker Explained 3.0, "Cluster Options"; Pacemaker 2.1 rpm/pacemaker.spec.in
-    ///
-    /// @param pacemaker the version, `2.1` or `3.0`; empty: 2.1
+    /// Whether several nodes are fenced at a time. That is the default in Pacemaker 3 and on RHEL.
+    public boolean isConcurrent() {
+        return isConcurrent(Optional.empty());
+    }
+
+    /// Part of the released rule API. Use [#isConcurrent()].
     public boolean isConcurrent(Optional<String> pacemaker) {
         return concurrency().map(CibBoolean::isTrue).orElseGet(() -> version(pacemaker).isAtLeast("3") || isOfRhel());
     }
 
-    /// @param pacemaker the design's target
+    /// Part of the released rule API. Use [Facts#version()].
     public PacemakerVersion version(Optional<String> pacemaker) {
-        return PacemakerVersion.of(topology, pacemaker);
+        return pacemaker.isEmpty() ? software.pacemaker() : PacemakerVersion.of(topology, pacemaker);
     }
 
     /// Whether Pacemaker is that of RHEL 8.1 or later, or of a rebuild of it: by the version that the CIB names, else by the platforms of all nodes.
     public boolean isOfRhel() {
-        return topology.cluster().property("dc-version").map(version -> RHEL_BUILD.matcher(version).lookingAt()).orElseGet(
-                () -> Distribution.commonDefault(topology, "concurrent-fencing").isPresent());
+        return software.isBuiltForConcurrentFencing();
     }
 
     /// `concurrent-fencing` as it is set.

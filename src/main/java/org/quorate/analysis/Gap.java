@@ -38,7 +38,7 @@ public record Gap(String option, String taken, String text) {
             gaps.add(new Gap("which nodes the cluster has", "none; the CIB names them",
                     "The cluster nodes are unknown without the CIB: assuming that there are none"));
         }
-        if (Release.isCorosync2Guessed(facts.topology())) {
+        if (facts.software().isCorosync2Guessed()) {
             gaps.add(new Gap("the version of corosync", "2, for which its options are written",
                     "The corosync version is unknown: assuming version 2, based on the options in corosync.conf"));
         }

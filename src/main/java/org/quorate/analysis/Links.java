@@ -37,21 +37,23 @@ public final class Links {
     private static final int FIRST_PORT = 5405;
 
     private final Topology topology;
+    private final ClusterSoftware software;
     private final Nodes nodes;
     private final int count;
     private final List<SiteLink> siteLinks;
 
-    private Links(Topology topology, Nodes nodes, int count) {
+    private Links(Topology topology, ClusterSoftware software, Nodes nodes, int count) {
         this.topology = topology;
+        this.software = software;
         this.nodes = nodes;
         this.count = count;
         this.siteLinks = topology.all(SiteLink.class).filter(link -> !link.from().equals(link.to())).toList();
     }
 
-    static Links of(Topology topology, Nodes nodes) {
+    static Links of(Topology topology, ClusterSoftware software, Nodes nodes) {
         int addresses = topology.all(ClusterNode.class).mapToInt(node -> node.addresses().size()).max().orElse(0);
         int numbers = topology.cluster().corosync().links().stream().mapToInt(link -> link.number() + 1).max().orElse(0);
-        return new Links(topology, nodes, Math.max(addresses, numbers));
+        return new Links(topology, software, nodes, Math.max(addresses, numbers));
     }
 
     /// The number of links that the design describes, by addresses or by networks; 0: nothing is said of them.
@@ -70,7 +72,7 @@ public final class Links {
     public int most() {
         Corosync corosync = topology.cluster().corosync();
         boolean isRedundant = !corosync.totem().getOrDefault("rrp_mode", "none").strip().equals("none");
-        return isKnet() ? 8 : isRedundant && Release.isCorosync2(topology) ? 2 : 1;
+        return isKnet() ? 8 : isRedundant && software.isCorosync2() ? 2 : 1;
     }
 
     /// Whether corosync runs over knet.
@@ -80,7 +82,7 @@ public final class Links {
 
     /// What corosync runs over: knet by default, in corosync 2 udp.
     public String transport() {
-        return topology.cluster().corosync().transport().orElseGet(() -> Release.isCorosync2(topology) ? "udp" : "knet");
+        return topology.cluster().corosync().transport().orElseGet(() -> software.isCorosync2() ? "udp" : "knet");
     }
 
     /// The UDP port on which corosync's link listens.

@@ -17,7 +17,6 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
-import org.quorate.model.Topology;
 
 /// An option that stands where nothing reads it, and has a meaning elsewhere.
 ///
@@ -68,7 +67,7 @@ public record Misplaced(Optional<Resource> owner, String option, String stands, 
                 "the meta attributes of clone " + clone.name()));
         Stream<String> asParameters = only(resource.instanceAttributes(), meta)
                 .filter(option -> isMeta(option) || resource instanceof Clone && OF_CLONES.containsKey(modern(option)))
-                .filter(option -> !readsParametersAsMeta(facts.topology())
+                .filter(option -> !readsParametersAsMeta(facts)
                         && facts.resources().primitives(resource).noneMatch(primitive -> mayRead(primitive, option)));
         Stream<String> asMeta = only(meta, resource.instanceAttributes()).filter(option -> !isAnyMeta(option)).filter(option -> facts
                 .resources().primitives(resource).anyMatch(each -> reads(each, option) && !NvSet.names(each.instanceAttributes(), option)));
@@ -110,9 +109,9 @@ public record Misplaced(Optional<Resource> owner, String option, String stands, 
     }
 
     /// Pacemaker 1 does, and later ones move them when they read a CIB of its schemas.
-    private static boolean readsParametersAsMeta(Topology topology) {
-        return Release.isBefore(topology, "2.0.0")
-                || topology.cluster().validateWith().filter(schema -> schema.matches("pacemaker-[012]\\..*")).isPresent();
+    private static boolean readsParametersAsMeta(Facts facts) {
+        return facts.version().isBefore("2")
+                || facts.topology().cluster().validateWith().filter(schema -> schema.matches("pacemaker-[012]\\..*")).isPresent();
     }
 
     /// Operations once had `requires`, and fence devices a parameter `priority`.
@@ -149,7 +148,7 @@ public record Misplaced(Optional<Resource> owner, String option, String stands, 
     }
 
     /// A meta attribute of a clone, as the Pacemaker of the cluster reads it.
-    public static Optional<String> meta(Topology topology, Clone clone, String name) {
-        return clone.meta(name).or(() -> NvSet.text(clone.instanceAttributes(), name).filter(_ -> readsParametersAsMeta(topology)));
+    public static Optional<String> meta(Facts facts, Clone clone, String name) {
+        return clone.meta(name).or(() -> NvSet.text(clone.instanceAttributes(), name).filter(_ -> readsParametersAsMeta(facts)));
     }
 }

@@ -42,8 +42,8 @@ final class PacemakerValues {
         this.isPerNodeRead = isPerNodeRead;
     }
 
-    static List<Unread> unread(Topology topology) {
-        PacemakerValues values = new PacemakerValues(FenceDelays.isReadPerNode(topology));
+    static List<Unread> unread(Topology topology, PacemakerVersion version) {
+        PacemakerValues values = new PacemakerValues(FenceDelays.isReadPerNode(version));
         Cluster cluster = topology.cluster();
         values.look(List.of(), "the cluster", cluster.properties(), OptionCatalogue.CLUSTER_PROPERTIES::find);
         values.look(List.of(), "the resource defaults", cluster.resourceDefaults(), OptionCatalogue.PRIMITIVE_META::find);

@@ -7,8 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.model.CibBoolean;
-import org.quorate.model.ClusterNode;
-import org.quorate.model.Distribution;
+import org.quorate.model.TargetVersions;
 import org.quorate.model.Topology;
 
 /// A Pacemaker version as far as it is known: a release such as 2.1.7, a series such as 2.1, or no number at all.
@@ -28,19 +27,22 @@ public record PacemakerVersion(List<Integer> numbers) {
         return found.find() ? new PacemakerVersion(Stream.of(found.group(1).split("\\.")).map(Integer::valueOf).toList()) : UNKNOWN;
     }
 
-    /// Returns the design's target, made more exact by `dc-version` or else by the nodes' platforms where these agree with it.
+    /// Part of the released rule API. Use [Facts#version()].
     public static PacemakerVersion of(Topology topology, Optional<String> target) {
-        PacemakerVersion version = parse(target.orElse("")).narrowedTo(parse(topology.cluster().property("dc-version").orElse("")));
-        // the node with the oldest version becomes the DC
-        return topology.all(ClusterNode.class).flatMap(node -> node.platform().stream()).distinct().map(PacemakerVersion::ofPlatform)
-                .min(PacemakerVersion::compare).map(version::narrowedTo).orElse(version);
+        TargetVersions own = topology.target();
+        return new ClusterSoftware(topology.withTarget(new TargetVersions(target.or(own::pacemaker), own.pcs()))).pacemaker();
     }
 
-    private static PacemakerVersion ofPlatform(String platform) {
-        return parse(platform).narrowedTo(parse(Distribution.find(platform).map(Distribution::pacemaker).orElse("")));
+    /// Returns the series that a `crm_feature_set` requires. An older feature set is no evidence, because later versions read it too.
+    public static PacemakerVersion ofFeatureSet(String featureSet) {
+        PacemakerVersion numbers = parse(featureSet);
+        if (numbers.isAtLeast("3.20")) {
+            return parse("3.0");
+        }
+        return UNKNOWN;
     }
 
-    private PacemakerVersion narrowedTo(PacemakerVersion other) {
+    PacemakerVersion narrowedTo(PacemakerVersion other) {
         return includes(other) ? other : this;
     }
 
@@ -78,7 +80,7 @@ public record PacemakerVersion(List<Integer> numbers) {
         return property.filter(_ -> isRead).map(CibBoolean::isTrue).orElseGet(() -> !isAtLeast("3.0.1"));
     }
 
-    private int compare(PacemakerVersion other) {
+    int compare(PacemakerVersion other) {
         for (int i = 0; i < Math.max(numbers.size(), other.numbers.size()); i++) {
             if (number(i) != other.number(i)) {
                 return Integer.compare(number(i), other.number(i));

@@ -136,7 +136,7 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
     private record Tool(String program, List<String> services, Map<String, String> ports) {
 
         static Tool of(Facts facts) {
-            return Release.isWithCrmsh(facts.topology()) ? new Tool("crmsh", List.of(), Map.of())
+            return facts.software().usesCrmsh() ? new Tool("crmsh", List.of(), Map.of())
                     : new Tool("pcs", List.of("pcsd"), Map.of(PCSD, "pcsd"));
         }
     }

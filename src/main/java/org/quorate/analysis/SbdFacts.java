@@ -29,14 +29,16 @@ public final class SbdFacts {
     private static final int SYNC_TIMEOUT = 30_000;
 
     private final Topology topology;
+    private final PacemakerVersion version;
     private final AgentDescriptions agents;
     private final Origins origins;
     private final Supplier<Boolean> waits = new Lazy<>(() -> wanted().filter(value -> !value.strip().matches("[+-]?0+[a-z]*")).isPresent());
     private final Supplier<Boolean> hinted = new Lazy<>(this::isHinted);
     private final Supplier<Boolean> byWatchdog = new Lazy<>(() -> waits() && isRunning() && disks().value().isEmpty());
 
-    SbdFacts(Topology topology, AgentDescriptions agents, Origins origins) {
+    SbdFacts(Topology topology, PacemakerVersion version, AgentDescriptions agents, Origins origins) {
         this.topology = topology;
+        this.version = version;
         this.agents = agents;
         this.origins = origins;
     }
@@ -152,7 +154,7 @@ public final class SbdFacts {
     ///
     /// Source: ClusterLabs/sbd sbd.spec, and commit 4c3e404
     public boolean trustsSlowDevices() {
-        return Release.isBefore(topology, "2.0.5");
+        return version.isBefore("2.0.5");
     }
 
     /// Whether sbd is older than 1.3.1, which was the first not to trust the quorum of the last of two nodes; it came with Pacemaker
@@ -160,7 +162,7 @@ public final class SbdFacts {
     ///
     /// Source: ClusterLabs/sbd sbd.spec, and commit 1dc6637
     public boolean trustsTheLastOfTwo() {
-        return Release.isBefore(topology, "1.1.18");
+        return version.isBefore("1.1.18");
     }
 
     /// Whether it is known to reset the node that `two_node` leaves quorate alone, whatever else fences the other one.

@@ -18,10 +18,10 @@ import org.quorate.model.Topology;
 /// @param consensusWritten whether the design says so itself
 public record Totem(int token, int coefficient, int effective, int consensus, boolean consensusWritten) {
 
-    static Totem of(Topology topology) {
+    static Totem of(Topology topology, ClusterSoftware software) {
         Map<String, String> options = topology.cluster().corosync().totem();
         int nodes = (int) topology.all(ClusterNode.class).count();
-        int token = Numbers.integer(options.get("token")).orElse(Release.isCorosync2(topology) ? 1000 : 3000);
+        int token = Numbers.integer(options.get("token")).orElse(software.isCorosync2() ? 1000 : 3000);
         int coefficient = Numbers.integer(options.get("token_coefficient")).orElse(650);
         int effective = Math.clamp(token + (long) Math.max(0, nodes - 2) * coefficient, 0, Integer.MAX_VALUE);
         Optional<Integer> written = Numbers.integer(options.get("consensus"));

@@ -96,7 +96,7 @@ final class SiteCables {
     }
 
     private PowerFeed like(PowerFeed old, ElementId site) {
-        Fresh names = fresh.orElseGet(() -> new Fresh(Design.EMPTY.withTopology(now), Design.EMPTY));
+        Fresh names = fresh.orElseGet(() -> new Fresh(Design.of(now), Design.EMPTY));
         fresh = Optional.of(names);
         String name = names.wanted("feed-" + old.letter().map(letter -> letter.toLowerCase(java.util.Locale.ROOT) + "-").orElse("")
                 + now.find(site).map(Element::name).orElseThrow());

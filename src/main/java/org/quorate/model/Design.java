@@ -9,7 +9,18 @@ public record Design(Info info, Topology topology, Diagram diagram, Settings set
     public static final Design EMPTY = new Design(Info.EMPTY, Topology.EMPTY, Diagram.EMPTY, Settings.DEFAULT, List.of());
 
     public Design {
+        topology = topology.withTarget(new TargetVersions(info.pacemaker(), info.pcs()));
         scenarios = List.copyOf(scenarios);
+    }
+
+    /// Returns a design with a topology and its target versions, on which edits can be tried.
+    public static Design of(Topology topology) {
+        return EMPTY.withTarget(topology.target()).withTopology(topology);
+    }
+
+    public Design withTarget(TargetVersions target) {
+        return withInfo(
+                new Info(info.title(), info.author(), info.revision(), info.notes(), target.pacemaker(), target.pcs(), info.outside()));
     }
 
     /// What people call it: its own title, else the cluster's name; blank when it has neither.

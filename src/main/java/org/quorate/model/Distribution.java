@@ -73,10 +73,8 @@ public record Distribution(String id, String title, String pacemaker, Optional<S
         Topology topology = design.topology();
         List<ClusterNode> nodes =
                 topology.all(ClusterNode.class).map(node -> Components.with(node, "platform", Optional.of(title))).toList();
-        Info info = design.info();
         return design.withTopology(withInitialDefaults(topology.withElements(topology.elements().with(nodes))))
-                .withInfo(
-                        new Info(info.title(), info.author(), info.revision(), info.notes(), Optional.of(pacemaker), pcs, info.outside()));
+                .withTarget(new TargetVersions(Optional.of(pacemaker), pcs));
     }
 
     private static List<Row> read() {

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 /// The meaning of a design, without its picture: rules, analysis, simulation and export read this and nothing else.
 ///
 /// @param ownAgents the descriptions of agents from the user's profile, by agent name. A design file does not store them.
-public record Topology(Elements elements, Cluster cluster, Intentions intentions, Map<String, String> ownAgents) {
+/// @param target    the versions in the design's [Info]. [Design] sets them, so that every derived topology has them.
+public record Topology(Elements elements, Cluster cluster, Intentions intentions, Map<String, String> ownAgents, TargetVersions target) {
 
     public static final Topology EMPTY = new Topology(Elements.EMPTY, Cluster.EMPTY, Intentions.NONE);
 
@@ -19,16 +20,25 @@ public record Topology(Elements elements, Cluster cluster, Intentions intentions
         this(elements, cluster, intentions, Map.of());
     }
 
+    /// This constructor is part of the released rule API.
+    public Topology(Elements elements, Cluster cluster, Intentions intentions, Map<String, String> ownAgents) {
+        this(elements, cluster, intentions, ownAgents, TargetVersions.NONE);
+    }
+
+    public Topology withTarget(TargetVersions newTarget) {
+        return newTarget.equals(target) ? this : new Topology(elements, cluster, intentions, ownAgents, newTarget);
+    }
+
     public Topology withOwnAgents(Map<String, String> newAgents) {
-        return newAgents.equals(ownAgents) ? this : new Topology(elements, cluster, intentions, newAgents);
+        return newAgents.equals(ownAgents) ? this : new Topology(elements, cluster, intentions, newAgents, target);
     }
 
     public Topology withElements(Elements newElements) {
-        return new Topology(newElements, cluster, intentions, ownAgents);
+        return new Topology(newElements, cluster, intentions, ownAgents, target);
     }
 
     public Topology withCluster(Cluster newCluster) {
-        return new Topology(elements, newCluster, intentions, ownAgents);
+        return new Topology(elements, newCluster, intentions, ownAgents, target);
     }
 
     public <E extends Element> Stream<E> all(Class<E> type) {

@@ -3,7 +3,6 @@ package org.quorate.report;
 import static org.quorate.export.pcs.command.ShellQuoting.word;
 
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Release;
 
 /// What people type on a cluster: with pcs, or with crmsh where that is at home.
 ///
@@ -11,7 +10,7 @@ import org.quorate.analysis.Release;
 record ClusterCommands(boolean crmsh) {
 
     static ClusterCommands of(Facts facts) {
-        return new ClusterCommands(Release.isWithCrmsh(facts.topology()));
+        return new ClusterCommands(facts.software().usesCrmsh());
     }
 
     String tool() {

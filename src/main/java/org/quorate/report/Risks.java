@@ -130,7 +130,7 @@ final class Risks {
 
     /// What fencing several nodes at a time would make of a recovery.
     private Optional<String> together(SingleFailure failure) {
-        if (review.facts().fencing().isConcurrent(review.design().info().pacemaker()) || failure.outcome().fenced().size() < 2) {
+        if (review.facts().fencing().isConcurrent() || failure.outcome().fenced().size() < 2) {
             return Optional.empty();
         }
         Topology topology = review.design().topology();

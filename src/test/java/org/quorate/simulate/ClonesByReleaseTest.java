@@ -2,11 +2,11 @@ package org.quorate.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.Versioned;
 import org.quorate.analysis.Facts;
-import org.quorate.model.Info;
+import org.quorate.model.Design;
 
 /// What `globally-unique` is where a clone does not say it.
 ///
@@ -27,8 +27,8 @@ class ClonesByReleaseTest {
     }
 
     private long instances(String pacemaker) {
-        Info info = new Info("", "", "", "", Optional.of(pacemaker), Optional.empty());
-        return Placement.estimate(facts, info).nodes().entrySet().stream()
+        Design design = Versioned.to(pacemaker, Design.of(facts.topology()));
+        return Placement.estimate(Facts.of(design.topology())).nodes().entrySet().stream()
                 .filter(each -> each.getKey().startsWith("web") && each.getValue().isPresent()).count();
     }
 }

@@ -9,9 +9,8 @@ import javafx.animation.PauseTransition;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import org.kordamp.ikonli.javafx.FontIcon;
+import org.quorate.analysis.ClusterSoftware;
 import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.PacemakerVersion;
-import org.quorate.analysis.Release;
 import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
@@ -167,8 +166,8 @@ public final class StatusItems {
     }
 
     private void showDesign() {
-        PacemakerVersion version = Release.version(session.design().topology(), session.design().info());
-        target.setText("Pacemaker %s · pcs %s".formatted(version.isKnown() ? version : "2.1", session.design().info().pcs().orElse("0.11")));
+        ClusterSoftware software = session.facts().software();
+        target.setText("Pacemaker %s · pcs %s".formatted(software.pacemakerLabel(), software.pcs()));
         saved.setText(session.isUnsaved() ? "Not saved" : "Saved");
         showObjects();
     }

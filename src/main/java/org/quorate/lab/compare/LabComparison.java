@@ -12,8 +12,10 @@ import org.quorate.lab.LabPlan;
 import org.quorate.lab.LabState;
 import org.quorate.lab.Observation;
 import org.quorate.model.Bundle;
+import org.quorate.model.Design;
 import org.quorate.model.Info;
 import org.quorate.model.Primitive;
+import org.quorate.model.TargetVersions;
 import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.whatif.ClusterCondition;
 import org.quorate.simulate.whatif.Downtime;
@@ -44,10 +46,8 @@ public final class LabComparison {
 
     /// Begins with a lab that has just started, and predicts for the Pacemaker release that it runs.
     public static LabComparison of(LabPlan plan, Lab lab) throws IOException {
-        Info info = plan.design().info();
-        return new LabComparison(plan.facts(),
-                new Info(info.title(), info.author(), info.revision(), info.notes(), Optional.of(lab.pacemaker()), info.pcs()), lab.state(),
-                Optional.of(lab.cib()));
+        Design installed = plan.design().withTarget(new TargetVersions(Optional.of(lab.pacemaker()), Optional.empty()));
+        return new LabComparison(Facts.of(installed.topology()), installed.info(), lab.state(), Optional.of(lab.cib()));
     }
 
     /// Returns the comparison before any event.

@@ -53,7 +53,7 @@ final class Cap08PlacedFirst implements Rule {
     }
 
     private static boolean roomFor(Facts facts, Info info, Edit first) {
-        Design design = first.apply(Design.EMPTY.withTopology(facts.topology()));
+        Design design = first.apply(Design.of(facts.topology()));
         return Placement.estimate(Facts.of(design.topology()), info).idle().stream().map(Idle::reason).noneMatch(Reason.CAPACITY::equals);
     }
 }

@@ -3,7 +3,6 @@ package org.quorate.rules.network;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Release;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
 import org.quorate.rules.Problem;
@@ -38,7 +37,7 @@ final class Net01LinkLimit implements Rule {
         Problem problem = Problem.of("The cluster has %d corosync links, but the %s transport supports at most %d."
                 .formatted(count, facts.links().transport(), limit))
                 .withCase("link-count").at("transport");
-        boolean isCorosync2 = Release.isCorosync2(facts.topology());
+        boolean isCorosync2 = facts.software().isCorosync2();
         if (isCorosync2 && limit == 1 && count == 2) {
             return Stream.of(problem.because("Corosync 2 uses a second ring only if rrp_mode is set.")
                     .fix(Remedy.setTotemOption("rrp_mode", "passive")));

@@ -6,7 +6,6 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Encryption;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.NodeIds;
-import org.quorate.analysis.Release;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
@@ -43,7 +42,7 @@ final class Net12LegacyTransport implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Corosync corosync = facts.topology().cluster().corosync();
-        return Release.isCorosync2(facts.topology()) ? refusedByVersion3(facts)
+        return facts.software().isCorosync2() ? refusedByVersion3(facts)
                 : corosync.transport().filter(transport -> transport.equals("udp") || transport.equals("udpu")).stream()
                 .map(transport -> Problem.of("Corosync uses the deprecated %s transport; expected knet.".formatted(transport))
                         .at("transport")
@@ -56,7 +55,7 @@ final class Net12LegacyTransport implements Rule {
         return Encryption.of(facts.topology()).refusal(facts.links())
                 .or(() -> Optional.of(facts.links().transport()
                         + " supports only one link, but several are configured").filter(_ -> facts.links().count() > 1))
-                .filter(_ -> isUdp && Release.isCorosync2Guessed(facts.topology())).stream()
+                .filter(_ -> isUdp && facts.software().isCorosync2Guessed()).stream()
                 .map(reason -> Problem.of("Corosync 3 would not start with this corosync.conf: %s.".formatted(reason)).at("transport")
                         .because(
                                 "Quorate assumes corosync 2 (RHEL 7, SLES 12 and 15) for this file. Confirm with 'corosync -v'.")

@@ -43,7 +43,7 @@ final class Net17LinksByTheirNumber implements Rule {
     @Override
     public Optional<String> missing(Facts facts) {
         Cluster cluster = facts.topology().cluster();
-        boolean isOpen = !facts.links().isKnet() && cluster.corosync().transport().isEmpty() && cluster.property("dc-version").isEmpty();
+        boolean isOpen = cluster.corosync().transport().isEmpty() && facts.software().isCorosync2Guessed();
         return Stream.concat(numbers(cluster.corosync()), mode(facts, cluster.corosync())).filter(_ -> isOpen).findAny()
                 .map(_ -> "corosync.conf has corosync 2 options, and the version is unknown. For corosync 3, set transport=knet.");
     }

@@ -5,11 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Release;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
-import org.quorate.model.Topology;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
@@ -34,9 +32,8 @@ final class Net19OneWordOnAddresses implements Rule {
     }
 
     /// Every Pacemaker 2 has a later corosync beside it.
-    private static boolean isEarly(Topology topology) {
-        return Release.isCorosync2(topology)
-                && (topology.cluster().property("dc-version").isEmpty() || Release.isBefore(topology, "2.0.0"));
+    private static boolean isEarly(Facts facts) {
+        return facts.software().isCorosync2() && !facts.version().isAtLeast("2");
     }
 
     @Override
@@ -51,7 +48,7 @@ final class Net19OneWordOnAddresses implements Rule {
                 Problem.of("%s is set to %s, although the node list already specifies the node addresses."
                         .formatted(OPTION, String.join(" and ", written)))
                         .at(OPTION);
-        return Stream.of((isEarly(facts.topology())
+        return Stream.of((isEarly(facts)
                 ? problem.because("Corosync before 2.4.3 binds to the first address in that network, which can be a floating IP address.")
                 : problem.because("Corosync uses the node list and logs a warning at each start.").as(Severity.INFO)).fix(REMOVE));
     }

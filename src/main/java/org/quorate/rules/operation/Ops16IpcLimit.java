@@ -4,7 +4,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.Release;
 import org.quorate.finding.Severity;
 import org.quorate.model.Info;
 import org.quorate.model.Numbers;
@@ -38,8 +37,7 @@ final class Ops16IpcLimit implements Rule {
     @Override
     public Stream<Problem> check(Facts facts, Info info) {
         Optional<String> written = facts.topology().cluster().property(PROPERTY);
-        Optional<Boolean> evicts = Release.precedes(facts.topology(), info, OBSOLETE_SINCE);
-        if (!evicts.orElse(true)) {
+        if (facts.version().isAtLeast(OBSOLETE_SINCE)) {
             return written.stream().map(_ -> Problem.of("%s is deprecated since Pacemaker %s.".formatted(PROPERTY, OBSOLETE_SINCE))
                     .withCase("deprecated").at(PROPERTY).as(Severity.INFO).fix(Remedy.removeProperty(PROPERTY)));
         }
@@ -53,7 +51,7 @@ final class Ops16IpcLimit implements Rule {
                 .formatted(PROPERTY, limit, advised)).at(PROPERTY)
                 .because("A cleanup of all resources can disconnect the controller, and its node is then fenced.");
         Edit raise = Remedy.setProperty(PROPERTY, Long.toString(advised));
-        return Stream.of(evicts.isPresent() ? problem.withCase("low").fix(raise)
+        return Stream.of(facts.version().isBefore(OBSOLETE_SINCE) ? problem.withCase("low").fix(raise)
                 : problem.withCase("unknown-version").as(Severity.INFO).choice(raise)
                         .because("The exact Pacemaker version is unknown; %s and later are not affected.".formatted(OBSOLETE_SINCE)));
     }

@@ -3,7 +3,6 @@ package org.quorate.rules.resources;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Release;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;
 import org.quorate.model.Info;
@@ -26,7 +25,7 @@ final class Res07SeveralInstancesPerNode implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts, Info info) {
-        boolean isUniqueByDefault = Release.isThree(facts.topology(), info);
+        boolean isUniqueByDefault = facts.version().isAtLeast("3");
         return facts.topology().all(Clone.class)
                 .filter(clone -> !isUniqueByDefault || clone.meta("globally-unique").isPresent())
                 .filter(clone -> clone.meta("clone-node-max").flatMap(Numbers::integer).filter(max -> max > 1).isPresent())

@@ -30,7 +30,7 @@ final class Res09Interleave implements Rule {
     }
 
     private static Stream<Problem> problem(Facts facts, OrderConstraint order, Clone first, Clone then) {
-        if (Misplaced.meta(facts.topology(), then, "interleave").filter(CibBoolean::isTrue).isEmpty()) {
+        if (Misplaced.meta(facts, then, "interleave").filter(CibBoolean::isTrue).isEmpty()) {
             return Stream.of(Problem.of("%s is ordered after %s but does not have interleave=true."
                     .formatted(then.name(), first.name()), then.id(), order.id()).withCase("not-set").at("interleave")
                     .because("Each time an instance of %s starts, %s restarts on all nodes, including healthy ones."

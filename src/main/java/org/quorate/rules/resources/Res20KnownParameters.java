@@ -11,7 +11,6 @@ import org.quorate.agents.OptionCatalogue;
 import org.quorate.agents.Parameter;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Misplaced;
-import org.quorate.analysis.Release;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterPart;
@@ -82,7 +81,7 @@ final class Res20KnownParameters implements Rule {
 
     /// Beside Pacemaker 2 stand agents that are older than the catalogue, and not older than what it knows.
     private static Optional<Problem> foreign(Facts facts, Primitive primitive, Nv pair) {
-        boolean isOfKnownRelease = Release.isBefore(facts.topology(), "3.0.0") && !Release.isBefore(facts.topology(), "2.0.0");
+        boolean isOfKnownRelease = facts.version().isBefore("3.0.0") && !facts.version().isBefore("2.0.0");
         boolean isOfKnownPackage = primitive.agent().provider().filter("heartbeat"::equals).isPresent()
                 || primitive.agent().type().startsWith("fence_");
         return isOfKnownRelease && isOfKnownPackage ? Optional.of(problem(primitive, pair).as(Severity.INFO)

@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Release;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;
@@ -43,8 +42,7 @@ final class Res35ReportsMoveNothing implements Rule {
     @Override
     public Stream<Problem> check(Facts facts, Info info) {
         // `critical` came with Pacemaker 2.1
-        boolean mendable = info.pacemaker().filter(version -> version.startsWith("2.0")).isEmpty()
-                && !Release.isBefore(facts.topology(), "2.1.0");
+        boolean mendable = !facts.version().isBefore("2.1");
         return Stream.of(facts.topology().all(Group.class).flatMap(group -> inGroup(facts, group)),
                 facts.colocations().all().stream().filter(each -> each.weight() >= Score.LIMIT && each.nodeAttribute().isEmpty())
                         .flatMap(each -> colocated(facts, each).stream()),

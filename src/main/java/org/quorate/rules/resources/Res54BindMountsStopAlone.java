@@ -3,7 +3,6 @@ package org.quorate.rules.resources;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Release;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
@@ -22,7 +21,7 @@ final class Res54BindMountsStopAlone implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return !Release.isBefore(facts.topology(), "2.0.2") ? Stream.empty() : facts.topology().all(Primitive.class)
+        return !facts.version().isBefore("2.0.2") ? Stream.empty() : facts.topology().all(Primitive.class)
                 .filter(each -> facts.agent(each).is(AgentTrait.MOUNT) && CibBoolean.isTrue(each.parameter(FORCE).orElse("true")))
                 .filter(each -> each.parameter("options").filter(options -> options.matches("(.*,)?bind(,.*)?")).isPresent())
                 .map(each -> Problem.of("Stopping bind mount %s can kill every process that uses the underlying file system."

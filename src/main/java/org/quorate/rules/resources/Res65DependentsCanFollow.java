@@ -86,7 +86,7 @@ final class Res65DependentsCanFollow implements Rule {
 
     /// The cluster after the primary has failed on each of some nodes.
     private static Facts withBans(Facts facts, Resource primary, List<Node> nodes) {
-        Design design = Design.EMPTY.withTopology(facts.topology());
+        Design design = Design.of(facts.topology());
         for (Node node : nodes) {
             if (facts.locations().allows(primary, node)) {
                 design = ResourceRemedy.ban(primary.name(), node.name()).apply(design);

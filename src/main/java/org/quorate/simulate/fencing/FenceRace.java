@@ -9,7 +9,6 @@ import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Platform;
-import org.quorate.analysis.Release;
 import org.quorate.fencing.DeviceDelays;
 import org.quorate.fencing.FencingDraft;
 import org.quorate.model.Design;
@@ -45,7 +44,7 @@ public final class FenceRace {
 
     /// False if the nodes share a device, and their Pacemaker supports only one delay per device.
     public boolean canChooseWinner() {
-        return !Release.version(facts.topology(), info).isBefore(DELAY_PER_NODE_SINCE)
+        return !facts.version().isBefore(DELAY_PER_NODE_SINCE)
                 || Collections.disjoint(devices(pair.getFirst()), devices(pair.getLast()));
     }
 

@@ -12,7 +12,6 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceTimeouts;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.Release;
 import org.quorate.fencing.DeviceParameters;
 import org.quorate.fencing.FenceDevices;
 import org.quorate.fencing.FenceTargets;
@@ -98,7 +97,7 @@ public final class SbdSetup {
         present.ifPresent(device -> names.addAll(device.targets()));
         facts.nodes().all().stream().filter(facts.fencing()::isByWatchdog).forEach(node -> names.add(node.name()));
         nodes.forEach(node -> names.add(node.name()));
-        if (present.isEmpty() && !names.isEmpty() && !Release.version(facts.topology(), info).isBefore(WATCHDOG_AGENT_SINCE)) {
+        if (present.isEmpty() && !names.isEmpty() && !facts.version().isBefore(WATCHDOG_AGENT_SINCE)) {
             draft.put(FenceDevices.watchdog(draft.freeId(Primitive.class, Fencing.WATCHDOG), names));
         }
         present.filter(FenceDevice::listed).ifPresent(

@@ -19,7 +19,7 @@ final class FenceTogether implements Countermeasure {
     public List<Candidate> against(Trouble trouble) {
         boolean several = trouble.outcomes().stream().anyMatch(outcome -> outcome.fenced().size() > 1);
         boolean harm = trouble.harm().has(Harm.Kind.UNFENCED) || trouble.harm().has(Harm.Kind.SLOW);
-        return several && harm && !trouble.facts().fencing().isConcurrent(trouble.design().info().pacemaker())
+        return several && harm && !trouble.facts().fencing().isConcurrent()
                 ? List.of(Candidate.of("Set concurrent-fencing=true, so that nodes are fenced in parallel", Optional.empty(), Effort.OPTION,
                         design -> Changes.property(design, "concurrent-fencing", Optional.of("true")))) : List.of();
     }

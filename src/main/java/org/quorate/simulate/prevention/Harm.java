@@ -60,7 +60,7 @@ public record Harm(List<Hurt> hurts) {
 
     /// @param facts of the design
     static Harm of(Design design, Facts facts, List<Outcome> outcomes) {
-        boolean together = facts.fencing().isConcurrent(design.info().pacemaker());
+        boolean together = facts.fencing().isConcurrent();
         Set<Hurt> hurts = new LinkedHashSet<>();
         Set<String> ran = outcomes.isEmpty() ? Set.of() : services(facts, outcomes.getFirst()).entrySet().stream()
                 .filter(service -> service.getValue().stream().anyMatch(fate -> fate.from().isPresent())).map(Map.Entry::getKey).collect(Collectors.toSet());

@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.PacemakerVersion;
-import org.quorate.analysis.Release;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.CibBoolean;
 
@@ -42,7 +41,7 @@ record ClusterOptions(Map<String, String> values, NoQuorumPolicy noQuorumPolicy,
                 isTrue(values, false, "stop-all-resources"), isTrue(values, true, "stop-orphan-resources", "stop_orphan_resources"),
                 isTrue(values, true, "start-failure-is-fatal"), isTrue(values, false, "shutdown-lock"),
                 MetaValues.millis(values.get("shutdown-lock-limit")) / 1000, unfencing(cib), strategy(values),
-                Release.isOfThree(cib.root().attribute("crm_feature_set").orElse("")));
+                PacemakerVersion.ofFeatureSet(cib.root().attribute("crm_feature_set").orElse("")).isAtLeast("3"));
     }
 
     private static boolean isDevice(XmlElement element) {

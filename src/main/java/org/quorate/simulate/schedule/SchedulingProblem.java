@@ -17,7 +17,6 @@ import org.quorate.agents.AgentDescriptions;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.NodeIds;
 import org.quorate.analysis.PacemakerVersion;
-import org.quorate.analysis.Release;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.outline.CibOutline;
 import org.quorate.model.Cluster;
@@ -109,10 +108,10 @@ public final class SchedulingProblem {
 
     /// The CIB of a design as a running cluster has it, without a status.
     static XmlElement cib(Facts facts, Info info) {
-        XmlElement configuration = CibOutline.of(withVersion(running(facts, AgentLimits.in(facts)), info), NodeIds.of(facts.topology())).configuration();
+        XmlElement configuration = CibOutline.of(withVersion(running(facts, AgentLimits.in(facts)), facts.version()), NodeIds.of(facts.topology())).configuration();
         Map<String, String> attributes = new HashMap<>();
         facts.topology().cluster().validateWith().ifPresent(name -> attributes.put("validate-with", name));
-        attributes.put("crm_feature_set", Release.isThree(facts.topology(), info) ? "3.20.0" : "3.16.0");
+        attributes.put("crm_feature_set", facts.version().isAtLeast("3") ? "3.20.0" : "3.16.0");
         // some node is always the DC, for which rules can ask; it counts as the first one
         CibTree.children(configuration, "nodes").flatMap(nodes -> CibTree.children(nodes, "node"))
                 .flatMap(node -> node.attribute("id").stream()).findFirst().ifPresent(id -> attributes.put("dc-uuid", id));
@@ -120,8 +119,7 @@ public final class SchedulingProblem {
     }
 
     /// Records the design's Pacemaker version where a running cluster has it.
-    private static Topology withVersion(Topology topology, Info info) {
-        PacemakerVersion version = Release.version(topology, info);
+    private static Topology withVersion(Topology topology, PacemakerVersion version) {
         Cluster cluster = topology.cluster();
         return !version.isKnown() ? topology : topology.withCluster(
                 cluster.withProperties(NvSet.with(cluster.properties(), "dc-version", Optional.of(Value.of(version.toString())))));

@@ -9,9 +9,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
-import org.quorate.analysis.Release;
+import org.quorate.Versioned;
+import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
-import org.quorate.model.Info;
+import org.quorate.model.Design;
+import org.quorate.rules.Problem;
 import org.quorate.rules.RuleVerdict;
 
 class Ops16IpcLimitTest {
@@ -44,11 +46,9 @@ class Ops16IpcLimitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2.1, 3.0.2, true", "3.0, 2.1.5,", "3.0, 3.0.10, false"})
-    void theTargetOfTheDesignComesFirst(String target, String running, Boolean isOlder) {
-        Info info = new Info("", "", "", "", Optional.of(target), Optional.empty());
-
-        assertThat(Release.precedes(cluster(0).property("dc-version", running).design().topology(), info, "3.0.2"))
-                .isEqualTo(Optional.ofNullable(isOlder));
+    @CsvSource({"2.1, 3.0.2, low", "3.0, 2.1.5, unknown-version", "3.0, 3.0.1, low"})
+    void theTargetOfTheDesignComesFirst(String target, String running, String expected) {
+        Design design = Versioned.to(target, cluster(70).property("dc-version", running).design());
+        assertThat(rule.check(Facts.of(design.topology()))).extracting(Problem::caseId).containsExactly(Optional.of(expected));
     }
 }

@@ -6,9 +6,10 @@ import static org.quorate.rules.ExpectedProblem.on;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.Versioned;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ColocationConstraint;
-import org.quorate.model.Info;
+import org.quorate.model.Design;
 import org.quorate.rules.RuleVerdict;
 
 class Res35ReportsMoveNothingTest {
@@ -85,8 +86,8 @@ class Res35ReportsMoveNothingTest {
     /// Pacemaker 2.0 does not know the attribute
     @Test
     void noRemedyForOldReleases() {
-        Info old = new Info("", "", "", "", Optional.of("2.0"), Optional.empty());
-        assertThat(rule.check(Facts.of(services("ocf:heartbeat:MailTo").group("g", "db", "report").design().topology()), old))
+        Design old = Versioned.to("2.0", services("ocf:heartbeat:MailTo").group("g", "db", "report").design());
+        assertThat(rule.check(Facts.of(old.topology())))
                 .singleElement().satisfies(problem -> assertThat(problem.fixes()).isEmpty());
         RuleVerdict.of(rule, services("ocf:heartbeat:MailTo").group("g", "db", "report").property("dc-version", "1.1.23-1.el7"))
                 .finds(on("report", "g").ofCase("critical").stating("db")).offersNothing();

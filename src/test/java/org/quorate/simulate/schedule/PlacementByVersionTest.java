@@ -98,7 +98,7 @@ class PlacementByVersionTest {
     @CsvSource({"2.1.5, node1", "2.1.7, node2"})
     void anInstanceLeavesABetterNodeToANewInstance(String version, String node) {
         Designs designs = Designs.cluster().nodes(2).fenceEach().resource("web").clone("webs", "web").location("webs", "node1", "100");
-        SchedulingProblem problem = SchedulingProblem.of(designs.facts(), Question.target(version));
+        SchedulingProblem problem = SchedulingProblem.of(Facts.of(designs.design().withInfo(Question.target(version)).topology()));
         ClusterState returned = Question.returns("", ClusterState.settled(problem)).getFirst().state();
 
         assertThat(Scheduler.assign(problem, returned).place(returned.numbered("web:0", "node2")).runsOn()).contains(node);

@@ -34,7 +34,7 @@ record Question(String name, ClusterState state) {
 
     static List<Question> of(String name, Design design, long seed, Info info) {
         Random random = new Random(seed);
-        SchedulingProblem problem = SchedulingProblem.of(Facts.of(design.topology()), info);
+        SchedulingProblem problem = SchedulingProblem.of(Facts.of(design.withInfo(info).topology()));
         ClusterState fresh = ClusterState.fresh(problem);
         ClusterState settled = fresh.settled();
         List<Question> questions = new ArrayList<>(List.of(new Question(name + " fresh", fresh), new Question(name + " settled", settled)));

@@ -49,7 +49,7 @@ final class Fen20LevelIndex implements Rule {
                 .map(free -> Remedy.change("Set the index of " + level.name() + " to " + free, level.id(), FencingLevel.class,
                         each -> each.withIndex(Integer.toString(free))))
                 // A node's first valid level puts its other devices out of use.
-                .filter(edit -> !FencingLoss.isCaused(facts, Facts.of(edit.apply(Design.EMPTY.withTopology(facts.topology())).topology())))
+                .filter(edit -> !FencingLoss.isCaused(facts, Facts.of(edit.apply(Design.of(facts.topology())).topology())))
                 .map(problem::fix).orElse(problem);
     }
 }

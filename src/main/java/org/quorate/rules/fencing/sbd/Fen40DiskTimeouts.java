@@ -78,7 +78,8 @@ final class Fen40DiskTimeouts implements Rule {
 
     /// Nothing says how old the agent is where the CIB does not name its Pacemaker.
     private static Problem reminded(Facts facts, List<FenceDevice> devices, Problem problem) {
-        boolean unknown = facts.topology().cluster().property("dc-version").isEmpty() && devices.stream().map(FenceDevice::primitive)
+        boolean unknown = facts.version().mayBe("2.0.4") && facts.version().mayBe("2.0.5")
+                && devices.stream().map(FenceDevice::primitive)
                 .anyMatch(device -> facts.agent(device).is(AgentTrait.OWN_TIMEOUT) && device.parameter("disable_timeout").isEmpty());
         return unknown ? problem.because("In fence-agents before 4.7, fence_sbd also times out after its own power_timeout.") : problem;
     }

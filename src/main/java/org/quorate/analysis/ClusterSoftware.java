@@ -1,0 +1,117 @@
+package org.quorate.analysis;
+
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Corosync;
+import org.quorate.model.Distribution;
+import org.quorate.model.Primitive;
+import org.quorate.model.Topology;
+
+/// Decides the versions of Pacemaker, Corosync and pcs. The design's target comes first. `dc-version`, the platforms of the nodes and
+/// the CIB's feature set follow in this order; each counts only if it agrees with those before it.
+public final class ClusterSoftware {
+
+    /// SUSE adds the date of the sources: 2.1.5+20221208.a3f44794f-150500.4.9
+    private static final Pattern SUSE_BUILD = Pattern.compile("[0-9.]+\\+[0-9]{8}\\.");
+    private static final Pattern RHEL_BUILD = Pattern.compile("[0-9.]+-[\\w.]*\\.el(\\d+)");
+    private static final Pattern PCS_SERIES = Pattern.compile("0\\.1[0-2]\\b");
+    private static final Map<String, String> PACEMAKER_BY_PCS = Map.of("0.10", "2", "0.11", "2.1", "0.12", "3.0");
+
+    private final Topology topology;
+    private final PacemakerVersion pacemaker;
+    /// `dc-version`, if it identifies a package
+    private final Optional<String> build;
+    private final Optional<Distribution> distribution;
+
+    ClusterSoftware(Topology topology) {
+        this.topology = topology;
+        Optional<String> running = topology.cluster().property("dc-version");
+        // the node with the oldest version becomes the DC
+        Optional<String> platform = topology.all(ClusterNode.class).flatMap(node -> node.platform().stream()).distinct()
+                .min(Comparator.comparing(ClusterSoftware::ofPlatform, PacemakerVersion::compare));
+        pacemaker = PacemakerVersion.parse(topology.target().pacemaker().orElse(""))
+                .narrowedTo(PacemakerVersion.parse(targetPcsSeries().map(PACEMAKER_BY_PCS::get).orElse("")))
+                .narrowedTo(PacemakerVersion.parse(running.orElse("")))
+                .narrowedTo(ofPlatform(platform.orElse("")))
+                .narrowedTo(PacemakerVersion.ofFeatureSet(topology.cluster().cibAttributes().getOrDefault("crm_feature_set", "")));
+        build = running.filter(text -> !text.matches("[0-9.]*"));
+        distribution = platform.flatMap(Distribution::find);
+    }
+
+    private static PacemakerVersion ofPlatform(String platform) {
+        String packaged = Distribution.find(platform).map(Distribution::pacemaker).orElse("");
+        return PacemakerVersion.parse(platform).narrowedTo(PacemakerVersion.parse(packaged));
+    }
+
+    public PacemakerVersion pacemaker() {
+        return pacemaker;
+    }
+
+    /// The Pacemaker version to show to the user: the assumed series if the input specifies none.
+    public String pacemakerLabel() {
+        return pacemaker.numbers().size() > 1 || !pacemaker.mayBe("2.1") ? pacemaker.toString() : "2.1";
+    }
+
+    /// The pcs version: the design's target, or else the series that comes with the distribution or with Pacemaker.
+    public String pcs() {
+        if (targetPcsSeries().isPresent()) {
+            return topology.target().pcs().orElseThrow();
+        }
+        if (pacemaker.isAtLeast("3")) {
+            return "0.12";
+        }
+        if (pacemaker.isAtLeast("2") && pacemaker.isBefore("2.1")) {
+            return "0.10";
+        }
+        return distribution.or(() -> rhelRelease().flatMap(release -> Distribution.find("RHEL " + release)))
+                .filter(each -> each.pacemaker().startsWith("2.1.")).flatMap(Distribution::pcs).orElse("0.11");
+    }
+
+    private Optional<String> targetPcsSeries() {
+        return topology.target().pcs().map(PCS_SERIES::matcher).filter(Matcher::find).map(Matcher::group);
+    }
+
+    /// Whether Corosync is version 2, which has no knet. It comes with Pacemaker 1 and with SLES 15.
+    public boolean isCorosync2() {
+        Corosync corosync = topology.cluster().corosync();
+        if (!isCorosyncKnown()) {
+            return corosync.isForVersion2();
+        }
+        return (pacemaker.isBefore("2") || (pacemaker.isBefore("3") && isSuse())) && !corosync.isForVersion3();
+    }
+
+    /// Whether only the options in corosync.conf indicate version 2. They could be left over from before an upgrade.
+    public boolean isCorosync2Guessed() {
+        return !isCorosyncKnown() && isCorosync2();
+    }
+
+    /// Pacemaker 2 runs on both versions of Corosync, so its number alone does not decide.
+    private boolean isCorosyncKnown() {
+        return pacemaker.isBefore("2") || pacemaker.isAtLeast("3") || build.isPresent() || distribution.isPresent();
+    }
+
+    /// Whether the cluster is administered with crmsh instead of pcs: it runs on SUSE, or has agents that only SUSE provides.
+    public boolean usesCrmsh() {
+        return isSuse() || topology.all(Primitive.class).map(Primitive::agent)
+                .anyMatch(agent -> agent.type().startsWith("external/") || agent.provider().filter("suse"::equals).isPresent());
+    }
+
+    private boolean isSuse() {
+        return build.map(text -> SUSE_BUILD.matcher(text).lookingAt())
+                .orElseGet(() -> distribution.filter(each -> each.id().startsWith("sles-")).isPresent());
+    }
+
+    /// Whether this is a Pacemaker 2 that was built with `concurrent-fencing=true`, as in RHEL 8.1 and later.
+    boolean isBuiltForConcurrentFencing() {
+        return build.isPresent() ? rhelRelease().isPresent() && !pacemaker.isBefore("2.0.2") && pacemaker.isBefore("3")
+                : Distribution.commonDefault(topology, "concurrent-fencing").isPresent();
+    }
+
+    private Optional<String> rhelRelease() {
+        return build.map(RHEL_BUILD::matcher).filter(Matcher::lookingAt).map(found -> found.group(1));
+    }
+}
