@@ -113,7 +113,11 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
         settle();
         writer.submit(() -> {}).get(30, TimeUnit.SECONDS);
         awaitBackground();
-        empty(home);
+        // the autosave timer can still delete its files, which it does on this thread
+        writer.submit(() -> {
+            empty(home);
+            return home;
+        }).get(30, TimeUnit.SECONDS);
         Frames.after(() -> {
             program.settings().set(Settings.DEFAULT);
             stage.setX(0);
