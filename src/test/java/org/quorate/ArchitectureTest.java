@@ -10,6 +10,7 @@ import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -83,7 +84,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule THE_LAB_READS_NO_PREDICTION = noClasses().that().resideInAPackage("org.quorate.lab")
-            .should().dependOnClassesThat().haveNameMatching("org\\.quorate\\.(lab\\.compare|simulate(?!\\.whatif\\.Event\\b)).*");
+            .should().dependOnClassesThat().haveNameMatching("org\\.quorate\\.(lab\\.compare|simulate(?!\\.whatif\\.event\\.Event\\b)).*");
 
     /// The other packages in this list read fencing from input, or translate it for output.
     @ArchTest
@@ -185,6 +186,17 @@ class ArchitectureTest {
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             List<Path> packages = files.filter(file -> file.toString().endsWith(".java")).map(Path::getParent).distinct().toList();
             assertThat(packages).isNotEmpty().allSatisfy(folder -> assertThat(folder.resolve("package-info.java")).exists());
+        }
+    }
+
+    /// The empty name is the package that runs the stages.
+    @ArchTest
+    static void aPredictionStageUsesOnlyEarlierStages(JavaClasses classes) {
+        List<String> stages = Stream.of(".event", ".state", ".outage", ".membership", ".fencing", ".placement", ".timeline", "", ".impact", ".playback")
+                .map("org.quorate.simulate.whatif"::concat).toList();
+        for (int next = 1; next < stages.size(); next++) {
+            noClasses().that().resideInAPackage(stages.get(next - 1)).should().dependOnClassesThat()
+                    .resideInAnyPackage(stages.subList(next, stages.size()).toArray(String[]::new)).check(classes);
         }
     }
 }

@@ -23,7 +23,7 @@ import org.quorate.cli.output.Streams;
 import org.quorate.lab.Lab;
 import org.quorate.lab.LabPlan;
 import org.quorate.lab.compare.LabComparison;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 
 /// Owns the lab of `lab up`, and answers the other subcommands until the lab ends.
 final class LabServer {

@@ -16,7 +16,7 @@ import org.quorate.lab.compare.LabComparison;
 import org.quorate.lab.compare.StepComparison;
 import org.quorate.model.Numbers;
 import org.quorate.model.Scenario;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Count;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -5,8 +5,8 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Info;
 import org.quorate.simulate.schedule.LiveClusterState;
-import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.placement.Engine;
 import picocli.CommandLine.Option;
 
 /// The `--now` option, which selects the initial state of a simulation.

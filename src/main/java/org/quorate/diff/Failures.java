@@ -22,8 +22,8 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.sweep.FailureTrials;
-import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.placement.Engine;
 
 /// What failures do to one design. Parts are known by the names that people give them, so that they are found again in another design.
 final class Failures {

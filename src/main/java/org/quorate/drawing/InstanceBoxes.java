@@ -14,8 +14,8 @@ import org.quorate.layout.Placed;
 import org.quorate.layout.Relocation;
 import org.quorate.model.Bundle;
 import org.quorate.model.Primitive;
-import org.quorate.simulate.whatif.Outcome.Fate;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// Finds the boxes of the resource instances and nodes of a what-if step.
 public final class InstanceBoxes {

@@ -24,7 +24,7 @@ import org.quorate.layout.Placed;
 import org.quorate.model.Design;
 import org.quorate.model.Topology;
 import org.quorate.simulate.Placement;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// What is drawn: a design with its facts, where things stand, and what was found.
 public final class Scene {

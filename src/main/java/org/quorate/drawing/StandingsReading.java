@@ -22,12 +22,15 @@ import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.model.ElementId;
 import org.quorate.model.Pdu;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Outcome.Fate;
-import org.quorate.simulate.whatif.Outcome.Turn;
-import org.quorate.simulate.whatif.Snapshot;
-import org.quorate.simulate.whatif.Snapshot.Progress;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
+import org.quorate.simulate.whatif.outage.Death;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot.Progress;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -66,7 +69,7 @@ public final class StandingsReading {
         snapshot.runs().stream().sorted(Comparator.comparing(run -> !reading.isMachine(run.fate()))).forEach(run -> reading.instance(snapshot, run, disturbed.contains(run.fate().instance())));
         now.fates().stream().filter(fate -> fate.turn() == Turn.IDLE && disturbed.contains(fate.instance()))
                 .forEach(fate -> reading.instance(snapshot, new Snapshot.Run(fate, Progress.SETTLED, Optional.empty(), List.of()), true));
-        Set<BoxId> dark = now.dead().stream().map(Outcome.Death::part).filter(part -> part.aspect() == Part.Aspect.CONTROLLER)
+        Set<BoxId> dark = now.dead().stream().map(Death::part).filter(part -> part.aspect() == Part.Aspect.CONTROLLER)
                 .flatMap(part -> arrangement.show(part.element()).stream()).map(Placed::id).collect(Collectors.toSet());
         return new Standings(reading.states, reading.arrivals, reading.moves, dark);
     }
@@ -90,7 +93,7 @@ public final class StandingsReading {
     }
 
     private void dead(Outcome now) {
-        for (Outcome.Death death : now.dead()) {
+        for (Death death : now.dead()) {
             boolean whole = death.part().aspect() == Part.Aspect.WHOLE;
             boolean told = arrangement.show(death.part().element()).filter(placed -> states.containsKey(placed.id())).isPresent();
             if (whole && !told) {
@@ -146,8 +149,8 @@ public final class StandingsReading {
         });
     }
 
-    private void cut(List<Outcome.PartitionOutcome> partitions) {
-        for (Outcome.PartitionOutcome own : partitions) {
+    private void cut(List<PartitionOutcome> partitions) {
+        for (PartitionOutcome own : partitions) {
             List<String> others = partitions.stream().filter(other -> !other.equals(own)).flatMap(other -> other.nodes().stream()).toList();
             if (!others.isEmpty()) {
                 own.nodes().forEach(name -> node(name, new Standing(State.CUT_OFF, "cannot reach " + Names.first(others, 2), "unreachable")));
@@ -165,7 +168,7 @@ public final class StandingsReading {
         return machine(node).map(placed -> states.get(placed.id())).filter(standing -> standing.state() == State.CUT_OFF).isPresent();
     }
 
-    private static Standing fenced(Outcome.Fencing fencing, String when) {
+    private static Standing fenced(FencingOutcome fencing, String when) {
         return fencing.possible() ? new Standing(State.FENCED, "fenced by %s%s".formatted(String.join(", ", fencing.devices()), when), "fenced" + when)
                 : new Standing(State.UNFENCEABLE, "cannot be fenced");
     }

@@ -10,7 +10,7 @@ import org.quorate.analysis.Part;
 import org.quorate.model.Bundle;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 
 /// Applies events to the hardware and the stand-ins, and translates the administrator's events into commands.
 record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) {

@@ -18,7 +18,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.finding.UnusableFileException;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.OperationTimes;
 import org.quorate.model.Primitive;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 
 /// Connects the parts of a running lab. All of their state is guarded by this object's lock.
 final class LabCluster {

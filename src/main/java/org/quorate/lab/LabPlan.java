@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Count;
 
 /// Describes a design's lab before it starts: whether it can run, its cost, and what it leaves out.

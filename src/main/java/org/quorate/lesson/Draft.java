@@ -20,8 +20,8 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult.Failure;
-import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.placement.Engine;
 
 /// What can be asked of those who mend a design: the goals that a design with a fault misses, and the same without it meets. The texts are
 /// the author's.

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Outcome.Fencing;
-import org.quorate.simulate.whatif.Outcome.PartitionOutcome;
-import org.quorate.simulate.whatif.TimelineStep;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// A fact of a prediction: what questions ask for, and what braces in a text stand for. So no text can disagree with the engine.
 ///
@@ -85,8 +85,8 @@ public record Fact(Kind kind, String resource) {
             case VOTES -> List.of(Integer.toString(largest.map(PartitionOutcome::votes).orElse(0)));
             case NEEDED -> largest.map(partition -> Integer.toString(partition.quorum())).stream().toList();
             case GOES_ON -> acting.stream().flatMap(partition -> partition.nodes().stream()).toList();
-            case FENCED -> outcome.fenced().stream().filter(Fencing::possible).map(Fencing::node).toList();
-            case UNFENCEABLE -> outcome.fenced().stream().filter(fencing -> !fencing.possible()).map(Fencing::node).toList();
+            case FENCED -> outcome.fenced().stream().filter(FencingOutcome::possible).map(FencingOutcome::node).toList();
+            case UNFENCEABLE -> outcome.fenced().stream().filter(fencing -> !fencing.possible()).map(FencingOutcome::node).toList();
             case RUNS -> prediction.places(resource);
             case ORDER -> done(outcome).flatMap(step -> Stream.ofNullable(ORDER.get(step.kind()))).distinct().toList();
             case NOTICED -> done(outcome).filter(step -> step.kind() == TimelineStep.Kind.DETECTION).findFirst().map(Fact::seconds).stream()

@@ -5,10 +5,10 @@ import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.Scenario;
-import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.ScenarioRun;
-import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.placement.Engine;
 
 /// What `lesson.yaml` says.
 ///

@@ -8,11 +8,11 @@ import org.quorate.analysis.Node;
 import org.quorate.simulate.quorum.NodeVotes;
 import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.quorum.VoteState;
-import org.quorate.simulate.whatif.FateReason;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Outcome.Fencing;
-import org.quorate.simulate.whatif.Snapshot;
-import org.quorate.simulate.whatif.TimelineStep;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.placement.FateReason;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.text.Count;
 
 /// Says what would follow from a wrong answer, and keeps the right one to itself: the learner tries again.
@@ -99,7 +99,7 @@ public final class Objection {
                 .orElse("%s has failed, so it cannot have quorum.".formatted(node));
     }
 
-    private Optional<Fencing> fencing(String node) {
+    private Optional<FencingOutcome> fencing(String node) {
         return outcome.fenced().stream().filter(each -> each.node().equals(node)).findFirst();
     }
 

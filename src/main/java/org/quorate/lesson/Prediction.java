@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Resource;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Outcome.Fate;
+import org.quorate.simulate.whatif.placement.Fate;
 
 /// What follows on a design from the failure that a question is about.
 public record Prediction(Facts facts, Outcome outcome) {

@@ -19,7 +19,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Resource;
 import org.quorate.model.Scenario;
-import org.quorate.simulate.whatif.UnclearEventException;
+import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.text.Count;
 
 /// Whether a lesson holds what it promises: its start misses the goals, its solutions meet them, and wrong ideas do not.

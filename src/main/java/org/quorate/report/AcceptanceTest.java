@@ -2,7 +2,7 @@ package org.quorate.report;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 
 /// A test that people play on the cluster before it is taken over.
 ///

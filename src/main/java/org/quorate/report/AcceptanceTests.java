@@ -28,14 +28,15 @@ import org.quorate.model.Site;
 import org.quorate.report.AcceptanceTest.Deed;
 import org.quorate.report.AcceptanceTest.Line;
 import org.quorate.report.AcceptanceTest.Stage;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ScenarioRun;
-import org.quorate.simulate.whatif.TimelineStep;
-import org.quorate.simulate.whatif.TimelineStep.Ending;
-import org.quorate.simulate.whatif.TimelineStep.Kind;
-import org.quorate.simulate.whatif.UnclearEventException;
-import org.quorate.simulate.whatif.Warning;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.state.Warning;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
 import org.quorate.text.Count;
 import org.quorate.text.Ranges;
 
@@ -304,7 +305,7 @@ public final class AcceptanceTests {
 
     /// Two sides that fence each other: the test is passed whichever is left.
     private Optional<List<Line>> chance(Outcome outcome, List<TimelineStep> steps) {
-        List<String> fenced = outcome.fenced().stream().map(Outcome.Fencing::node).toList();
+        List<String> fenced = outcome.fenced().stream().map(FencingOutcome::node).toList();
         return fenced.isEmpty() ? Optional.empty() : outcome.warnings().stream().flatMap(warning -> switch (warning) {
             case Warning.RandomRace(List<String> survivor) -> Stream.of(survivor);
             case Warning.FencingRace(List<String> survivor) -> Stream.of(survivor);

@@ -12,11 +12,11 @@ import org.quorate.analysis.Node;
 import org.quorate.model.CibBoolean;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.sweep.SweepResult.Failure;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Outcome.Fencing;
-import org.quorate.simulate.whatif.Outcome.PartitionOutcome;
-import org.quorate.simulate.whatif.ServiceImpact;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.text.Ranges;
 
 /// Report section showing how unfixed errors affect startup, a split and the worst single failure.
@@ -96,7 +96,7 @@ final class ErrorEffectsSection {
             sentences.add(outcome.fenced().isEmpty() ? "All partitions continue, and each may start the same services (split-brain)."
                     : "All partitions continue and fence each other. The survivor is unpredictable.");
         }
-        List<String> unfenced = outcome.fenced().stream().filter(fencing -> !fencing.possible()).map(Fencing::node).toList();
+        List<String> unfenced = outcome.fenced().stream().filter(fencing -> !fencing.possible()).map(FencingOutcome::node).toList();
         if (!unfenced.isEmpty()) {
             sentences.add("%s cannot be fenced. Recovery is blocked until the administrator confirms the fencing manually."
                     .formatted(Ranges.of(unfenced)));

@@ -22,9 +22,10 @@ import org.quorate.model.Settings;
 import org.quorate.model.Value;
 import org.quorate.rules.CheckResult;
 import org.quorate.simulate.quorum.QuorumTable;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Warning;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
@@ -178,7 +179,7 @@ final class EvidenceSections {
                 split.warnings().stream().anyMatch(each -> each instanceof Warning.RandomRace || each instanceof Warning.FencingRace);
         boolean isByPriority =
                 review.design().topology().cluster().property("priority-fencing-delay").flatMap(Durations::millis).orElse(0L) > 0;
-        List<String> fenced = split.fenced().stream().filter(Outcome.Fencing::possible).map(Outcome.Fencing::node).toList();
+        List<String> fenced = split.fenced().stream().filter(FencingOutcome::possible).map(FencingOutcome::node).toList();
         return fenced.size() != 1 ? Optional.empty()
                 : Optional.of("In a split, each of the two nodes tries to fence the other. "
                         + (isChance ? "The survivor is unpredictable%s.".formatted(

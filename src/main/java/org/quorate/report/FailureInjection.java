@@ -22,7 +22,7 @@ import org.quorate.model.Switch;
 import org.quorate.model.VirtualMachine;
 import org.quorate.report.AcceptanceTest.Deed;
 import org.quorate.simulate.schedule.Assignment;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 
 /// Describes the steps that cause an event on a real cluster.
 final class FailureInjection {

@@ -5,7 +5,7 @@ import java.util.List;
 import org.quorate.analysis.Facts;
 import org.quorate.report.AcceptanceTest.Deed;
 import org.quorate.report.PacketFilter.Rule;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 
 /// The steps of an acceptance test that change corosync's connections: the rules of [PacketFilter], with instructions for the tester.
 final class NetworkSteps {

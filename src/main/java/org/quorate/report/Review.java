@@ -38,10 +38,10 @@ import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
-import org.quorate.simulate.whatif.Engine;
-import org.quorate.simulate.whatif.Outcome.Fate;
-import org.quorate.simulate.whatif.Outcome.Turn;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.placement.Engine;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 

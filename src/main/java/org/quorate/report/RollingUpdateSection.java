@@ -11,8 +11,8 @@ import org.quorate.model.Clone;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.maintenance.RollingUpdate.Step;
-import org.quorate.simulate.whatif.Outcome.Fate;
-import org.quorate.simulate.whatif.Outcome.Turn;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.sweep.SingleFailure;
-import org.quorate.simulate.whatif.ServiceImpact;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 

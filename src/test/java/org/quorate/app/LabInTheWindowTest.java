@@ -23,8 +23,8 @@ import org.quorate.lab.LabState;
 import org.quorate.lab.Unavailable;
 import org.quorate.lab.compare.LabComparison;
 import org.quorate.lab.compare.RecordedStates;
-import org.quorate.simulate.whatif.Event;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 @ExtendWith(WindowExtension.class)
 class LabInTheWindowTest {

@@ -14,9 +14,9 @@ import org.quorate.lab.LabUser;
 import org.quorate.lab.compare.LabComparison;
 import org.quorate.lab.compare.StepComparison;
 import org.quorate.model.Scenario;
-import org.quorate.simulate.whatif.Downtime;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Times the start of a sample's lab, and each recovery beside its prediction. Needs a quiet computer.
 ///

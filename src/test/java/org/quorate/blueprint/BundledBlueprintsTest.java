@@ -25,10 +25,10 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
-import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.ScenarioRun;
-import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.placement.Engine;
 
 class BundledBlueprintsTest {
 

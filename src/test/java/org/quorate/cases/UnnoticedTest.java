@@ -11,8 +11,8 @@ import org.quorate.cli.SimulateAnswer;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
-import org.quorate.simulate.whatif.FateReason;
 import org.quorate.simulate.whatif.Play;
+import org.quorate.simulate.whatif.placement.FateReason;
 
 /// What dies without a monitor that would tell. Seen on a cluster with Pacemaker 2.1.5, whose remote node was off for minutes.
 class UnnoticedTest {

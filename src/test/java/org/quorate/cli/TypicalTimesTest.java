@@ -20,8 +20,8 @@ import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.model.TypicalTimes;
 import org.quorate.simulate.whatif.Play;
-import org.quorate.simulate.whatif.ServiceImpact;
-import org.quorate.simulate.whatif.ServiceImpact.Goal;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.impact.ServiceImpact.Goal;
 
 class TypicalTimesTest {
 

@@ -8,7 +8,7 @@ import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.simulate.whatif.Play;
-import org.quorate.simulate.whatif.ServiceImpact;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
 
 class WaitingClientsTest {
 

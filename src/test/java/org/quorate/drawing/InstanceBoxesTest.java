@@ -19,9 +19,10 @@ import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ScenarioRun;
-import org.quorate.simulate.whatif.Snapshot;
-import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.template.Templates;
 
 /// Checks where a what-if draws resources.
@@ -57,7 +58,7 @@ class InstanceBoxesTest {
         Arrangement after = drawing.scene().arrangement();
         InstanceBoxes boxes = new InstanceBoxes(after, step);
 
-        assertThat(step.outcome().fates(Outcome.Turn.MOVED).filter(fate -> boxes.of(fate).isPresent())).isNotEmpty()
+        assertThat(step.outcome().fates(Turn.MOVED).filter(fate -> boxes.of(fate).isPresent())).isNotEmpty()
                 .allMatch(fate -> boxes.isOn(boxes.of(fate).orElseThrow(), fate.to().orElseThrow()));
         assertThat(normal.arrangement().boxes()).filteredOn(placed -> !List.of(Kind.VM, Kind.GROUP, Kind.SERVICE).contains(placed.kind()))
                 .allSatisfy(placed -> assertThat(after.find(placed.id()).map(Placed::bounds)).contains(placed.bounds()));

@@ -31,10 +31,12 @@ import org.quorate.model.edit.Edit;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ScenarioRun;
-import org.quorate.simulate.whatif.Snapshot;
-import org.quorate.simulate.whatif.TimelineStep;
-import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.template.Templates;
 
 class StandingsTest {
@@ -105,7 +107,7 @@ class StandingsTest {
     void whatMovesStartsOverThereAndIsGoneFromHere() throws UnclearEventException {
         List<Outcome> outcomes = play("host:node3");
         Outcome outcome = outcomes.getLast();
-        Outcome.Fate moved = outcome.fates(Outcome.Turn.MOVED).filter(fate -> fate.instance().startsWith("vm-") || fate.instance().startsWith("guest"))
+        Fate moved = outcome.fates(Turn.MOVED).filter(fate -> fate.instance().startsWith("vm-") || fate.instance().startsWith("guest"))
                 .findFirst().orElseThrow();
         Placed machine = arrangement.show(facts.resources().find(moved.instance()).orElseThrow().id()).orElseThrow();
         long plan = time(outcome, TimelineStep.Kind.FENCING);
@@ -121,9 +123,9 @@ class StandingsTest {
     void whatRanOnALostNodeIsDownWithItUntilItStartsElsewhere() throws UnclearEventException {
         List<Outcome> outcomes = play("host:node3");
         Outcome outcome = outcomes.getLast();
-        Outcome.Fate moved = outcome.fates(Outcome.Turn.MOVED).filter(fate -> fate.instance().startsWith("vm-")).findFirst().orElseThrow();
+        Fate moved = outcome.fates(Turn.MOVED).filter(fate -> fate.instance().startsWith("vm-")).findFirst().orElseThrow();
         String guest = facts.resources().find(moved.instance()).map(Primitive.class::cast).flatMap(Primitive::guestNode).orElseThrow();
-        Outcome.Fate inside = outcome.fates().stream().filter(fate -> fate.from().equals(Optional.of(guest)) && !fate.instance().equals(guest))
+        Fate inside = outcome.fates().stream().filter(fate -> fate.from().equals(Optional.of(guest)) && !fate.instance().equals(guest))
                 .findFirst().orElseThrow();
         Standings waiting = at(outcomes, time(outcome, TimelineStep.Kind.FENCING) - 1);
         assertThat(says(waiting, inside.instance())).isEqualTo("DEAD down with " + guest);
@@ -136,7 +138,7 @@ class StandingsTest {
         List<Outcome> outcomes = play("rack-b");
         Standings settled = at(outcomes, 1_000_000);
         assertThat(says(settled, "db-3")).isEqualTo("MOVED with guest3");
-        assertThat(outcomes.getLast().fate("vm-guest3").flatMap(Outcome.Fate::to)).contains("node3");
+        assertThat(outcomes.getLast().fate("vm-guest3").flatMap(Fate::to)).contains("node3");
         assertThat(settled.arrivals().get(box("host:node3").id())).extracting(Standings.Arrival::name).containsExactly("guest3");
         assertThat(settled.arrivals()).as("nothing comes to a machine that is not there any more").containsOnlyKeys(box("host:node3").id());
     }

@@ -27,6 +27,8 @@ import org.quorate.export.cib.CibExporter;
 import org.quorate.model.Design;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Play;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.placement.Turn;
 
 /// Failures played on a real cluster come out as predicted: who is fenced, who has quorum, where everything runs.
 ///
@@ -121,7 +123,7 @@ class PredictedRecoveryTest {
     @Order(3)
     void aNodeDiesThatHoldsAConnection() {
         Outcome predicted = Play.on(design).then("host:host3");
-        assertThat(predicted.fate("db")).hasValueSatisfying(fate -> assertThat(fate.turn()).isEqualTo(Outcome.Turn.KEPT));
+        assertThat(predicted.fate("db")).hasValueSatisfying(fate -> assertThat(fate.turn()).isEqualTo(Turn.KEPT));
 
         play(predicted, () -> cluster.kill("node3"));
         whole("remote1", "node3");
@@ -205,7 +207,7 @@ class PredictedRecoveryTest {
 
     private void play(Outcome predicted, Runnable failure) {
         int before = cluster.events().size();
-        TreeSet<String> toFence = predicted.fenced().stream().filter(Outcome.Fencing::possible).map(Outcome.Fencing::node).collect(Collectors.toCollection(TreeSet::new));
+        TreeSet<String> toFence = predicted.fenced().stream().filter(FencingOutcome::possible).map(FencingOutcome::node).collect(Collectors.toCollection(TreeSet::new));
         Map<String, String> expected = judged(predicted.after().placement());
 
         failure.run();

@@ -23,7 +23,7 @@ import org.quorate.report.AcceptanceTests;
 import org.quorate.report.Review;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 
 /// The acceptance tests in which a link or the quorum device fails, played with the report's own commands: the loss is noticed, and the
 /// membership stays the same.

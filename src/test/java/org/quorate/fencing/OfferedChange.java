@@ -31,9 +31,9 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.prevention.Prevention;
 import org.quorate.simulate.sweep.Sweep;
-import org.quorate.simulate.whatif.Engine;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.placement.Engine;
 
 /// A fix, suggestion or adding action that Quorate offers for a design.
 ///

@@ -11,8 +11,8 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.OperationTimes;
 import org.quorate.model.Primitive;
 import org.quorate.model.TypicalTimes;
-import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.UnclearEventException;
 
 class StandInsTest {
 

@@ -11,7 +11,7 @@ import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Corosync;
 import org.quorate.report.AcceptanceTest.Deed;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 
 /// The commands that split a cluster. `SplitsOnCorosyncTest` runs them against corosync.
 class PacketFilterTest {

@@ -13,8 +13,8 @@ import org.quorate.simulate.Placement;
 import org.quorate.simulate.sweep.FailureTrials;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 
 /// No prediction passes over an error: it shows its harm, or names it as a doubt. [RuleVerdict] asks this of every design with which a rule
 /// is tested, and so of all rules.

@@ -29,8 +29,8 @@ import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.schedule.StatusWriting;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult;
-import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.placement.Engine;
 
 /// What every remedy promises, held against those that a design offers: applied alone, its finding goes, nothing new is wrong, no
 /// node loses a way to be fenced, no single failure does more harm, and what ran still runs.

@@ -25,10 +25,10 @@ import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.schedule.StatusWriting;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.ServiceImpact;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.template.Templates;
 
 /// Checks findings, fixes and predictions with the designs that a new user drew for two server rooms.

@@ -22,10 +22,10 @@ import org.quorate.model.Resource;
 import org.quorate.model.Scenario;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
-import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.ScenarioRun;
-import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.placement.Engine;
 
 /// Draws, checks and simulates the design that a request creates. Computed in the background.
 record BlueprintPreview(DisplayList cluster, DisplayList services, String commands, List<Line> lines, List<String> outside,

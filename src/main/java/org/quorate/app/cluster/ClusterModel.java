@@ -17,7 +17,7 @@ import org.quorate.finding.Finding;
 import org.quorate.layout.cluster.ClusterChoices;
 import org.quorate.layout.cluster.ClusterLayout;
 import org.quorate.layout.cluster.ShownNode;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// The state of the Cluster view: the user's choices, and the diagram.
 public final class ClusterModel extends DiagramModel<ClusterDiagram> {

@@ -16,7 +16,7 @@ import org.quorate.lesson.Question;
 import org.quorate.lesson.Score;
 import org.quorate.lesson.Step;
 import org.quorate.model.Design;
-import org.quorate.simulate.whatif.TimelineStep;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// A lesson that somebody is doing: where they are, what they have answered, and which goals their design meets. Belongs to the JavaFX
 /// thread.

@@ -37,8 +37,8 @@ import org.quorate.lesson.Step;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.simulate.whatif.TimelineStep;
-import org.quorate.simulate.whatif.UnclearEventException;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// The window in a lesson: opens and leaves it, and says what may be seen and done meanwhile. Nothing is made before a lesson is opened.
 public final class LessonMode implements Mode {

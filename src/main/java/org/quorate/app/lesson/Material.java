@@ -16,7 +16,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
-import org.quorate.simulate.whatif.UnclearEventException;
+import org.quorate.simulate.whatif.event.UnclearEventException;
 
 /// What a lesson is made of, read and played before it is shown.
 ///

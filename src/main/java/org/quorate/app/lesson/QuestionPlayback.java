@@ -24,9 +24,9 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
-import org.quorate.simulate.whatif.Snapshot;
-import org.quorate.simulate.whatif.TimelineStep;
-import org.quorate.simulate.whatif.UnclearEventException;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// Plays a question's scenario on the canvas. The failure is shown at once; its consequences are hidden until the lesson reveals them.
 /// The design is read-only during playback, and a click names the clicked object.

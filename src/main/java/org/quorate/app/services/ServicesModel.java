@@ -21,7 +21,7 @@ import org.quorate.layout.services.ServiceOptions;
 import org.quorate.layout.services.Vertex;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.Placement;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// The state of the Services view: the user's choices, and the diagram.
 public final class ServicesModel extends DiagramModel<ServicesDiagram> {

@@ -11,7 +11,7 @@ import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.sizing.Connections;
 import org.quorate.simulate.sizing.Sizing;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// The values of the sizing bar, for a design or a what-if step.
 ///

@@ -25,8 +25,8 @@ import org.quorate.simulate.sizing.FailoverLoad;
 import org.quorate.simulate.sizing.Sizing;
 import org.quorate.simulate.sizing.SizingText;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Snapshot;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.text.Count;
 
 /// The strip of sizing figures. Follows the session, and computes in the background while it is in a scene.

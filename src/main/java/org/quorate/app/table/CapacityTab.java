@@ -18,8 +18,8 @@ import org.quorate.simulate.headroom.Headroom.Row;
 import org.quorate.simulate.headroom.HeadroomSearch;
 import org.quorate.simulate.headroom.HeadroomText;
 import org.quorate.simulate.headroom.Loss;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.event.Event;
 
 /// The Capacity tab. Calculates headroom in the background while it is shown.
 final class CapacityTab implements TableTab {

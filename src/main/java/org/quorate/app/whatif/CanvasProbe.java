@@ -16,8 +16,8 @@ import org.quorate.drawing.Standings;
 import org.quorate.drawing.StandingsReading;
 import org.quorate.layout.Arrangement;
 import org.quorate.model.ElementId;
-import org.quorate.simulate.whatif.Event;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// Takes the pointer on the canvas in what-if, and says how everything stands at the moment that is looked at.
 final class CanvasProbe implements Probe {

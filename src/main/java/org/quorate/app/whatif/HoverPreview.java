@@ -7,15 +7,15 @@ import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.canvas.state.Feedback;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
-import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.app.whatif.play.DesignEngine;
+import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.drawing.Standings;
 import org.quorate.layout.Arrangement;
 import org.quorate.model.ElementId;
-import org.quorate.simulate.whatif.ClusterCondition;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// Says beside the pointer what a click would do, and shows it on the canvas. Computed in the background; what the pointer has left is dropped.
 final class HoverPreview {

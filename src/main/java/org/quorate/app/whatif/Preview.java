@@ -7,9 +7,11 @@ import org.quorate.analysis.Facts;
 import org.quorate.drawing.Standings;
 import org.quorate.drawing.StandingsReading;
 import org.quorate.layout.Arrangement;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.text.Count;
 
 /// What one event more would lead to, once all has settled.
@@ -30,9 +32,9 @@ record Preview(String sentence, Arrangement arrangement, Optional<Standings> sta
     }
 
     private static String words(Outcome outcome) {
-        int fenced = (int) outcome.fenced().stream().filter(Outcome.Fencing::possible).count();
+        int fenced = (int) outcome.fenced().stream().filter(FencingOutcome::possible).count();
         int stuck = outcome.fenced().size() - fenced;
-        long lost = outcome.lost().stream().filter(Outcome.Fate::isListed).count();
+        long lost = outcome.lost().stream().filter(Fate::isListed).count();
         List<String> parts = new ArrayList<>(List.of(outcome.isQuorate() ? "quorum kept" : "quorum lost"));
         if (fenced > 0) {
             parts.add(Count.of(fenced, "node") + " fenced");

@@ -9,9 +9,9 @@ import org.quorate.app.status.StatusItems.Line;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.quorum.VoteState;
-import org.quorate.simulate.whatif.Snapshot.Progress;
-import org.quorate.simulate.whatif.Snapshot.Target;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot.Progress;
+import org.quorate.simulate.whatif.playback.Snapshot.Target;
 import org.quorate.text.Count;
 
 /// How a playthrough stands at a moment, for the status bar.

@@ -18,7 +18,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Labels;
 import org.quorate.app.whatif.play.Playthrough;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Count;
 
 /// Asks above the canvas what is tried, "What if rack-b fails, then node1 returns?", and leaves the mode. Each event is a button that

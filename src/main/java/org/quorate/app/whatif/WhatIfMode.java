@@ -53,8 +53,8 @@ import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Scenario;
-import org.quorate.simulate.whatif.Event;
-import org.quorate.simulate.whatif.MomentStatus;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.playback.MomentStatus;
 
 /// The window in what-if: puts its parts together, enters and leaves, and says what is allowed meanwhile.
 public final class WhatIfMode implements Mode {

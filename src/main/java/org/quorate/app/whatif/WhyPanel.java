@@ -20,7 +20,7 @@ import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// Explains a resource at the current step of what-if, which hides the inspector. It has its own list of resources, because a click in a
 /// view fails an object.

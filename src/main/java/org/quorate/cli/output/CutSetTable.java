@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Part;
 import org.quorate.simulate.sweep.SweepResult;
-import org.quorate.simulate.whatif.EventWords;
+import org.quorate.simulate.whatif.event.EventWords;
 import org.quorate.text.Count;
 
 /// Prints the smallest combinations of failures that lose quorum, prevent fencing or stop a resource.

@@ -13,7 +13,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.Primitive;
 import org.quorate.model.Term;
 import org.quorate.simulate.sweep.SweepResult.Failure;
-import org.quorate.simulate.whatif.EventWords;
+import org.quorate.simulate.whatif.event.EventWords;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 

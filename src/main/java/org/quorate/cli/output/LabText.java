@@ -9,7 +9,7 @@ import org.quorate.lab.LabPlan;
 import org.quorate.lab.LabState;
 import org.quorate.lab.compare.Agreement;
 import org.quorate.lab.compare.StepComparison;
-import org.quorate.simulate.whatif.Downtime;
+import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 

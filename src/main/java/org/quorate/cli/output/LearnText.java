@@ -11,7 +11,7 @@ import org.quorate.lesson.LessonFolder;
 import org.quorate.lesson.Score;
 import org.quorate.lesson.Step;
 import org.quorate.model.Design;
-import org.quorate.simulate.whatif.UnclearEventException;
+import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.text.Count;
 
 /// For people.

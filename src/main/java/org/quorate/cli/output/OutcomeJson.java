@@ -8,12 +8,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.quorate.simulate.explain.Explanation;
-import org.quorate.simulate.whatif.EventWords;
-import org.quorate.simulate.whatif.FateReason;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ScenarioRun;
-import org.quorate.simulate.whatif.TimelineStep;
-import org.quorate.simulate.whatif.Warning;
+import org.quorate.simulate.whatif.event.EventWords;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
+import org.quorate.simulate.whatif.outage.Death;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.FateReason;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.state.Warning;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// Outcomes for programs, in the documented form: that of the last step; with several steps all of them besides.
 public final class OutcomeJson {
@@ -64,7 +69,7 @@ public final class OutcomeJson {
     private void outcome(JsonGenerator json, Outcome outcome) throws IOException {
         texts(json, "failed", outcome.events().stream().map(words::of).toList());
         json.writeArrayFieldStart("dead");
-        for (Outcome.Death death : outcome.dead()) {
+        for (Death death : outcome.dead()) {
             json.writeStartObject();
             json.writeStringField("name", words.of(death.part()));
             text(json, "because", death.cause().map(words::of));
@@ -74,12 +79,12 @@ public final class OutcomeJson {
         partitions(json, outcome);
         fenced(json, outcome);
         json.writeObjectFieldStart("placement");
-        for (Outcome.Fate fate : outcome.fates()) {
+        for (Fate fate : outcome.fates()) {
             text(json, fate.instance(), fate.to());
         }
         json.writeEndObject();
-        texts(json, "promoted", outcome.fates().stream().filter(fate -> fate.role().after()).map(Outcome.Fate::instance).toList());
-        texts(json, "lost", outcome.lost().stream().map(Outcome.Fate::instance).toList());
+        texts(json, "promoted", outcome.fates().stream().filter(fate -> fate.role().after()).map(Fate::instance).toList());
+        texts(json, "lost", outcome.lost().stream().map(Fate::instance).toList());
         resources(json, outcome);
         texts(json, "warnings", outcome.warnings().stream().map(Warning::text).toList());
         texts(json, "warningReasons", outcome.warnings().stream().map(Warning::word).toList());
@@ -92,7 +97,7 @@ public final class OutcomeJson {
 
     private static void partitions(JsonGenerator json, Outcome outcome) throws IOException {
         json.writeArrayFieldStart("partitions");
-        for (Outcome.PartitionOutcome partition : outcome.partitions()) {
+        for (PartitionOutcome partition : outcome.partitions()) {
             json.writeStartObject();
             texts(json, "nodes", partition.nodes());
             json.writeNumberField("votes", partition.votes());
@@ -108,7 +113,7 @@ public final class OutcomeJson {
 
     private static void fenced(JsonGenerator json, Outcome outcome) throws IOException {
         json.writeArrayFieldStart("fenced");
-        for (Outcome.Fencing fencing : outcome.fenced()) {
+        for (FencingOutcome fencing : outcome.fenced()) {
             json.writeStartObject();
             json.writeStringField("node", fencing.node());
             text(json, "by", fencing.by());
@@ -130,8 +135,8 @@ public final class OutcomeJson {
     /// what changes, and why
     private static void resources(JsonGenerator json, Outcome outcome) throws IOException {
         json.writeArrayFieldStart("resources");
-        for (Outcome.Fate fate : outcome.fates()) {
-            if (fate.turn() != Outcome.Turn.KEPT) {
+        for (Fate fate : outcome.fates()) {
+            if (fate.turn() != Turn.KEPT) {
                 json.writeStartObject();
                 json.writeStringField("resource", fate.instance());
                 text(json, "from", fate.from());

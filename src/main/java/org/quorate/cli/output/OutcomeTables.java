@@ -7,15 +7,15 @@ import java.util.stream.Collectors;
 import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.analysis.FenceFailure;
 import org.quorate.model.FencingLevel;
-import org.quorate.simulate.whatif.Downtime;
-import org.quorate.simulate.whatif.FateReason;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Outcome.Fate;
-import org.quorate.simulate.whatif.Outcome.Fencing;
-import org.quorate.simulate.whatif.Outcome.Turn;
-import org.quorate.simulate.whatif.ServiceImpact;
-import org.quorate.simulate.whatif.ServiceImpact.Entry;
-import org.quorate.simulate.whatif.TimelineStep;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.impact.ServiceImpact.Entry;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.FateReason;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.timeline.Downtime;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.text.Names;
 
 /// Prints the tables of one outcome: resources, fencing and timeline.
@@ -74,7 +74,7 @@ record OutcomeTables(Outcome outcome, ServiceImpact impact, TextOutput out) {
         boolean hasLevels = outcome.fenced().stream().allMatch(each -> each.attempts().isEmpty() ? each.possible()
                 : each.attempts().stream().allMatch(attempt -> attempt.level().isPresent()));
         TextTable table = new TextTable("NODE", "FENCED BY", hasLevels ? "FAILED LEVELS" : "FAILURES");
-        for (Fencing each : outcome.fenced()) {
+        for (FencingOutcome each : outcome.fenced()) {
             String failures = each.attempts().isEmpty() ? each.possible() ? NONE : each.why()
                     : each.attempts().stream().map(OutcomeTables::attempt).collect(Collectors.joining(", "));
             table.row(each.possible() && !outcome.isSelfFencing(each) ? Style.PLAIN : Style.BAD, each.node(), method(each), failures);
@@ -82,7 +82,7 @@ record OutcomeTables(Outcome outcome, ServiceImpact impact, TextOutput out) {
         table.print(out);
     }
 
-    private static String method(Fencing fencing) {
+    private static String method(FencingOutcome fencing) {
         if (!fencing.possible()) {
             return "NOT FENCED";
         }

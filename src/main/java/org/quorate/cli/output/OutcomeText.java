@@ -13,13 +13,14 @@ import org.quorate.analysis.Part;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Outcome.Death;
-import org.quorate.simulate.whatif.Outcome.PartitionOutcome;
 import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.ScenarioRun.Check;
-import org.quorate.simulate.whatif.ServiceImpact;
-import org.quorate.simulate.whatif.Warning;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
+import org.quorate.simulate.whatif.outage.Death;
+import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -125,7 +126,7 @@ public final class OutcomeText {
     }
 
     private void warnings(String prefix, Outcome outcome) {
-        List<String> unfenced = outcome.fenced().stream().filter(each -> !each.possible()).map(Outcome.Fencing::node).toList();
+        List<String> unfenced = outcome.fenced().stream().filter(each -> !each.possible()).map(FencingOutcome::node).toList();
         if (!unfenced.isEmpty()) {
             Caveats.warn(out, prefix + Names.listed(unfenced, NAMED)
                     + " cannot be fenced. Recovery is blocked until an administrator confirms the fencing.");

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.quorate.simulate.whatif.FateReason;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Outcome.Fate;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 

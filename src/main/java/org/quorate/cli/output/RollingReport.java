@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.maintenance.RollingUpdate.Step;
-import org.quorate.simulate.whatif.Outcome.Fate;
-import org.quorate.simulate.whatif.Outcome.Turn;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 

@@ -15,9 +15,9 @@ import org.quorate.simulate.sweep.Pinged;
 import org.quorate.simulate.sweep.SingleFailure;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
-import org.quorate.simulate.whatif.EventWords;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.EventWords;
 
 /// What a sweep has found, for people and for programs, after how quorum and fencing stand before anything fails.
 public final class SweepReport {

@@ -15,8 +15,8 @@ import org.quorate.simulate.sweep.SingleFailure;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.sweep.SweepResult.Failure;
-import org.quorate.simulate.whatif.Downtime;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 

@@ -19,13 +19,13 @@ import org.quorate.model.Network;
 import org.quorate.model.Rack;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
-import org.quorate.simulate.whatif.Engine;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.FencingPrediction;
-import org.quorate.simulate.whatif.FencingReason;
-import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.TimelineStep;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.fencing.FencingReason;
+import org.quorate.simulate.whatif.placement.Engine;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// Simulates one failure for one node, and explains the result.
 final class CoverageCheck {
@@ -100,7 +100,7 @@ final class CoverageCheck {
     }
 
     private Cell explained(Node node, Failure failure, FencingPrediction.Target target) {
-        Outcome.Fencing fencing = target.fencing();
+        FencingOutcome fencing = target.fencing();
         Optional<Integer> level = result.setup().isLocked(node) ? fencing.level() : plannedLevel(node, fencing).or(fencing::level);
         List<String> skipped = skipped(node, failure, level.orElse(Integer.MAX_VALUE));
         List<String> reasons = Stream.concat(target.steps().stream().map(TimelineStep::text), skipped.stream()).toList();
@@ -119,14 +119,14 @@ final class CoverageCheck {
     }
 
     /// The number of the level in the setup. The node may have no fencing topology, or keep other indexes.
-    private Optional<Integer> plannedLevel(Node node, Outcome.Fencing fencing) {
+    private Optional<Integer> plannedLevel(Node node, FencingOutcome fencing) {
         List<PlannedLevel> levels = result.setup().levels();
         return IntStream.rangeClosed(1, levels.size()).boxed().filter(number -> fencing.possible()
                 && result.devices(node, levels.get(number - 1).method()).stream().anyMatch(fencing.devices()::contains)).findFirst();
     }
 
     /// The engine assumes that unspecified parts work. That is no answer where the failure concerns exactly these parts.
-    private Optional<Verdict.Reason> doubt(Node node, Failure failure, Outcome.Fencing fencing) {
+    private Optional<Verdict.Reason> doubt(Node node, Failure failure, FencingOutcome fencing) {
         return facts.fencingMatrix().byDevice().filter(row -> row.node().name().equals(node.name())).flatMap(row -> row.ways().stream())
                 .flatMap(way -> way.cells().stream()).filter(cell -> fencing.devices().contains(cell.device()))
                 .flatMap(cell -> cell.verdict().reasons().stream())

@@ -21,12 +21,12 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
-import org.quorate.simulate.whatif.Downtime;
-import org.quorate.simulate.whatif.Outcome.Turn;
-import org.quorate.simulate.whatif.Snapshot;
-import org.quorate.simulate.whatif.Snapshot.Progress;
-import org.quorate.simulate.whatif.Snapshot.Run;
-import org.quorate.simulate.whatif.Snapshot.Target;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot.Progress;
+import org.quorate.simulate.whatif.playback.Snapshot.Run;
+import org.quorate.simulate.whatif.playback.Snapshot.Target;
+import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 

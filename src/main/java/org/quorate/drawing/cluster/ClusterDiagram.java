@@ -27,9 +27,9 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
 import org.quorate.model.Info;
 import org.quorate.simulate.sizing.Connections;
-import org.quorate.simulate.whatif.FencingProgress;
-import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
+import org.quorate.simulate.whatif.playback.FencingProgress;
+import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -108,7 +108,7 @@ public final class ClusterDiagram implements LaidOut {
     }
 
     /// Returns the partitions of a what-if step, once corosync has formed them.
-    public List<Outcome.PartitionOutcome> partitions() {
+    public List<PartitionOutcome> partitions() {
         return step.filter(Snapshot::isCounted).map(now -> now.outcome().partitions()).orElse(List.of());
     }
 

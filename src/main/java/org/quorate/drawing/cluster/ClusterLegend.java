@@ -16,7 +16,7 @@ import org.quorate.layout.Rect;
 import org.quorate.layout.cluster.NodeActivity;
 import org.quorate.layout.cluster.NodeBox;
 import org.quorate.simulate.sizing.Connections;
-import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
 
 /// Explains the lines and signs that occur in a Cluster view.
 final class ClusterLegend {
@@ -54,7 +54,7 @@ final class ClusterLegend {
                     (sketch, x, y) -> sketch.dashedFrame(new Rect(x, y - 7, SAMPLE, 14), Token.FAINT));
         }
         for (int i = 0; i < diagram.partitions().size(); i++) {
-            Outcome.PartitionOutcome partition = diagram.partitions().get(i);
+            PartitionOutcome partition = diagram.partitions().get(i);
             rows.entry(PartitionFrames.description(i, partition), SAMPLE,
                     (sketch, x, y) -> sketch.add(new Shape.Frame(new Rect(x, y - 7, SAMPLE, 14), PartitionFrames.ink(partition), 2)));
         }

@@ -9,7 +9,7 @@ import org.quorate.drawing.Token;
 import org.quorate.drawing.sketch.Sketch;
 import org.quorate.layout.Rect;
 import org.quorate.layout.cluster.ClusterLayout;
-import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.text.Count;
 
 /// Outlines the partitions of a what-if step. Members keep their places, so a partition has one frame for each run of neighbours.
@@ -21,7 +21,7 @@ final class PartitionFrames {
     static List<Group> draw(ClusterDiagram diagram) {
         List<Group> groups = new ArrayList<>();
         for (int index = 0; index < diagram.partitions().size(); index++) {
-            Outcome.PartitionOutcome partition = diagram.partitions().get(index);
+            PartitionOutcome partition = diagram.partitions().get(index);
             for (ClusterLayout.Row row : diagram.layout().rows()) {
                 for (Rect run : runs(row, partition)) {
                     Sketch sketch = new Sketch();
@@ -39,7 +39,7 @@ final class PartitionFrames {
         return groups;
     }
 
-    private static List<Rect> runs(ClusterLayout.Row row, Outcome.PartitionOutcome partition) {
+    private static List<Rect> runs(ClusterLayout.Row row, PartitionOutcome partition) {
         List<Rect> runs = new ArrayList<>();
         boolean open = false;
         for (ClusterLayout.Spot member : row.members()) {
@@ -52,19 +52,19 @@ final class PartitionFrames {
         return runs;
     }
 
-    static Token ink(Outcome.PartitionOutcome partition) {
+    static Token ink(PartitionOutcome partition) {
         return partition.quorate() ? Token.OK : Token.ERROR;
     }
 
-    static String description(int index, Outcome.PartitionOutcome partition) {
+    static String description(int index, PartitionOutcome partition) {
         return "%s (%s, %d required)".formatted(verdict(index, partition), Count.of(partition.votes(), "vote"), partition.quorum());
     }
 
-    private static String verdict(int index, Outcome.PartitionOutcome partition) {
+    private static String verdict(int index, PartitionOutcome partition) {
         return "Partition " + (index + 1) + (partition.quorate() ? ": quorum" : ": no quorum");
     }
 
-    private static String label(int index, Outcome.PartitionOutcome partition, double room) {
+    private static String label(int index, PartitionOutcome partition, double room) {
         return Stream.of(description(index, partition), verdict(index, partition)).filter(text -> NodeSigns.width(text) <= room).findFirst()
                 .orElse("Partition " + (index + 1));
     }

@@ -6,7 +6,7 @@ import org.quorate.analysis.Nodes;
 import org.quorate.analysis.Verdict;
 import org.quorate.drawing.Icon;
 import org.quorate.drawing.Token;
-import org.quorate.simulate.whatif.FencingProgress;
+import org.quorate.simulate.whatif.playback.FencingProgress;
 
 /// The fencing state of a node.
 ///

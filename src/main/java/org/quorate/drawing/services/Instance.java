@@ -5,11 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.simulate.Placement;
-import org.quorate.simulate.whatif.Downtime;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Outcome.Fate;
-import org.quorate.simulate.whatif.Outcome.Turn;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// A resource instance in normal operation, or at a what-if step.
 ///

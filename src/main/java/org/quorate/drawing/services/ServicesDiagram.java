@@ -32,7 +32,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.explain.RootCause;
 import org.quorate.simulate.explain.RootCauses;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// The Services view of a design, laid out, with the state of each box. Immutable.
 public final class ServicesDiagram implements LaidOut {

@@ -10,7 +10,7 @@ import org.quorate.export.ExportOptions;
 import org.quorate.finding.Finding;
 import org.quorate.layout.cluster.ClusterChoices;
 import org.quorate.model.Design;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.text.Count;
 
 /// Draws the Cluster view. Selected nodes are drawn outside their folds.

@@ -22,7 +22,7 @@ import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.simulate.Placement;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// Draws the Hardware view at the picture's scale. A selection limits it to the selected objects, their contents and their links.
 ///

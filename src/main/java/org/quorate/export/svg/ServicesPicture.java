@@ -11,7 +11,7 @@ import org.quorate.finding.Finding;
 import org.quorate.layout.services.RowCache;
 import org.quorate.layout.services.ServiceOptions;
 import org.quorate.model.Design;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.text.Count;
 
 /// Draws the Services view. A selection limits it to the selected resources and their dependencies.

@@ -17,13 +17,15 @@ import org.quorate.model.Info;
 import org.quorate.model.Primitive;
 import org.quorate.model.TargetVersions;
 import org.quorate.simulate.schedule.LiveClusterState;
-import org.quorate.simulate.whatif.ClusterCondition;
-import org.quorate.simulate.whatif.Downtime;
-import org.quorate.simulate.whatif.Engine;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Snapshot;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.placement.Engine;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Predicts the steps that a lab performs, and compares the results. Not thread-safe.
 public final class LabComparison {
@@ -94,10 +96,10 @@ public final class LabComparison {
 
     private static StepComparison.ResourceRow row(String resource, Outcome outcome, LabState state) {
         List<LabState.Instance> seen = state.instancesOf(resource);
-        List<Outcome.Fate> fates = outcome.fates().stream().filter(fate -> fate.resource().equals(resource)).toList();
+        List<Fate> fates = outcome.fates().stream().filter(fate -> fate.resource().equals(resource)).toList();
         // A prediction leaves open whether a blocked instance still runs on its node.
         List<LabState.Instance> expected = fates.stream().filter(fate -> !outcome.after().silent().contains(fate.instance()))
-                .flatMap(fate -> fate.turn() == Outcome.Turn.BLOCKED
+                .flatMap(fate -> fate.turn() == Turn.BLOCKED
                         ? seen.stream().filter(each -> fate.from().equals(Optional.of(each.node())))
                         : fate.to().stream().map(node -> new LabState.Instance(resource, node, fate.role().after()))).toList();
         StepComparison.Place predicted = place(expected,

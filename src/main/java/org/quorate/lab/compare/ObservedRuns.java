@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.lab.LabState;
 import org.quorate.lab.Observation;
-import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Outcome.Fate;
-import org.quorate.simulate.whatif.Outcome.Turn;
-import org.quorate.simulate.whatif.Snapshot;
-import org.quorate.simulate.whatif.Snapshot.Progress;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Promotion;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot.Progress;
 
 /// Describes the resource instances of a lab under the names by which the views know them.
 ///
@@ -39,14 +39,14 @@ record ObservedRuns(LabState state, Set<String> stuck) {
         List<Snapshot.Run> runs = new ArrayList<>();
         earlier.forEach(fate -> runs.add(run(fate, staying.contains(fate) ? fate.to() : Optional.ofNullable(nodes.poll()))));
         nodes.forEach(node -> runs.add(run(fate(resource + ":" + runs.size(), Optional.empty(), Optional.empty(), Turn.IDLE,
-                new Outcome.Promotion(false, false)), Optional.of(node))));
+                new Promotion(false, false)), Optional.of(node))));
         return runs;
     }
 
     private Snapshot.Run run(Fate before, Optional<String> node) {
         Optional<LabState.Instance> running =
                 state.instancesOf(before.resource()).stream().filter(each -> node.equals(Optional.of(each.node()))).findFirst();
-        Outcome.Promotion role = new Outcome.Promotion(before.role().after(), running.filter(LabState.Instance::promoted).isPresent());
+        Promotion role = new Promotion(before.role().after(), running.filter(LabState.Instance::promoted).isPresent());
         Turn turn = node.map(name -> turn(before, name, role)).orElseGet(() -> stopped(before));
         Progress progress;
         if (node.isPresent()) {
@@ -60,7 +60,7 @@ record ObservedRuns(LabState state, Set<String> stuck) {
                 List.of());
     }
 
-    private Turn turn(Fate before, String node, Outcome.Promotion role) {
+    private Turn turn(Fate before, String node, Promotion role) {
         List<Observation.Kind> history = history(before.resource(), node);
         if (!before.to().equals(Optional.of(node))) {
             return before.to().isEmpty() ? Turn.STARTED : history.contains(Observation.Kind.MIGRATED) ? Turn.MIGRATED : Turn.MOVED;
@@ -97,11 +97,11 @@ record ObservedRuns(LabState state, Set<String> stuck) {
     /// @param configured supplies the names, and tells which instances are meant to run
     List<Snapshot.Run> atStart(List<Fate> configured) {
         return after(configured).stream().map(run -> new Snapshot.Run(fate(run.fate().instance(), run.place(), run.place(),
-                run.place().isPresent() ? Turn.KEPT : run.fate().turn(), new Outcome.Promotion(run.isPromoted(), run.isPromoted())),
+                run.place().isPresent() ? Turn.KEPT : run.fate().turn(), new Promotion(run.isPromoted(), run.isPromoted())),
                 Progress.SETTLED, run.place(), List.of())).toList();
     }
 
-    private static Fate fate(String instance, Optional<String> from, Optional<String> to, Turn turn, Outcome.Promotion role) {
+    private static Fate fate(String instance, Optional<String> from, Optional<String> to, Turn turn, Promotion role) {
         return new Fate(instance, from, to, turn, Optional.empty(), role, Optional.empty());
     }
 }

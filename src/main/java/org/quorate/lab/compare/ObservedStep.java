@@ -22,16 +22,18 @@ import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.quorum.Reason;
 import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.quorum.VoteState;
-import org.quorate.simulate.whatif.ClusterCondition;
-import org.quorate.simulate.whatif.Downtime;
-import org.quorate.simulate.whatif.FencingProgress;
-import org.quorate.simulate.whatif.FencingReason;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Outcome.Fate;
-import org.quorate.simulate.whatif.Outcome.Turn;
-import org.quorate.simulate.whatif.Snapshot;
-import org.quorate.simulate.whatif.Snapshot.Progress;
-import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.fencing.FencingReason;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
+import org.quorate.simulate.whatif.outage.Death;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.playback.FencingProgress;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot.Progress;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 
 /// Converts the state of a lab into the snapshot that the views draw.
@@ -48,15 +50,15 @@ public record ObservedStep(Facts facts, List<Outcome> past, Outcome predicted, L
         ObservedRuns reader = new ObservedRuns(state, stuck);
         List<Snapshot.Run> runs = past.isEmpty() ? reader.atStart(predicted.fates()) : reader.after(past.getLast().fates());
         List<Fate> fates = runs.stream().map(Snapshot.Run::fate).toList();
-        List<Outcome.PartitionOutcome> partitions = state.partitions().stream().map(each -> new Outcome.PartitionOutcome(each.nodes(),
+        List<PartitionOutcome> partitions = state.partitions().stream().map(each -> new PartitionOutcome(each.nodes(),
                 each.votes(), each.quorum(), each.quorate(), each.quorate(), reason(each))).toList();
-        Outcome now = new Outcome(predicted.events(), WhatIf.dead(state.outage()), partitions,
+        Outcome now = new Outcome(predicted.events(), Death.in(state.outage()), partitions,
                 targets.stream().map(Snapshot.Target::fencing).toList(), fates, List.of(), List.of(), downtimes(runs), false, "Pacemaker",
                 false,
                 condition(fates, stuck), predicted.decision());
         return Snapshot.observed(facts, past, now, state.millis(), new Snapshot.Observed(state.isStable(), targets,
                 runs.stream().filter(run -> run.fate().turn() != Turn.IDLE).toList(),
-                targets.stream().map(Snapshot.Target::fencing).collect(Collectors.toMap(Outcome.Fencing::node, this::attempts))));
+                targets.stream().map(Snapshot.Target::fencing).collect(Collectors.toMap(FencingOutcome::node, this::attempts))));
     }
 
     private ClusterCondition condition(List<Fate> fates, Set<String> stuck) {
@@ -91,13 +93,13 @@ public record ObservedStep(Facts facts, List<Outcome> past, Outcome predicted, L
             return Optional.empty();
         }
         return facts.nodes().find(node.name()).filter(found -> found.kind() != Node.Kind.GUEST).map(found -> new Snapshot.Target(
-                new Outcome.Fencing(node.name(), found.element(), Optional.empty(), result.flatMap(LabState.Fenced::level),
+                new FencingOutcome(node.name(), found.element(), Optional.empty(), result.flatMap(LabState.Fenced::level),
                         result.map(LabState.Fenced::devices).orElse(List.of()), result.filter(LabState.Fenced::succeeded).isPresent(),
                         new FencingReason.Tried(List.of())),
                 result.isPresent() ? Progress.SETTLED : Progress.WAITING, result.map(LabState.Fenced::millis).orElse(state.millis())));
     }
 
-    private FencingProgress attempts(Outcome.Fencing fencing) {
+    private FencingProgress attempts(FencingOutcome fencing) {
         List<String> failed = state.observations().stream()
                 .filter(each -> each.kind() == Observation.Kind.DEVICE_FAILED && each.node().equals(fencing.node()))
                 .map(Observation::subject).toList();

@@ -18,9 +18,9 @@ import org.quorate.model.Info;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.sizing.Connection;
 import org.quorate.simulate.sizing.Connections;
-import org.quorate.simulate.whatif.ClusterCondition;
-import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// Lists the nodes of the Cluster view with their holders and activities.
 public final class ShownNodes {
@@ -82,7 +82,7 @@ public final class ShownNodes {
                 : facts.nodes().isStandby(node.name()) ? NodeActivity.STANDBY : NodeActivity.NORMAL;
     }
 
-    private static NodeActivity result(Outcome.Fencing fenced) {
+    private static NodeActivity result(FencingOutcome fenced) {
         return fenced.possible() ? NodeActivity.FENCED : NodeActivity.NOT_FENCED;
     }
 

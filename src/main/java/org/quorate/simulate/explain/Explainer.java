@@ -32,8 +32,8 @@ import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.schedule.RecordedRun;
 import org.quorate.simulate.schedule.Role;
 import org.quorate.simulate.schedule.ScoreTerm;
-import org.quorate.simulate.whatif.FateReason;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 

@@ -6,7 +6,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.schedule.Obstacle;
 import org.quorate.simulate.schedule.Reason;
-import org.quorate.simulate.whatif.FateReason;
+import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.text.Count;
 
 /// A stopped resource that does not wait for another stopped resource.

@@ -17,9 +17,9 @@ import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.CloneNumbers;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Reason;
-import org.quorate.simulate.whatif.FateReason;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.placement.FateReason;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// Groups the stopped resources by root cause. A resource with several stopped prerequisites belongs to the one that the scheduler
 /// meets first. A resource that could not start anyway, for example a disabled one, is a root cause itself.

@@ -23,7 +23,7 @@ import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 import org.quorate.model.Sbd;
 import org.quorate.model.edit.Changes;
-import org.quorate.simulate.whatif.WatchdogWait;
+import org.quorate.simulate.whatif.fencing.WatchdogWait;
 
 /// Configures SBD in a design, with the timeouts that its other settings require.
 ///

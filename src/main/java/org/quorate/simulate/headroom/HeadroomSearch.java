@@ -19,8 +19,8 @@ import org.quorate.simulate.Placement;
 import org.quorate.simulate.headroom.Headroom.Accuracy;
 import org.quorate.simulate.headroom.Headroom.NodeLoad;
 import org.quorate.simulate.headroom.Headroom.Row;
-import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.placement.Engine;
 
 /// Counts the free places on each node after each failure. Unless all guests are interchangeable, it then corrects the count by
 /// adding guests and simulating the failures, because small guests can take the only place to which a large one could fail over.

@@ -16,7 +16,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Intentions;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 
 /// A situation for which headroom is calculated, such as the loss of any rack.
 ///

@@ -8,9 +8,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.Reason;
-import org.quorate.simulate.whatif.ClusterCondition;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
+import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// The load on each host after one failure, before any guest is added.
 ///
@@ -45,7 +46,7 @@ record Occupancy(Loss.Case failure, Map<String, Long> running, List<String> stop
                 .collect(Collectors.toSet());
         List<String> stopped = hosting.demands().keySet().stream()
                 .filter(name -> !running.containsKey(name) && (before.contains(name) || lacking.contains(name))).toList();
-        Set<String> available = outcome.partitions().stream().filter(Outcome.PartitionOutcome::acts).flatMap(each -> each.nodes().stream())
+        Set<String> available = outcome.partitions().stream().filter(PartitionOutcome::acts).flatMap(each -> each.nodes().stream())
                 .filter(node -> after.up().contains(node) && !after.standby().contains(node) && !after.maintenance().contains(node))
                 .collect(Collectors.toSet());
         return new Occupancy(failure, running, stopped, stopped.stream().anyMatch(lacking::contains), obstacle(outcome), after.up(),
@@ -53,7 +54,7 @@ record Occupancy(Loss.Case failure, Map<String, Long> running, List<String> stop
     }
 
     private static Optional<Headroom.Obstacle> obstacle(Outcome outcome) {
-        return outcome.partitions().stream().noneMatch(Outcome.PartitionOutcome::acts) ? Optional.of(Headroom.Obstacle.QUORUM)
+        return outcome.partitions().stream().noneMatch(PartitionOutcome::acts) ? Optional.of(Headroom.Obstacle.QUORUM)
                 : Optional.of(Headroom.Obstacle.FENCING).filter(_ -> !outcome.after().stuck().isEmpty());
     }
 

@@ -14,13 +14,14 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.Placement;
-import org.quorate.simulate.whatif.ClusterCondition;
-import org.quorate.simulate.whatif.Event;
-import org.quorate.simulate.whatif.Judged;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Outcome.Fate;
-import org.quorate.simulate.whatif.Outcome.Turn;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.text.Ranges;
 
 /// Cluster and remote nodes are taken out, one at a time, updated, and taken back. Guest nodes are virtual machines that the cluster runs:
@@ -81,7 +82,7 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
         }
 
         private boolean goesOn() {
-            return out.partitions().stream().anyMatch(Outcome.PartitionOutcome::acts);
+            return out.partitions().stream().anyMatch(PartitionOutcome::acts);
         }
     }
 
@@ -144,11 +145,11 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
             if (!other.equals(node) && other.kind() != Node.Kind.GUEST && number.isPresent()) {
                 BitSet failed = new BitSet();
                 failed.set(number.getAsInt());
-                Judged judged = whatIf.judge().judge(out.after(), failed);
-                if (judged.winner().stream().noneMatch(winner -> judged.votes().get(winner).quorate())) {
+                FencingPlan plan = whatIf.plan(out.after(), failed);
+                if (plan.winner().stream().noneMatch(winner -> plan.membership().votes().get(winner).quorate())) {
                     endsQuorum.add(other.name());
                 }
-                if (judged.isQuorate() && judged.duties().stream().anyMatch(duty -> duty.target().equals(other) && !duty.isPossible())) {
+                if (plan.isQuorate() && plan.duties().stream().anyMatch(duty -> duty.target().equals(other) && !duty.isPossible())) {
                     unfenceable.add(other.name());
                 }
             }

@@ -18,7 +18,7 @@ import org.quorate.model.Value;
 import org.quorate.model.edit.Changes;
 import org.quorate.simulate.prevention.Candidate.Effort;
 import org.quorate.simulate.schedule.Reason;
-import org.quorate.simulate.whatif.FateReason;
+import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.text.Names;
 
 /// More capacity of nodes, for what no node has room for: each service goes to the node that has been given least.

@@ -7,10 +7,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.simulate.prevention.Harm.Kind;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Outcome.Fate;
-import org.quorate.simulate.whatif.Outcome.PartitionOutcome;
-import org.quorate.simulate.whatif.Outcome.Turn;
-import org.quorate.simulate.whatif.TimelineStep;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -56,7 +57,7 @@ final class Gains {
         List<String> fenced = nodes.stream().filter(node -> fencing(node, outcome).isPresent()).toList();
         List<String> well = nodes.stream().filter(node -> !fenced.contains(node)).toList();
         if (fenced.size() == 1) {
-            Outcome.Fencing fencing = fencing(fenced.getFirst(), outcome).orElseThrow();
+            FencingOutcome fencing = fencing(fenced.getFirst(), outcome).orElseThrow();
             said.add("%s would be fenced by %s%s".formatted(fencing.node(), fencing.by().isPresent() ? Names.listed(fencing.devices(), 3) : fencing.doer(),
                     time(fencing, outcome).map(" after "::concat).orElse("")));
         } else if (!fenced.isEmpty()) {
@@ -68,11 +69,11 @@ final class Gains {
         return said;
     }
 
-    private static Optional<Outcome.Fencing> fencing(String node, Outcome outcome) {
+    private static Optional<FencingOutcome> fencing(String node, Outcome outcome) {
         return outcome.fenced().stream().filter(each -> each.node().equals(node) && each.possible()).findFirst();
     }
 
-    private static Optional<String> time(Outcome.Fencing fencing, Outcome outcome) {
+    private static Optional<String> time(FencingOutcome fencing, Outcome outcome) {
         return outcome.timeline().stream().filter(step -> step.kind() == TimelineStep.Kind.FENCING && step.elements().contains(fencing.element())).findFirst()
                 .map(step -> seconds(step.typical()));
     }

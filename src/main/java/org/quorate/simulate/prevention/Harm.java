@@ -12,12 +12,13 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.Assignment;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Outcome.Fate;
-import org.quorate.simulate.whatif.Outcome.Turn;
-import org.quorate.simulate.whatif.Warning;
-import org.quorate.simulate.whatif.Warning.Danger;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.state.Warning;
+import org.quorate.simulate.whatif.state.Warning.Danger;
 
 /// What events do that one would rather not have.
 ///
@@ -67,7 +68,7 @@ public record Harm(List<Hurt> hurts) {
         for (int i = 0; i < outcomes.size(); i++) {
             Set<Hurt> now = new TreeSet<>(java.util.Comparator.comparing(Hurt::kind).thenComparing(Hurt::subject));
             add(now, i, facts, outcomes.get(i), ran);
-            if (!together && outcomes.get(i).fenced().stream().filter(Outcome.Fencing::possible).count() > 1) {
+            if (!together && outcomes.get(i).fenced().stream().filter(FencingOutcome::possible).count() > 1) {
                 now.add(new Hurt(i, Kind.SLOW, ""));
             }
             hurts.addAll(now);

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.event.Event;
 
 /// Finds changes of a design that take away the harm that some events do.
 ///

@@ -11,8 +11,8 @@ import org.quorate.analysis.OwnerConflicts;
 import org.quorate.analysis.Part;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult.Failure;
-import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.placement.Engine;
 
 /// Whether a change only moves harm elsewhere: no single failure may do more of it than before, and no further resources may conflict.
 final class SideEffects {

@@ -13,8 +13,8 @@ import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Names;
 import org.quorate.model.Topology;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.event.Event;
 
 /// Events that do harm to a design: what remedies look at.
 ///

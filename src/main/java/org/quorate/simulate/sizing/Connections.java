@@ -17,8 +17,8 @@ import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.schedule.Startup;
-import org.quorate.simulate.whatif.ClusterCondition;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// Assigns the connection of each remote, guest and bundle node to the corosync member that holds it.
 public final class Connections {

@@ -12,10 +12,10 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.Info;
 import org.quorate.simulate.Status;
-import org.quorate.simulate.whatif.ClusterCondition;
-import org.quorate.simulate.whatif.Engine;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.placement.Engine;
+import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// The connections per member after the failure of each single member.
 ///

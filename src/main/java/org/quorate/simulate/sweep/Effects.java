@@ -25,10 +25,10 @@ import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Role;
-import org.quorate.simulate.whatif.ClusterCondition;
-import org.quorate.simulate.whatif.Judged;
-import org.quorate.simulate.whatif.Situation;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.state.Situation;
 
 /// What sets of failures come to, each effect computed once: two sets with the same dead things that matter are the same, and so are
 /// two moments of which the scheduler would know the same.
@@ -119,20 +119,20 @@ final class Effects {
     }
 
     private Effect compute(BitSet failed) {
-        Judged judged = whatIf.judge().judge(start, failed);
+        FencingPlan plan = whatIf.plan(start, failed);
         BitSet unfenceable = new BitSet();
-        if (findsUnfenceable && judged.isQuorate()) {
-            List<Node> executors = whatIf.judge().nodes(judged.partitions().get(judged.winner().getAsInt()));
-            PartitionVotes votes = judged.votes().get(judged.winner().getAsInt());
+        if (findsUnfenceable && plan.isQuorate()) {
+            List<Node> executors = whatIf.fencingStage().nodes(plan.membership().partitions().get(plan.winner().getAsInt()));
+            PartitionVotes votes = plan.membership().votes().get(plan.winner().getAsInt());
             for (int i = 0; i < targets.size(); i++) {
                 Node target = targets.get(i);
-                unfenceable.set(i, isQuorateWithout(target, votes) && !whatIf.judge().canFence(target, executors, judged.outage()));
+                unfenceable.set(i, isQuorateWithout(target, votes) && !whatIf.fencingStage().canFence(target, executors, plan.failures().outage()));
             }
         }
-        List<String> stuck = judged.duties().stream().filter(duty -> !duty.isPossible()).map(duty -> duty.target().name()).toList();
-        BitSet lost = lost(judged.situation());
-        List<Node> nodes = judged.winner().stream().mapToObj(winner -> whatIf.judge().nodes(judged.partitions().get(winner))).flatMap(List::stream).toList();
-        return new Effect(judged.isQuorate(), unfenceable, stuck, lost, nodes.isEmpty() ? Map.of() : capacity.of(nodes, lost));
+        List<String> stuck = plan.duties().stream().filter(duty -> !duty.isPossible()).map(duty -> duty.target().name()).toList();
+        BitSet lost = lost(plan.situation());
+        List<Node> nodes = plan.winner().stream().mapToObj(winner -> whatIf.fencingStage().nodes(plan.membership().partitions().get(winner))).flatMap(List::stream).toList();
+        return new Effect(plan.isQuorate(), unfenceable, stuck, lost, nodes.isEmpty() ? Map.of() : capacity.of(nodes, lost));
     }
 
     /// Who takes the quorum along cannot be fenced either, but that is another question.

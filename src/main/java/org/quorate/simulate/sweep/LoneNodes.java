@@ -21,7 +21,7 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
-import org.quorate.simulate.whatif.Situation;
+import org.quorate.simulate.whatif.state.Situation;
 
 /// Finds what the loss of a remote or guest node costs without running the scheduler for each node, which would take a time that grows
 /// with the square of their number.

@@ -6,17 +6,19 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.Primitive;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
 
 /// The resources that are interrupted when a node returns after a failure.
 ///
 /// @param interrupted instances that ran during the failure and now move, restart, stop or are demoted. Fence devices are left out.
 public record NodeReturn(String node, List<String> interrupted) {
 
-    private static final Set<Outcome.Turn> INTERRUPTING =
-            Set.of(Outcome.Turn.MOVED, Outcome.Turn.RESTARTED, Outcome.Turn.LOST, Outcome.Turn.DEMOTED);
+    private static final Set<Turn> INTERRUPTING =
+            Set.of(Turn.MOVED, Turn.RESTARTED, Turn.LOST, Turn.DEMOTED);
 
     public NodeReturn {
         interrupted = List.copyOf(interrupted);
@@ -34,6 +36,6 @@ public record NodeReturn(String node, List<String> interrupted) {
         return new NodeReturn(node.name(),
                 back.fates().stream().filter(fate -> fate.from().isPresent() && INTERRUPTING.contains(fate.turn()))
                         .filter(fate -> facts.topology().named(Primitive.class, fate.resource()).filter(Primitive::isFenceDevice).isEmpty())
-                        .map(Outcome.Fate::instance).toList());
+                        .map(Fate::instance).toList());
     }
 }

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Part;
-import org.quorate.simulate.whatif.Downtime;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.ServiceImpact;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// The simulated failure of one component, and its impact on services.
 public record SingleFailure(Part part, Outcome outcome, ServiceImpact impact) {

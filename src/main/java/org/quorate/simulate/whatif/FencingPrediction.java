@@ -2,6 +2,8 @@ package org.quorate.simulate.whatif;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// The fencing that follows some events, without the placement of resources.
 ///
@@ -13,7 +15,7 @@ public record FencingPrediction(boolean clusterActs, List<Target> targets) {
     }
 
     /// @param steps timed from the start of this node's fencing
-    public record Target(Outcome.Fencing fencing, List<TimelineStep> steps) {}
+    public record Target(FencingOutcome fencing, List<TimelineStep> steps) {}
 
     public Optional<Target> of(String node) {
         return targets.stream().filter(target -> target.fencing().node().equals(node)).findFirst();

@@ -25,13 +25,16 @@ import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
-import org.quorate.simulate.whatif.Outcome.Fate;
-import org.quorate.simulate.whatif.Outcome.Turn;
+import org.quorate.model.VirtualMachine;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.outage.Death;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Lists what a prediction depends on beyond the configuration: agent decisions, node state, operator actions and client needs.
-final class PredictionCaveats {
+public final class PredictionCaveats {
 
     private PredictionCaveats() {
     }
@@ -40,7 +43,7 @@ final class PredictionCaveats {
         Stream<Gap> ofAgents = outcome.fates().stream().flatMap(fate -> facts.resources().find(fate.resource()).stream()
                 .flatMap(
                         resource -> resource instanceof Primitive primitive ? ofAgent(outcome, primitive, fate).stream() : Stream.empty()));
-        Stream<Gap> ofClients = outcome.dead().stream().filter(death -> death.cause().isEmpty()).map(Outcome.Death::part)
+        Stream<Gap> ofClients = outcome.dead().stream().filter(death -> death.cause().isEmpty()).map(Death::part)
                 .flatMap(part -> network(facts, part).stream()).filter(network -> network.purpose() == Network.Purpose.SERVICE)
                 .map(network -> new Gap("whether clients reach the services without " + network.name(),
                         "yes; the cluster moves nothing for it unless ping or ethmonitor watches that network",
@@ -60,8 +63,8 @@ final class PredictionCaveats {
 
     /// Returns one assumption for all remote nodes that sbd fences in these outcomes.
     static Optional<Gap> ofRemoteSbd(Facts facts, List<Outcome> outcomes) {
-        Set<String> fenced = outcomes.stream().flatMap(outcome -> outcome.fenced().stream()).filter(Outcome.Fencing::possible)
-                .filter(each -> each.devices().stream().anyMatch(device -> needsSbd(facts, device))).map(Outcome.Fencing::node)
+        Set<String> fenced = outcomes.stream().flatMap(outcome -> outcome.fenced().stream()).filter(FencingOutcome::possible)
+                .filter(each -> each.devices().stream().anyMatch(device -> needsSbd(facts, device))).map(FencingOutcome::node)
                 .collect(Collectors.toSet());
         return RemoteWatchdogs.assumption(facts.nodes().of(Node.Kind.REMOTE).map(Node::name).filter(fenced::contains).toList());
     }
@@ -90,7 +93,7 @@ final class PredictionCaveats {
 
     /// Pacemaker asks a device without a host list for its targets. The machine's name is a caveat of its own.
     private static Stream<Gap> ofTargets(Facts facts, Outcome outcome) {
-        return outcome.fenced().stream().filter(Outcome.Fencing::possible)
+        return outcome.fenced().stream().filter(FencingOutcome::possible)
                 .flatMap(each -> each.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
                         .filter(device -> device.reach(each.node()) == FenceDevice.Reach.UNKNOWN && !device.asksForNameOf(each.node()))
                         .map(device -> new Gap("whether %s can fence %s".formatted(device.name(), each.node()),
@@ -100,7 +103,7 @@ final class PredictionCaveats {
     }
 
     /// A storage that is down may hold the data of resources that are linked to no storage, or serve resources that do not name it.
-    static Optional<Gap> ofStorage(Facts facts, Predicate<Part> isDown) {
+    public static Optional<Gap> ofStorage(Facts facts, Predicate<Part> isDown) {
         if (facts.topology().all(SharedStorage.class).noneMatch(each -> isDown.test(Part.of(each.id())))) {
             return Optional.empty();
         }
@@ -117,7 +120,7 @@ final class PredictionCaveats {
     }
 
     private static Stream<Gap> ofZones(Facts facts, Outcome outcome) {
-        return outcome.fenced().stream().filter(Outcome.Fencing::possible)
+        return outcome.fenced().stream().filter(FencingOutcome::possible)
                 .flatMap(each -> each.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
                         .flatMap(device -> facts.nodes().find(each.node())
                                 .flatMap(node -> CloudZones.assumption(facts, device, node, outcome::isDown)).stream()));
@@ -125,7 +128,7 @@ final class PredictionCaveats {
 
     /// Many controllers refuse to cycle a machine that is off.
     private static Stream<Gap> ofCycles(Facts facts, Outcome outcome) {
-        return outcome.fenced().stream().filter(Outcome.Fencing::possible).flatMap(each -> each.devices().stream()
+        return outcome.fenced().stream().filter(FencingOutcome::possible).flatMap(each -> each.devices().stream()
                 .flatMap(name -> facts.fencing().device(name).stream())
                 .filter(device -> device.primitive().parameter("method").filter("cycle"::equalsIgnoreCase).isPresent())
                 .map(device -> new Gap("whether %s (method=cycle) fences %s while that is off".formatted(device.name(), each.node()),
@@ -152,5 +155,15 @@ final class PredictionCaveats {
         return part.aspect() != Part.Aspect.PORT ? facts.topology().find(part.element(), Network.class)
                 : facts.topology().find(part.element(), Machine.class)
                         .flatMap(machine -> facts.topology().find(machine.ports().get(part.number() - 1).network(), Network.class));
+    }
+
+    /// A CIB does not say what the virtual machines of its nodes are called.
+    static Stream<Gap> machineNames(Facts facts, Outcome outcome) {
+        return outcome.fenced().stream().filter(FencingOutcome::possible)
+                .filter(each -> facts.topology().all(VirtualMachine.class).noneMatch(machine -> machine.name().equals(each.node())))
+                .flatMap(each -> each.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
+                        .filter(device -> device.asksForNameOf(each.node()))
+                        .map(device -> new Gap("the name of %s's virtual machine for %s".formatted(each.node(), device.name()), each.node(),
+                                "The VM name of %1$s is unknown: assuming that %2$s finds it as %1$s".formatted(each.node(), device.name()))));
     }
 }

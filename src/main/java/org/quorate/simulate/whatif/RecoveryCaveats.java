@@ -14,10 +14,15 @@ import org.quorate.analysis.Platform;
 import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 import org.quorate.model.TypicalTimes;
+import org.quorate.simulate.whatif.event.Prose;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.timeline.Downtime;
+import org.quorate.simulate.whatif.timeline.Timeline;
 import org.quorate.text.Names;
 
 /// Lists what can make the recovery of a resource take longer than its predicted downtime.
-final class RecoveryCaveats {
+public final class RecoveryCaveats {
 
     static final String MIGRATION = "whether a reconnection attempt interrupts the live migration of guest nodes";
 
@@ -32,12 +37,12 @@ final class RecoveryCaveats {
     }
 
     /// Returns the longest time, in seconds, for which clients still wait after a recovered service has started.
-    static int longestGrace(Facts facts, Outcome outcome) {
+    public static int longestGrace(Facts facts, Outcome outcome) {
         return recovered(facts, outcome).stream().mapToInt(each -> grace(facts, each)).max().orElse(0);
     }
 
     private static List<Primitive> recovered(Facts facts, Outcome outcome) {
-        return outcome.fates().stream().filter(fate -> outcome.downtimes().containsKey(fate.instance())).map(Outcome.Fate::resource)
+        return outcome.fates().stream().filter(fate -> outcome.downtimes().containsKey(fate.instance())).map(Fate::resource)
                 .distinct().flatMap(name -> facts.resources().find(name).stream()).flatMap(facts.resources()::primitives).toList();
     }
 
@@ -52,7 +57,7 @@ final class RecoveryCaveats {
     ///
     /// Source: Pacemaker 2.1.5 in the lab, and crm_simulate after the stop of a guest's connection
     private static Optional<Gap> ofMigration(Facts facts, Outcome outcome) {
-        boolean migrates = primitives(facts, outcome, fate -> fate.turn() == Outcome.Turn.MIGRATED)
+        boolean migrates = primitives(facts, outcome, fate -> fate.turn() == Turn.MIGRATED)
                 .anyMatch(each -> each.guestNode().isPresent());
         List<String> retried = primitives(facts, outcome, fate -> migrates && fate.to().isEmpty())
                 .filter(each -> each.isRemoteConnection() && each.meta("target-role").filter("Stopped"::equalsIgnoreCase).isEmpty()
@@ -63,7 +68,7 @@ final class RecoveryCaveats {
                         + "Disable %1$s first (pcs resource disable)").formatted(Names.listed(retried, Prose.MOST))));
     }
 
-    private static Stream<Primitive> primitives(Facts facts, Outcome outcome, Predicate<Outcome.Fate> which) {
+    private static Stream<Primitive> primitives(Facts facts, Outcome outcome, Predicate<Fate> which) {
         return outcome.fates().stream().filter(which).flatMap(fate -> facts.resources().find(fate.resource()).stream())
                 .flatMap(facts.resources()::primitives);
     }

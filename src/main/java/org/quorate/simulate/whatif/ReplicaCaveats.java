@@ -12,11 +12,19 @@ import org.quorate.analysis.Gap;
 import org.quorate.analysis.ReplicaSet;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.ClusterState;
-import org.quorate.simulate.whatif.Outcome.Fate;
+import org.quorate.simulate.whatif.event.Prose;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.state.ReplicaRisk;
+import org.quorate.simulate.whatif.state.ReplicaScores;
+import org.quorate.simulate.whatif.state.ReplicaState;
+import org.quorate.simulate.whatif.state.Replication;
+import org.quorate.simulate.whatif.state.Situation;
+import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Names;
 
 /// Lists the warnings and assumptions of a prediction that concern replicated data.
-final class ReplicaCaveats {
+public final class ReplicaCaveats {
 
     private ReplicaCaveats() {
     }
@@ -29,7 +37,7 @@ final class ReplicaCaveats {
     }
 
     /// Returns the resources whose primary confirms no commits.
-    static Stream<String> hanging(Outcome outcome) {
+    public static Stream<String> hanging(Outcome outcome) {
         return outcome.warnings().stream().filter(Warning.Replicas.class::isInstance).map(Warning.Replicas.class::cast)
                 .filter(each -> each.risk() == ReplicaRisk.COMMITS_WAIT).map(Warning.Replicas::resource);
     }

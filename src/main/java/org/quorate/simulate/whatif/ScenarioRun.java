@@ -7,7 +7,11 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Resources;
 import org.quorate.model.Resource;
 import org.quorate.model.Scenario;
-import org.quorate.simulate.whatif.Outcome.Fate;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.Prose;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.text.Names;
 
 /// A scenario that was played.
@@ -66,7 +70,7 @@ public record ScenarioRun(Scenario scenario, List<Outcome> outcomes, List<Check>
         expected.unfenceable().forEach(node -> checks.add(new Check(node + " cannot be fenced", isFenced(node, false, outcome) ? Optional.empty()
                 : Optional.of(isFenced(node, true, outcome) ? "it is fenced" : "it does not need fencing"))));
         if (expected.nobodyFenced()) {
-            List<String> nodes = outcome.fenced().stream().map(Outcome.Fencing::node).toList();
+            List<String> nodes = outcome.fenced().stream().map(FencingOutcome::node).toList();
             checks.add(new Check("no node is fenced", nodes.isEmpty() ? Optional.empty()
                     : Optional.of(Names.listed(nodes, Prose.MOST) + " must be fenced")));
         }

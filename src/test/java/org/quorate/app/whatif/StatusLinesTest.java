@@ -12,7 +12,7 @@ import org.quorate.app.status.StatusItems;
 import org.quorate.model.Design;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Play;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 class StatusLinesTest {
 

@@ -15,9 +15,9 @@ import org.quorate.model.Design;
 import org.quorate.model.Host;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Rack;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.FencingPrediction;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 
 class CoverageTest {
 

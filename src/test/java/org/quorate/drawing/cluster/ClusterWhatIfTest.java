@@ -19,10 +19,10 @@ import org.quorate.model.Host;
 import org.quorate.model.Info;
 import org.quorate.model.Rack;
 import org.quorate.model.Switch;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Snapshot;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.template.Templates;
 
 class ClusterWhatIfTest {

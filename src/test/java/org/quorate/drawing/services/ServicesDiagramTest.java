@@ -31,10 +31,10 @@ import org.quorate.model.Info;
 import org.quorate.model.OrderSetConstraint;
 import org.quorate.model.ResourceSet;
 import org.quorate.model.Score;
-import org.quorate.simulate.whatif.Engine;
-import org.quorate.simulate.whatif.Event;
-import org.quorate.simulate.whatif.Snapshot;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.placement.Engine;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 class ServicesDiagramTest {
 

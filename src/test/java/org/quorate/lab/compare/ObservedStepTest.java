@@ -21,12 +21,12 @@ import org.quorate.model.ElementId;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.explain.RootCauses;
 import org.quorate.simulate.quorum.PartitionVotes;
-import org.quorate.simulate.whatif.Downtime;
-import org.quorate.simulate.whatif.Event;
-import org.quorate.simulate.whatif.FencingProgress;
-import org.quorate.simulate.whatif.Outcome.Turn;
-import org.quorate.simulate.whatif.Snapshot;
-import org.quorate.simulate.whatif.Snapshot.Progress;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.playback.FencingProgress;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot.Progress;
+import org.quorate.simulate.whatif.timeline.Downtime;
 
 class ObservedStepTest {
 

@@ -18,8 +18,9 @@ import org.quorate.simulate.schedule.RandomCluster;
 import org.quorate.simulate.schedule.ScoreSource;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ScenarioRun;
-import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.placement.Fate;
 
 class ExplainerTest {
 
@@ -156,7 +157,7 @@ class ExplainerTest {
             Explainer explainer = Explainer.after(facts, outcome);
 
             assertThat(explainer.names().keySet()).allSatisfy(name -> assertThat(explainer.explain(name)).isPresent());
-            for (Outcome.Fate fate : outcome.fates()) {
+            for (Fate fate : outcome.fates()) {
                 if (outcome.decision().problem().replicaOf(fate.instance()).isEmpty()) {
                     assertThat(explainer.explain(fate.instance()).orElseThrow().placement().nodes())
                             .as("seed %d, %s", seed, fate.instance())

@@ -10,8 +10,8 @@ import org.quorate.model.Design;
 import org.quorate.model.Info;
 import org.quorate.model.Resource;
 import org.quorate.simulate.whatif.ScenarioRun;
-import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.UnclearEventException;
 
 class RootCausesTest {
 

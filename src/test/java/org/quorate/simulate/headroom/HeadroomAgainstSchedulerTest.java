@@ -19,9 +19,9 @@ import org.quorate.model.Info;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.headroom.Headroom.Row;
 import org.quorate.simulate.schedule.CrmSimulate;
-import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.template.Templates;
 
 /// Confirms headroom with crm_simulate: with that many more guests every guest starts, and with one more some guest does not.

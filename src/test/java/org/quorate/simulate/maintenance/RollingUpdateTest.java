@@ -9,9 +9,10 @@ import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.simulate.maintenance.RollingUpdate.Step;
-import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.placement.Engine;
+import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.template.Templates;
 
 class RollingUpdateTest {
@@ -30,7 +31,7 @@ class RollingUpdateTest {
                 .as("two of three votes are left, and nobody may fail").allMatch(step -> step.endsQuorum().size() == 2);
         assertThat(update.steps()).flatExtracting(Step::unfenceable).isEmpty();
         assertThat(update.steps().getFirst().meanwhile()).isEqualTo("quorum is kept unless one of node1 and node3 also fails");
-        assertThat(update.steps().getFirst().moved()).extracting(Outcome.Fate::resource).contains("vm-guest3")
+        assertThat(update.steps().getFirst().moved()).extracting(Fate::resource).contains("vm-guest3")
                 .doesNotContain("fence-node2");
     }
 
@@ -60,14 +61,14 @@ class RollingUpdateTest {
                 .meta("dbs", "promotable", "true");
         Facts of = database.facts();
         List<Step> steps = RollingUpdate.of(of, WhatIf.of(of, database.design().info(), Engine.BUILT_IN)).steps();
-        assertThat(steps).flatExtracting(Step::promoted).extracting(Outcome.Fate::resource).contains("db");
+        assertThat(steps).flatExtracting(Step::promoted).extracting(Fate::resource).contains("db");
     }
 
     @Test
     void whatMayRunNowhereElseStops() {
         Step remote = RollingUpdate.of(facts, whatIf).steps().stream().filter(step -> step.node().name().equals("remote1")).findFirst()
                 .orElseThrow();
-        assertThat(remote.stopped()).extracting(Outcome.Fate::resource).containsExactly("backup-1");
+        assertThat(remote.stopped()).extracting(Fate::resource).containsExactly("backup-1");
         assertThat(remote.isHarmless()).isFalse();
         assertThat(remote.movedBack()).isEmpty();
     }

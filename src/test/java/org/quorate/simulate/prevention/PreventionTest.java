@@ -23,10 +23,10 @@ import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.Switch;
-import org.quorate.simulate.whatif.Engine;
-import org.quorate.simulate.whatif.Event;
-import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.template.Templates;
 
 /// Each remedy on a design in which it helps, and on one in which it must not be offered.

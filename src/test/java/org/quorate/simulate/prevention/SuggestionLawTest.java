@@ -33,10 +33,10 @@ import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.sweep.Sweep;
-import org.quorate.simulate.whatif.Engine;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.template.Templates;
 
 /// What every suggestion promises, tried on random failures of the samples as they are and of the same with something missing.

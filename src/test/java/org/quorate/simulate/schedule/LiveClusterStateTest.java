@@ -11,10 +11,10 @@ import org.quorate.cli.Answer;
 import org.quorate.cli.SimulateAnswer;
 import org.quorate.model.Design;
 import org.quorate.model.Info;
-import org.quorate.simulate.whatif.ClusterCondition;
-import org.quorate.simulate.whatif.Engine;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.placement.Engine;
+import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// A running cluster as the beginning of a prediction.
 class LiveClusterStateTest {

@@ -16,8 +16,8 @@ import org.quorate.model.Info;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.sweep.SingleFailure;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Snapshot;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 class SizingTest {
 

@@ -15,8 +15,8 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.model.Machine;
 import org.quorate.model.Resource;
-import org.quorate.simulate.whatif.Situation;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.state.Situation;
 
 class LoneNodesTest {
 
@@ -44,7 +44,7 @@ class LoneNodesTest {
     private static Situation after(WhatIf whatIf, Facts facts, List<Part> parts) {
         BitSet failed = new BitSet();
         parts.forEach(part -> failed.set(facts.faultTree().number(part).orElseThrow()));
-        return whatIf.judge().judge(whatIf.running(), failed).situation();
+        return whatIf.plan(whatIf.running(), failed).situation();
     }
 
     private static List<Part> machines(Facts facts) {

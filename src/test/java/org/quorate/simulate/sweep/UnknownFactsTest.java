@@ -11,8 +11,8 @@ import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Gap;
 import org.quorate.model.SharedStorage;
-import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.UnclearEventException;
 
 /// Checks that predictions name what is not known, instead of taking it as harmless.
 class UnknownFactsTest {

@@ -18,6 +18,9 @@ import org.quorate.analysis.Part;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.outage.Death;
+import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// What holds for every design, tried on random failures of the samples.
 class ChainLawsTest {
@@ -78,7 +81,7 @@ class ChainLawsTest {
         for (Part part : oneByOne) {
             Outcome outcome = whatIf.next(condition, List.of(new Event.Fail(part)));
             condition = outcome.after();
-            dead = outcome.dead().stream().map(Outcome.Death::part).toList();
+            dead = outcome.dead().stream().map(Death::part).toList();
         }
         return dead;
     }

@@ -9,12 +9,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.quorate.simulate.Placement;
-import org.quorate.model.Design;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.simulate.whatif.Outcome.Fate;
-import org.quorate.simulate.whatif.Outcome.Turn;
+import org.quorate.model.Design;
+import org.quorate.simulate.Placement;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.template.Templates;
 
 class CloneNumbersTest {

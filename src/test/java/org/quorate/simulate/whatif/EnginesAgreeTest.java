@@ -28,6 +28,8 @@ import org.quorate.model.Foreign;
 import org.quorate.model.Scenario;
 import org.quorate.model.TicketConstraint;
 import org.quorate.simulate.schedule.CrmSimulate;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.placement.Engine;
 
 /// After failures the built-in scheduler and crm_simulate lose and place the same.
 class EnginesAgreeTest {

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.simulate.whatif.TimelineStep.Kind;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
 
 /// What fences a lost node, what fails before it, and what stays blocked when nothing can.
 class FencingAfterLossesTest {
@@ -78,7 +79,7 @@ class FencingAfterLossesTest {
 
         for (Outcome outcome : new Outcome[] {device, tieBreaker}) {
             assertThat(outcome.isQuorate()).isTrue();
-            assertThat(outcome.fenced()).hasSize(8).noneMatch(Outcome.Fencing::possible);
+            assertThat(outcome.fenced()).hasSize(8).noneMatch(FencingOutcome::possible);
             assertThat(outcome.fenced().getFirst().why()).isEqualTo("the BMC of host1 is down");
             assertThat(Play.changes(outcome)).as("what runs goes on").isEqualTo("web node1>- BLOCKED");
         }

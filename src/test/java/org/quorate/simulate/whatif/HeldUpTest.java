@@ -13,7 +13,10 @@ import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.simulate.schedule.CrmSimulate;
-import org.quorate.simulate.whatif.Outcome.Turn;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.fencing.FencingOrder;
+import org.quorate.simulate.whatif.placement.Engine;
+import org.quorate.simulate.whatif.placement.Turn;
 
 /// What a node that cannot be fenced keeps from happening elsewhere. Each was seen on a real cluster of five nodes.
 class HeldUpTest {

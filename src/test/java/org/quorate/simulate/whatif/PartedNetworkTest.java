@@ -2,13 +2,16 @@ package org.quorate.simulate.whatif;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.model.Network;
 import org.quorate.model.QuorumDevice;
-import org.quorate.simulate.whatif.TimelineStep.Kind;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
+import org.quorate.simulate.whatif.state.Warning;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
 
 /// Nodes that live and no longer hear each other: who goes on, who shoots first, who stops.
 class PartedNetworkTest {
@@ -163,7 +166,7 @@ class PartedNetworkTest {
         Outcome outcome = Play.on(sites()).then("A-B", "B-C");
 
         assertThat(Play.partitions(outcome)).isEqualTo("node1+ node2,node3,node4-");
-        assertThat(outcome.partitions()).extracting(Outcome.PartitionOutcome::votes).containsExactly(4, 3);
+        assertThat(outcome.partitions()).extracting(PartitionOutcome::votes).containsExactly(4, 3);
         assertThat(Play.fenced(outcome)).isEqualTo("node2 by node1 fence-node2; node3 by node1 fence-node3; node4 by node1 fence-node4");
         assertThat(Play.times(outcome, Kind.STOP)).isEqualTo("STOP 12.0");
         assertThat(Play.partitions(Play.on(sites()).then("A-B", "B-C", "host1"))).as("nor do they go on when it dies").isEqualTo("node2,node3,node4-");

@@ -7,6 +7,12 @@ import java.util.stream.Collectors;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.placement.Engine;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// Plays events on a design, in the words of the command.
 public final class Play {
@@ -63,7 +69,7 @@ public final class Play {
 
     /// `web n1>n2`, only what does not stay as it is
     public static String changes(Outcome outcome) {
-        return outcome.fates().stream().filter(fate -> fate.turn() != Outcome.Turn.KEPT && fate.turn() != Outcome.Turn.IDLE && !fate.instance().startsWith("fence"))
+        return outcome.fates().stream().filter(fate -> fate.turn() != Turn.KEPT && fate.turn() != Turn.IDLE && !fate.instance().startsWith("fence"))
                 .map(fate -> "%s %s>%s %s".formatted(fate.instance(), fate.from().orElse("-"), fate.to().orElse("-"), fate.turn())).collect(Collectors.joining("; "));
     }
 

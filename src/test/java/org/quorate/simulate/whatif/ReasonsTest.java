@@ -8,9 +8,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.analysis.FenceFailure;
+import org.quorate.simulate.whatif.fencing.FencingPlan.Cause;
 import org.quorate.simulate.quorum.Reason.Key;
 import org.quorate.simulate.schedule.Reason;
-import org.quorate.simulate.whatif.Judged.Cause;
+import org.quorate.simulate.whatif.fencing.FencingReason;
+import org.quorate.simulate.whatif.membership.QuorumLoss;
+import org.quorate.simulate.whatif.placement.FateReason;
+import org.quorate.simulate.whatif.state.ReplicaRisk;
+import org.quorate.simulate.whatif.state.Warning;
 
 /// Programs know reasons by their words, which therefore never change; people read them as clauses.
 class ReasonsTest {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.simulate.whatif.TimelineStep.Kind;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
 import org.quorate.template.Templates;
 
 /// Nodes without votes: remote nodes keep what they run while somebody can connect to them, guests live and die with their machines.
@@ -30,8 +32,8 @@ class RemoteAndGuestLossesTest {
             assertThat(partition.acts()).isTrue();
         });
         assertThat(Play.fenced(outcome)).isEqualTo("node05 by node01 level 1 fence-node05");
-        assertThat(outcome.fates(Outcome.Turn.MOVED).filter(fate -> fate.instance().startsWith("vm-"))).hasSize(4);
-        assertThat(outcome.fates(Outcome.Turn.RESTARTED)).as("services").hasSize(4);
+        assertThat(outcome.fates(Turn.MOVED).filter(fate -> fate.instance().startsWith("vm-"))).hasSize(4);
+        assertThat(outcome.fates(Turn.RESTARTED)).as("services").hasSize(4);
         assertThat(outcome.lost()).isEmpty();
         assertThat(Play.times(outcome, Kind.DETECTION, Kind.FENCING, Kind.CONNECTION, Kind.SERVICES)).isEqualTo("DETECTION 26.6 FENCING 45.1 CONNECTION 85.1 SERVICES 87.1");
     }
@@ -42,7 +44,7 @@ class RemoteAndGuestLossesTest {
 
         assertThat(Play.fenced(outcome)).isEqualTo("node1 by node2 fence-node1");
         assertThat(Play.changes(outcome)).isEqualTo("remote1 node1>node2 MOVED");
-        assertThat(outcome.fate("backup").orElseThrow().turn()).isEqualTo(Outcome.Turn.KEPT);
+        assertThat(outcome.fate("backup").orElseThrow().turn()).isEqualTo(Turn.KEPT);
         assertThat(Play.times(outcome, Kind.CONNECTION, Kind.FENCING)).isEqualTo("CONNECTION 10.5 FENCING 20.5");
         assertThat(Play.changes(Play.on(remote()).then("fence-node1", "host1"))).as("nor does it need the fencing to succeed").isEqualTo("remote1 node1>node2 MOVED");
     }
@@ -78,7 +80,7 @@ class RemoteAndGuestLossesTest {
         assertThat(outcome.timeline()).filteredOn(step -> step.kind() == Kind.FENCING).extracting(TimelineStep::ending)
                 .containsExactly(TimelineStep.Ending.IN_VAIN, TimelineStep.Ending.OPEN);
         assertThat(Play.changes(outcome)).isEqualTo("vm1 node1>- BLOCKED; db guest1>- BLOCKED; web node1>- BLOCKED");
-        assertThat(outcome.fate("ip").orElseThrow().turn()).isEqualTo(Outcome.Turn.KEPT);
+        assertThat(outcome.fate("ip").orElseThrow().turn()).isEqualTo(Turn.KEPT);
     }
 
     @Test

@@ -40,6 +40,14 @@ import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.schedule.StatusWriting;
+import org.quorate.simulate.whatif.event.EventWords;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.placement.Engine;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.FateReason;
+import org.quorate.simulate.whatif.state.ReplicaRisk;
+import org.quorate.simulate.whatif.state.Warning;
 
 class ReplicationTest {
 
@@ -128,7 +136,7 @@ class ReplicationTest {
     @Test
     void aCloneWithoutAvailableNodesIsNotCalledBanned() {
         assertThat(play(Workloads.load("nfs-drbd"), "standby:nfs2 nfs1").fates())
-                .filteredOn(fate -> fate.resource().equals("drbd") && fate.from().isPresent()).map(Outcome.Fate::reason)
+                .filteredOn(fate -> fate.resource().equals("drbd") && fate.from().isPresent()).map(Fate::reason)
                 .containsExactly(Optional.of(new FateReason.Unplaced(Reason.NO_NODE)));
     }
 

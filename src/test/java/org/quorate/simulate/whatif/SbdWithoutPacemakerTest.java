@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.outage.LooseDisks;
+import org.quorate.simulate.whatif.placement.Engine;
+import org.quorate.simulate.whatif.state.Warning;
 
 /// With `SBD_PACEMAKER=no`, sbd ignores quorum.
 class SbdWithoutPacemakerTest {
@@ -17,7 +22,7 @@ class SbdWithoutPacemakerTest {
     void allNodesResetWhenTheyLoseTheDisk() throws UnclearEventException {
         Designs cluster = Designs.cluster().nodes(3).fence("sbd", "fence_sbd", "node1", "node2", "node3").sbd("/dev/a").resource("web");
         assertThat(after(cluster, "/dev/a").fenced()).isEmpty();
-        assertThat(after(cluster.sbdOption("SBD_PACEMAKER", "no"), "/dev/a").fenced()).extracting(Outcome.Fencing::node)
+        assertThat(after(cluster.sbdOption("SBD_PACEMAKER", "no"), "/dev/a").fenced()).extracting(FencingOutcome::node)
                 .containsExactlyInAnyOrder("node1", "node2", "node3");
     }
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.model.Scenario;
 import org.quorate.model.Scenario.Expectation;
+import org.quorate.simulate.whatif.event.UnclearEventException;
 
 class ScenarioRunTest {
 

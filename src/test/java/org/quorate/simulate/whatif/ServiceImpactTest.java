@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.simulate.whatif.ServiceImpact.Entry;
-import org.quorate.simulate.whatif.ServiceImpact.Goal;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.impact.ServiceImpact.Entry;
+import org.quorate.simulate.whatif.impact.ServiceImpact.Goal;
 
 /// Tests the summary of an outcome by services.
 class ServiceImpactTest {

@@ -13,9 +13,14 @@ import org.quorate.model.Elements;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
-import org.quorate.simulate.whatif.Snapshot.Progress;
-import org.quorate.simulate.whatif.Snapshot.Run;
-import org.quorate.simulate.whatif.TimelineStep.Kind;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot.Progress;
+import org.quorate.simulate.whatif.playback.Snapshot.Run;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
 import org.quorate.template.Templates;
 
 class SnapshotTest {
@@ -66,7 +71,7 @@ class SnapshotTest {
     @Test
     void whatRunsOnANodeThatIsCutOffRunsOnUntilThatIsNoticed() throws UnclearEventException {
         List<Outcome> outcomes = play("split:node1+node2/node3");
-        String machine = outcomes.getLast().fates(Outcome.Turn.MOVED).filter(fate -> fate.from().equals(Optional.of("node3"))).findFirst().orElseThrow().instance();
+        String machine = outcomes.getLast().fates(Turn.MOVED).filter(fate -> fate.from().equals(Optional.of("node3"))).findFirst().orElseThrow().instance();
         assertThat(run(Snapshot.of(facts, outcomes, 0), machine)).extracting(Run::progress, Run::place).containsExactly(Progress.UNTOUCHED, Optional.of("node3"));
         assertThat(run(Snapshot.of(facts, outcomes, time(outcomes, Kind.DETECTION)), machine).progress()).isEqualTo(Progress.WAITING);
     }
@@ -74,8 +79,8 @@ class SnapshotTest {
     @Test
     void whatRanThereIsDownUntilItStartsElsewhere() throws UnclearEventException {
         List<Outcome> outcomes = play("host:node3");
-        String machine = outcomes.getLast().fates(Outcome.Turn.MOVED).map(Outcome.Fate::instance).filter(name -> name.startsWith("vm-")).findFirst().orElseThrow();
-        String inside = outcomes.getLast().fates(Outcome.Turn.RESTARTED).map(Outcome.Fate::instance).findFirst().orElseThrow();
+        String machine = outcomes.getLast().fates(Turn.MOVED).map(Fate::instance).filter(name -> name.startsWith("vm-")).findFirst().orElseThrow();
+        String inside = outcomes.getLast().fates(Turn.RESTARTED).map(Fate::instance).findFirst().orElseThrow();
         assertThat(run(Snapshot.of(facts, outcomes, 0), machine)).satisfies(run -> {
             assertThat(run.progress()).isEqualTo(Progress.UNNOTICED);
             assertThat(run.place()).isEmpty();
@@ -95,8 +100,8 @@ class SnapshotTest {
     @Test
     void aMachineStartsOnceItsNodeIsFencedAndWhatIsInsideOnceItIsUp() throws UnclearEventException {
         List<Outcome> outcomes = play("host:node3");
-        String machine = outcomes.getLast().fates(Outcome.Turn.MOVED).map(Outcome.Fate::instance).filter(name -> name.startsWith("vm-")).findFirst().orElseThrow();
-        String inside = outcomes.getLast().fates(Outcome.Turn.RESTARTED).map(Outcome.Fate::instance).findFirst().orElseThrow();
+        String machine = outcomes.getLast().fates(Turn.MOVED).map(Fate::instance).filter(name -> name.startsWith("vm-")).findFirst().orElseThrow();
+        String inside = outcomes.getLast().fates(Turn.RESTARTED).map(Fate::instance).findFirst().orElseThrow();
         Snapshot fenced = Snapshot.of(facts, outcomes, time(outcomes, Kind.FENCING));
         assertThat(run(fenced, machine).progress()).isEqualTo(Progress.STARTING);
         assertThat(run(fenced, inside).progress()).isEqualTo(Progress.WAITING);
@@ -107,7 +112,7 @@ class SnapshotTest {
     @Test
     void whatCanRunNowhereIsLostFromThePlanOn() throws UnclearEventException {
         List<Outcome> outcomes = play("rack-b");
-        String lost = outcomes.getLast().fates(Outcome.Turn.LOST).map(Outcome.Fate::instance).findFirst().orElseThrow();
+        String lost = outcomes.getLast().fates(Turn.LOST).map(Fate::instance).findFirst().orElseThrow();
         long planned = outcomes.getLast().timeline().stream().filter(step -> step.kind() == Kind.PLAN).findFirst().orElseThrow().typical();
         assertThat(run(Snapshot.of(facts, outcomes, planned - 1), lost).progress()).isEqualTo(Progress.WAITING);
         assertThat(run(Snapshot.of(facts, outcomes, planned), lost).progress()).isEqualTo(Progress.SETTLED);
@@ -131,7 +136,7 @@ class SnapshotTest {
         Facts stopping = Facts.of(plain.withElements(Elements.of(plain.elements().stream().map(element -> element instanceof Primitive primitive
                 ? primitive.withMetaAttributes(NvSet.with(primitive.metaAttributes(), "allow-migrate", Optional.empty())) : element).toList())));
         List<Outcome> outcomes = ScenarioRun.play(WhatIf.of(stopping), List.of(List.of("standby:node3")));
-        String machine = outcomes.getLast().fates(Outcome.Turn.MOVED).map(Outcome.Fate::instance).filter(name -> name.startsWith("vm-")).findFirst().orElseThrow();
+        String machine = outcomes.getLast().fates(Turn.MOVED).map(Fate::instance).filter(name -> name.startsWith("vm-")).findFirst().orElseThrow();
         Run first = run(Snapshot.of(stopping, outcomes, 0), machine);
         assertThat(first.progress()).isEqualTo(Progress.UNTOUCHED);
         assertThat(first.place()).isEqualTo(Optional.of("node3"));
@@ -143,7 +148,7 @@ class SnapshotTest {
     @Test
     void whatMigratesRunsAllTheTime() throws UnclearEventException {
         List<Outcome> outcomes = play("standby:node3");
-        Outcome.Fate machine = outcomes.getLast().fates(Outcome.Turn.MIGRATED).filter(fate -> fate.instance().startsWith("vm-")).findFirst().orElseThrow();
+        Fate machine = outcomes.getLast().fates(Turn.MIGRATED).filter(fate -> fate.instance().startsWith("vm-")).findFirst().orElseThrow();
         long moved = time(outcomes, Kind.MACHINES);
         assertThat(run(Snapshot.of(facts, outcomes, moved - 1), machine.instance()).place()).isEqualTo(Optional.of("node3"));
         assertThat(run(Snapshot.of(facts, outcomes, moved), machine.instance()).place()).isEqualTo(machine.to());

@@ -16,6 +16,8 @@ import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Foreign;
 import org.quorate.model.TicketConstraint;
+import org.quorate.simulate.whatif.timeline.Lane;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.template.Templates;
 
 /// What is told of each step, and when it begins and ends.

@@ -12,8 +12,10 @@ import org.quorate.designfile.DesignText;
 import org.quorate.model.Design;
 import org.quorate.model.Foreign;
 import org.quorate.model.OrderConstraint;
-import org.quorate.simulate.whatif.Outcome.Turn;
-import org.quorate.simulate.whatif.TimelineStep.Kind;
+import org.quorate.simulate.whatif.placement.FateReason;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
 import org.quorate.template.Templates;
 
 class TransitionsTest {

@@ -19,6 +19,8 @@ import org.quorate.rules.ExpectedProblem;
 import org.quorate.rules.RuleVerdict;
 import org.quorate.simulate.prevention.Advice;
 import org.quorate.simulate.prevention.Prevention;
+import org.quorate.simulate.whatif.fencing.WatchdogWait;
+import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.template.Templates;
 
 class WatchdogWaitTest {

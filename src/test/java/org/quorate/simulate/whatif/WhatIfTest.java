@@ -16,6 +16,9 @@ import org.quorate.model.Foreign;
 import org.quorate.model.Network;
 import org.quorate.model.Primitive;
 import org.quorate.model.TicketConstraint;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.state.Warning;
 
 /// Each step of the chain on designs of which the answer is known.
 class WhatIfTest {
@@ -219,12 +222,12 @@ class WhatIfTest {
         Play play = Play.on(Designs.cluster().hosts(4).fenceEach().resource("ping").clone("pings", "ping"));
         Outcome outcome = play.then("host:host4");
         assertThat(outcome.fate("ping:3")).hasValueSatisfying(fate -> {
-            assertThat(fate.turn()).isEqualTo(Outcome.Turn.ENDED);
+            assertThat(fate.turn()).isEqualTo(Turn.ENDED);
             assertThat(fate.why()).isEqualTo("node4 is down; 3 other instances continue");
         });
         assertThat(outcome.lost()).isEmpty();
         assertThat(outcome.timeline()).noneMatch(step -> step.text().contains("ping"));
-        assertThat(play.then("host:host1", "host:host2").lost()).extracting(Outcome.Fate::instance).contains("ping:2");
+        assertThat(play.then("host:host1", "host:host2").lost()).extracting(Fate::instance).contains("ping:2");
     }
 
     @Test

@@ -12,6 +12,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.model.Design;
 import org.quorate.model.Replica;
 import org.quorate.model.Replica.Mode;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.state.Warning;
 
 /// Compares predictions for the example workloads with what their agents' sources and their vendors' tests specify.
 ///
@@ -121,7 +125,7 @@ class WorkloadFailuresTest {
     void lustreLosesAManagementNodeAndOnlyConnectionsMove() {
         Design design = Workloads.load("lustre-remotes");
         Outcome outcome = play(design, "mgmt1");
-        assertThat(outcome.fenced()).map(Outcome.Fencing::node).containsExactly("mgmt1");
+        assertThat(outcome.fenced()).map(FencingOutcome::node).containsExactly("mgmt1");
         assertThat(ServiceImpact.of(Play.engine(design), outcome).changes()).isEmpty();
         assertThat(outcome.fates()).filteredOn(fate -> fate.from().equals(Optional.of("mgmt1"))).isNotEmpty()
                 .allMatch(fate -> fate.to().isPresent() && !fate.to().equals(fate.from()));
@@ -129,8 +133,8 @@ class WorkloadFailuresTest {
 
     @Test
     void aComputeNodeIsFencedByItsBmcAndThenByNova() {
-        assertThat(play(Workloads.load("openstack-compute"), "compute1").fenced()).filteredOn(Outcome.Fencing::possible)
-                .flatMap(Outcome.Fencing::devices).containsExactly("fence-compute1", "fence-nova");
+        assertThat(play(Workloads.load("openstack-compute"), "compute1").fenced()).filteredOn(FencingOutcome::possible)
+                .flatMap(FencingOutcome::devices).containsExactly("fence-compute1", "fence-nova");
     }
 
     static Design sqlServer(Mode third) {
@@ -145,11 +149,11 @@ class WorkloadFailuresTest {
     static void expect(Design design, String steps, String fenced, String primary, String places, String warnings) {
         Outcome outcome = play(design, steps);
         String actualPlaces = Stream.of(places.split(" ")).map(place -> place.replaceFirst("=.*", "")).map(name -> {
-            List<Outcome.Fate> fates = outcome.fates().stream().filter(fate -> fate.resource().equals(name)).toList();
+            List<Fate> fates = outcome.fates().stream().filter(fate -> fate.resource().equals(name)).toList();
             assertThat(fates).as(name).isNotEmpty();
             return name + "=" + joined(fates.stream().flatMap(fate -> fate.to().stream()).sorted());
         }).collect(Collectors.joining(" "));
-        assertThat(List.of(joined(outcome.fenced().stream().filter(Outcome.Fencing::possible).map(Outcome.Fencing::node)),
+        assertThat(List.of(joined(outcome.fenced().stream().filter(FencingOutcome::possible).map(FencingOutcome::node)),
                 joined(Stream.of(Workloads.primary(outcome))), actualPlaces,
                 joined(outcome.warnings().stream().filter(Warning.Replicas.class::isInstance).map(Warning::word))))
                 .isEqualTo(List.of(fenced, primary, places, warnings));

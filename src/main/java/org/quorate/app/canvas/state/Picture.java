@@ -23,7 +23,7 @@ import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.Placement;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// A design with its facts and where everything stands: what can be pointed at. Immutable.
 public final class Picture {

@@ -3,7 +3,7 @@ package org.quorate.app.canvas.state;
 import java.util.Optional;
 import org.quorate.drawing.Prospect;
 import org.quorate.model.ElementId;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// Takes the pointer on the canvas in the place of editing, and says how everything stands.
 public interface Probe {

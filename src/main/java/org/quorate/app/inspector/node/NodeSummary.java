@@ -23,8 +23,9 @@ import org.quorate.simulate.sizing.Connections;
 import org.quorate.simulate.sizing.FailoverLoad;
 import org.quorate.simulate.sweep.SingleFailure;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.ServiceImpact;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.text.Count;
 
 /// The content of a node's sections. Computing it runs the scheduler.
@@ -111,7 +112,7 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
     }
 
     private static String quorum(Facts facts, Outcome outcome) {
-        int votes = outcome.partitions().stream().mapToInt(Outcome.PartitionOutcome::votes).max().orElse(0);
+        int votes = outcome.partitions().stream().mapToInt(PartitionOutcome::votes).max().orElse(0);
         return !facts.origins().corosync() ? "Quorum is unknown without corosync.conf. The impact assumes default options."
                 : "Quorum is %s: %d of %s.".formatted(outcome.isQuorate() ? "kept" : "lost", votes,
                         Count.of(facts.votes().expected(), "vote"));

@@ -13,8 +13,8 @@ import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.model.Design;
 import org.quorate.simulate.prevention.Advice;
 import org.quorate.simulate.prevention.Prevention;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.event.Event;
 
 /// Looks in the background for what would prevent what a playthrough has come to. Belongs to the JavaFX thread.
 public final class Advisor {

@@ -10,9 +10,9 @@ import org.quorate.drawing.StandingsReading;
 import org.quorate.simulate.quorum.Margin;
 import org.quorate.simulate.quorum.Reason;
 import org.quorate.simulate.quorum.Tally;
-import org.quorate.simulate.whatif.Event;
-import org.quorate.simulate.whatif.Outcome.PartitionOutcome;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
+import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.text.Count;
 import org.quorate.text.Ranges;
 

@@ -17,7 +17,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
 import org.quorate.model.Term;
 import org.quorate.model.VirtualMachine;
-import org.quorate.simulate.whatif.Outcome.Death;
+import org.quorate.simulate.whatif.outage.Death;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 

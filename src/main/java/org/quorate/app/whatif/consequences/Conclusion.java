@@ -8,8 +8,8 @@ import org.quorate.app.whatif.consequences.Row.Sign;
 import org.quorate.app.whatif.consequences.Row.Verdict;
 import org.quorate.app.whatif.play.ImpactSummary;
 import org.quorate.drawing.StandingsReading;
-import org.quorate.simulate.whatif.Snapshot;
-import org.quorate.simulate.whatif.TimelineStep;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// Builds the first row of the consequences: the final impact on services, whichever moment the timeline shows.
 final class Conclusion {

@@ -8,8 +8,8 @@ import org.quorate.app.whatif.consequences.Row.Sign;
 import org.quorate.app.whatif.consequences.Row.Verdict;
 import org.quorate.app.whatif.play.ImpactSummary;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Snapshot;
-import org.quorate.simulate.whatif.Warning;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.state.Warning;
 
 /// What follows, at the moment that is looked at, row by row.
 ///

@@ -6,10 +6,10 @@ import java.util.Locale;
 import org.quorate.app.whatif.consequences.Row.Sign;
 import org.quorate.app.whatif.consequences.Row.Verdict;
 import org.quorate.drawing.StandingsReading;
-import org.quorate.simulate.whatif.Outcome.Fencing;
-import org.quorate.simulate.whatif.Snapshot.Progress;
-import org.quorate.simulate.whatif.Snapshot.Target;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot.Progress;
+import org.quorate.simulate.whatif.playback.Snapshot.Target;
 
 /// Fencing at a moment: of each lost node by whom and how, or why not.
 final class Fences {
@@ -23,7 +23,7 @@ final class Fences {
     }
 
     private static Verdict verdict(Snapshot snapshot, Target target, String at) {
-        Fencing fencing = target.fencing();
+        FencingOutcome fencing = target.fencing();
         List<String> lines = new ArrayList<>();
         if (fencing.possible()) {
             lines.add(how(fencing));
@@ -47,7 +47,7 @@ final class Fences {
         return clause.startsWith("level ") || clause.startsWith("the ") ? clause.substring(0, 1).toUpperCase(Locale.ROOT) + clause.substring(1) : clause;
     }
 
-    private static String how(Fencing fencing) {
+    private static String how(FencingOutcome fencing) {
         return "By %s%s%s".formatted(fencing.doer(), fencing.level().map(level -> ", level " + level).orElse(""),
                 fencing.isReset() ? "" : fencing.by().isEmpty() ? ": the node is assumed fenced when the timeout expires" : fencing.devices().isEmpty() ? "" : ": " + String.join(" + ", fencing.devices()));
     }

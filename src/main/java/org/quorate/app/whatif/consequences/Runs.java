@@ -15,10 +15,10 @@ import org.quorate.app.whatif.consequences.Row.Sign;
 import org.quorate.drawing.StandingsReading;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.BundleReplica;
-import org.quorate.simulate.whatif.Outcome.Fate;
-import org.quorate.simulate.whatif.Outcome.Turn;
-import org.quorate.simulate.whatif.Snapshot.Run;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot.Run;
 import org.quorate.text.Names;
 
 /// Where everything runs at a moment: first what changes, what comes to harm before the rest, then what stays. Fence devices, which may run

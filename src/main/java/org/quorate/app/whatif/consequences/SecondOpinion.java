@@ -13,10 +13,11 @@ import org.quorate.app.whatif.play.DesignEngine;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.platform.OperatingSystem;
 import org.quorate.simulate.schedule.CrmSimulate;
-import org.quorate.simulate.whatif.Engine;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.placement.Engine;
+import org.quorate.simulate.whatif.placement.Fate;
 
 /// What Pacemaker's own scheduler says of the places that the built-in one gave, once it is asked. Belongs to the JavaFX thread.
 public final class SecondOpinion {
@@ -88,14 +89,14 @@ public final class SecondOpinion {
         }
     }
 
-    private static String place(Optional<Outcome.Fate> fate) {
-        return fate.flatMap(Outcome.Fate::to).map(node -> node + (fate.get().role().after() ? " (promoted)" : "")).orElse("stopped");
+    private static String place(Optional<Fate> fate) {
+        return fate.flatMap(Fate::to).map(node -> node + (fate.get().role().after() ? " (promoted)" : "")).orElse("stopped");
     }
 
     private static Verdict compared(Outcome ours, Outcome theirs) {
         String name = theirs.placedBy();
         List<String> different = new ArrayList<>();
-        for (Outcome.Fate fate : ours.fates()) {
+        for (Fate fate : ours.fates()) {
             String here = place(Optional.of(fate));
             String there = place(theirs.fate(fate.instance()));
             if (!there.equals(here)) {

@@ -6,7 +6,7 @@ import org.quorate.app.whatif.consequences.Row.Sign;
 import org.quorate.app.whatif.consequences.Row.Verdict;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.maintenance.RollingUpdate.Step;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.text.Names;
 
 /// How far a rolling update has come, and what holds while its node is away.

@@ -1,7 +1,7 @@
 package org.quorate.app.whatif.events;
 
 import java.util.List;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 
 /// An entry of a menu of events.
 sealed interface EventChoice {

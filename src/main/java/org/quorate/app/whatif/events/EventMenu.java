@@ -15,8 +15,8 @@ import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.model.ElementId;
-import org.quorate.simulate.whatif.ClusterCondition;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// Menus of the events that make sense after all that was tried.
 public final class EventMenu {

@@ -4,7 +4,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.Element;
-import org.quorate.simulate.whatif.ClusterCondition;
+import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// What can be asked of nodes at a moment.
 record NodeStates(Facts facts, ClusterCondition condition) {

@@ -17,10 +17,10 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
 import org.quorate.model.TicketConstraint;
 import org.quorate.model.VirtualMachine;
-import org.quorate.simulate.whatif.ClusterCondition;
-import org.quorate.simulate.whatif.Event;
-import org.quorate.simulate.whatif.EventWords;
-import org.quorate.simulate.whatif.FormerPrimary;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.EventWords;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.state.FormerPrimary;
 
 /// The events that make sense at a moment: what administrators do on purpose, and what can happen to one element. What there is none
 /// of is left out.

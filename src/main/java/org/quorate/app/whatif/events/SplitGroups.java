@@ -10,7 +10,7 @@ import java.util.Set;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Count;
 
 /// Into which group each cluster node goes when the cluster network parts.

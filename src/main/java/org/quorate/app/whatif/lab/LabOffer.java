@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.lab.LabPlan;
 import org.quorate.lab.Unavailable;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Count;
 
 /// Tells the user what a lab costs and leaves out, or why it cannot start.

@@ -13,9 +13,9 @@ import org.quorate.lab.LabState;
 import org.quorate.lab.compare.LabComparison;
 import org.quorate.lab.compare.ObservedStep;
 import org.quorate.lab.compare.StepComparison;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// Boots a lab, applies events and reads its state, on a thread of its own. Its methods and its listener run on the JavaFX thread.
 final class LabRun {

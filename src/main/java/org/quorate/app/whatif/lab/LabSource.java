@@ -7,7 +7,7 @@ import org.quorate.lab.Lab;
 import org.quorate.lab.LabPlan;
 import org.quorate.lab.LabState;
 import org.quorate.lab.compare.LabComparison;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 
 /// A running lab as the window uses it. All methods may block.
 public interface LabSource extends AutoCloseable {

@@ -15,7 +15,7 @@ import org.quorate.drawing.StandingsReading;
 import org.quorate.lab.Observation;
 import org.quorate.lab.compare.Agreement;
 import org.quorate.lab.compare.StepComparison;
-import org.quorate.simulate.whatif.TimelineStep;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.text.Names;
 
 /// Lists what the lab has observed since the latest events, beside their predicted timeline.

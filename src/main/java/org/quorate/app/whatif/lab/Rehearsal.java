@@ -17,10 +17,10 @@ import org.quorate.drawing.StandingsReading;
 import org.quorate.lab.LabPlan;
 import org.quorate.layout.Arrangement;
 import org.quorate.model.ElementId;
-import org.quorate.simulate.whatif.ClusterCondition;
-import org.quorate.simulate.whatif.Event;
-import org.quorate.simulate.whatif.EventWords;
-import org.quorate.simulate.whatif.Snapshot;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.EventWords;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// Shows one lab in the window in place of the prediction, and turns clicks into its events.
 public final class Rehearsal implements Probe, LabRun.Listener {

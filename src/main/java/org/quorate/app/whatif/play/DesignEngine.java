@@ -7,9 +7,9 @@ import org.quorate.cib.XmlElement;
 import org.quorate.model.Info;
 import org.quorate.model.Names;
 import org.quorate.simulate.schedule.LiveClusterState;
-import org.quorate.simulate.whatif.Engine;
-import org.quorate.simulate.whatif.EventWords;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.EventWords;
+import org.quorate.simulate.whatif.placement.Engine;
 
 /// The engine for one design, built by whoever asks the first question: in the background, as it takes a while for a large design. Safe for
 /// several threads.

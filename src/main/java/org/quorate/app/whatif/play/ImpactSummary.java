@@ -3,8 +3,8 @@ package org.quorate.app.whatif.play;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.ServiceImpact;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
 
 /// The text of a [ServiceImpact], computed in the background together with its outcome.
 ///

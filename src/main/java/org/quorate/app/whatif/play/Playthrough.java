@@ -15,12 +15,12 @@ import org.quorate.app.task.Tasks;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.Info;
 import org.quorate.simulate.maintenance.RollingUpdate;
-import org.quorate.simulate.whatif.ClusterCondition;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.Snapshot;
-import org.quorate.simulate.whatif.TimelineStep;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// Events that are tried, what comes of them, and the moment that is looked at. Belongs to the JavaFX thread.
 public final class Playthrough {

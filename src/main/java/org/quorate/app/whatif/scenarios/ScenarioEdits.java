@@ -14,6 +14,9 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
 
 /// Saves what is tried as a scenario of the design, and changes those that it has. Undo takes each back.
 public final class ScenarioEdits {
@@ -70,12 +73,12 @@ public final class ScenarioEdits {
     /// What was predicted; of what moves only that it runs, since where is often a matter of taste. Fence devices are no services.
     private Scenario.Expectation expected(Outcome last) {
         Set<String> devices = session.design().topology().fenceDevices().map(Primitive::name).collect(Collectors.toSet());
-        List<Outcome.Fate> services = last.fates().stream().filter(fate -> !devices.contains(fate.resource())).toList();
+        List<Fate> services = last.fates().stream().filter(fate -> !devices.contains(fate.resource())).toList();
         Map<String, String> runs = new LinkedHashMap<>();
-        services.stream().filter(fate -> fate.to().isPresent() && (fate.turn() == Outcome.Turn.MOVED || fate.turn() == Outcome.Turn.RESTARTED))
+        services.stream().filter(fate -> fate.to().isPresent() && (fate.turn() == Turn.MOVED || fate.turn() == Turn.RESTARTED))
                 .forEach(fate -> runs.put(fate.instance(), Scenario.Expectation.ANY));
-        return new Scenario.Expectation(Optional.of(last.isQuorate()), runs, last.lost().stream().filter(services::contains).map(Outcome.Fate::instance).toList(),
-                last.fenced().stream().filter(Outcome.Fencing::possible).map(Outcome.Fencing::node).toList(),
-                last.fenced().stream().filter(each -> !each.possible()).map(Outcome.Fencing::node).toList());
+        return new Scenario.Expectation(Optional.of(last.isQuorate()), runs, last.lost().stream().filter(services::contains).map(Fate::instance).toList(),
+                last.fenced().stream().filter(FencingOutcome::possible).map(FencingOutcome::node).toList(),
+                last.fenced().stream().filter(each -> !each.possible()).map(FencingOutcome::node).toList());
     }
 }

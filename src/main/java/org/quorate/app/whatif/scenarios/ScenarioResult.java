@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.model.Scenario;
-import org.quorate.simulate.whatif.Event;
-import org.quorate.simulate.whatif.EventWords;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ScenarioRun;
-import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.EventWords;
+import org.quorate.simulate.whatif.event.UnclearEventException;
 
 /// A scenario that was run as a test.
 ///

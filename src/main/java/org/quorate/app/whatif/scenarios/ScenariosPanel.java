@@ -12,10 +12,10 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
-import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.app.whatif.play.DesignEngine;
+import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.model.Scenario;
-import org.quorate.simulate.whatif.UnclearEventException;
+import org.quorate.simulate.whatif.event.UnclearEventException;
 
 /// The design's scenarios, run as tests in the background.
 public final class ScenariosPanel implements Panel, ScenarioCard.Acts {

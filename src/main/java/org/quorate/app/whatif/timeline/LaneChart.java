@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.quorate.app.whatif.play.Playthrough;
-import org.quorate.simulate.whatif.Lane;
-import org.quorate.simulate.whatif.TimelineStep;
+import org.quorate.simulate.whatif.timeline.Lane;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// The steps of all instants as bars in lanes on one axis, without anything visible.
 ///

@@ -13,7 +13,7 @@ import javafx.scene.layout.Region;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.app.whatif.timeline.LaneChart.Bar;
 import org.quorate.drawing.StandingsReading;
-import org.quorate.simulate.whatif.TimelineStep;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// What is seen of a lane: its name, a bar for each step, and words in or beside them.
 final class LaneRow {

@@ -23,7 +23,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.drawing.StandingsReading;
-import org.quorate.simulate.whatif.TimelineStep;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// The steps of what happens with their estimated times; stepped, played and replayed. Playing goes from step to step: nothing travels.
 public final class TimelineBar extends VBox {

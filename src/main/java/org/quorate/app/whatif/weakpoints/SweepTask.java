@@ -18,7 +18,7 @@ import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
-import org.quorate.simulate.whatif.EventWords;
+import org.quorate.simulate.whatif.event.EventWords;
 
 /// Sweeps the present design in the background, on all cores; the status bar shows how far it is and can cancel it. Belongs to the
 /// JavaFX thread, the sweep apart.

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Part;
 import org.quorate.app.kind.Kind;
 import org.quorate.simulate.sweep.SweepResult;
-import org.quorate.simulate.whatif.Event;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 

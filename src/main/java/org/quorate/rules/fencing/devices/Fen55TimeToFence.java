@@ -15,7 +15,7 @@ import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
-import org.quorate.simulate.whatif.WatchdogWait;
+import org.quorate.simulate.whatif.fencing.WatchdogWait;
 
 /// Clouds take minutes to switch a machine off and on. FEN-40 speaks of SBD.
 final class Fen55TimeToFence implements Rule {

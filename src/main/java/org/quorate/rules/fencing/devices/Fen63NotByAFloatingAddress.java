@@ -18,8 +18,8 @@ import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.simulate.sweep.NodeReturn;
-import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.placement.Engine;
 
 /// Finds fence devices that need an address which the cluster itself moves. FEN-59 reports a BMC with such an address.
 final class Fen63NotByAFloatingAddress implements Rule {

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.whatif.play.Playthrough;
-import org.quorate.simulate.whatif.Event;
-import org.quorate.simulate.whatif.UnclearEventException;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.template.Templates;
 
 class AdvisorTest {

@@ -25,10 +25,10 @@ import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ScenarioRun;
-import org.quorate.simulate.whatif.Snapshot;
-import org.quorate.simulate.whatif.TimelineStep;
-import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.template.Templates;
 
 class ConsequencesTest {

@@ -17,9 +17,9 @@ import org.quorate.app.task.Tasks;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.model.Components;
 import org.quorate.model.Info;
-import org.quorate.simulate.whatif.Event;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.template.Templates;
 
 class SecondOpinionTest {

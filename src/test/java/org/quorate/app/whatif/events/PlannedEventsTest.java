@@ -13,11 +13,11 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.VirtualMachine;
-import org.quorate.simulate.whatif.ClusterCondition;
 import org.quorate.simulate.whatif.Play;
-import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.Workloads;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.template.Templates;
 
 class PlannedEventsTest {

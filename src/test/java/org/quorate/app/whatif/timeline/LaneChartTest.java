@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.simulate.whatif.ScenarioRun;
-import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.template.Templates;
 
 class LaneChartTest {

@@ -1,0 +1,74 @@
+package org.quorate.simulate.whatif.event;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
+import org.quorate.analysis.ReplicaSet;
+
+/// Something that happens to the cluster.
+public sealed interface Event {
+
+    /// It fails, and stays so until it returns.
+    record Fail(Part part) implements Event {
+    }
+
+    /// A virtual machine or a resource dies and can be started again.
+    ///
+    /// @param at the node on which one instance of a clone does; empty: all that there is of it
+    record Crash(Part part, Optional<String> at) implements Event {
+
+        public Crash(Part part) {
+            this(part, Optional.empty());
+        }
+    }
+
+    /// It works again; a node also after it was shut down or fenced.
+    record Return(Part part) implements Event {
+    }
+
+    /// A node is put into standby, or out of it.
+    record Standby(String node, boolean on) implements Event {
+    }
+
+    /// A node is put into maintenance, or out of it.
+    record Maintenance(String node, boolean on) implements Event {
+    }
+
+    /// A cluster node leaves in order: resources move first, and nobody fences it.
+    record Shutdown(Part node) implements Event {
+    }
+
+    /// A ticket is granted or revoked.
+    record Ticket(String name, boolean granted) implements Event {
+    }
+
+    /// A resource cannot be started on a node.
+    record StartFails(String resource, String node) implements Event {
+    }
+
+    /// A resource cannot be stopped where it runs.
+    record StopFails(String resource) implements Event {
+    }
+
+    /// The replication link of a resource on a node is cut or restored. Corosync is not affected.
+    record Cut(String resource, String node, boolean on) implements Event {
+
+        public boolean affects(Facts facts, ReplicaSet set) {
+            return facts.resources().find(resource).stream().flatMap(facts.resources()::primitives).anyMatch(set.resource()::equals);
+        }
+    }
+
+    /// The cluster network parts: nodes of different groups no longer hear each other. Those in no group stand alone together.
+    record Split(List<Set<String>> groups) implements Event {
+
+        public Split {
+            groups = List.copyOf(groups);
+        }
+    }
+
+    /// The parted network is whole again.
+    record Join() implements Event {
+    }
+}

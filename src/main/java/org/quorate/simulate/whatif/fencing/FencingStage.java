@@ -1,0 +1,186 @@
+package org.quorate.simulate.whatif.fencing;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.FenceAvailability.Attempt;
+import org.quorate.model.Numbers;
+import org.quorate.simulate.quorum.PartitionVotes;
+import org.quorate.simulate.schedule.SchedulingProblem;
+import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
+import org.quorate.simulate.whatif.membership.Members;
+import org.quorate.simulate.whatif.membership.Membership;
+import org.quorate.simulate.whatif.membership.QuorumLoss;
+import org.quorate.simulate.whatif.outage.Failures;
+import org.quorate.simulate.whatif.outage.Upkeep;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.state.Situation;
+import org.quorate.simulate.whatif.state.Warning;
+
+/// Decides which partition continues, which nodes it must fence, and whether it can.
+public final class FencingStage {
+
+    private final Facts facts;
+    private final Members members;
+    private final Upkeep upkeep;
+    private final Race race;
+    private final QuorumLoss policy;
+    private final Duties duties;
+    private final SelfReset selfReset;
+    private final SharedLocks locks;
+    private final FencingOrder order;
+
+    /// @param order of fencing
+    public FencingStage(Facts facts, Members members, Upkeep upkeep, FencingOrder order, WatchdogWait watchdog, SchedulingProblem problem) {
+        this.facts = facts;
+        this.order = order;
+        this.members = members;
+        this.upkeep = upkeep;
+        race = new Race(facts);
+        policy = QuorumLoss.of(facts);
+        selfReset = new SelfReset(facts);
+        locks = new SharedLocks(facts);
+        duties = new Duties(facts, members, upkeep, policy, watchdog, problem);
+    }
+
+    /// The cluster nodes of a partition.
+    public List<Node> nodes(BitSet partition) {
+        return members.nodes(partition);
+    }
+
+    /// Whether some cluster nodes could fence a node that they lose during an outage.
+    public boolean canFence(Node target, List<Node> executors, Outage outage) {
+        return duties.outlook(target, executors, outage, Map.of()).possible();
+    }
+
+    public FencingPlan after(Failures failures, Membership membership) {
+        ClusterCondition before = failures.condition();
+        Outage outage = failures.outage();
+        BitSet up = membership.up();
+        List<PartitionVotes> perPartition = membership.votes();
+        List<Warning> warnings = new ArrayList<>();
+        if (!membership.isStable()) {
+            warnings.add(new Warning.UnstableMembership());
+        }
+        Map<String, FencingPlan.Cause> resets = selfReset.of(before, perPartition, outage);
+        List<Integer> acting = acting(perPartition, resets.keySet(), warnings);
+        BitSet wereUp = members.numbers(before.members());
+        wereUp.or(members.numbers(before.stuck()));
+        wereUp.andNot(members.numbers(failures.left()));
+        OptionalInt winner = acting.size() < 2 ? acting.stream().mapToInt(Integer::intValue).findFirst()
+                : OptionalInt.of(race.winner(acting, membership.partitions(), members, before.running(), outage, warnings));
+        boolean fences = facts.fencing().isEnabled();
+        if (winner.isPresent() && !fences) {
+            BitSet lost = members.numbers(before.up());
+            lost.andNot(members.numbers(failures.left()));
+            lost.andNot(membership.partitions().get(winner.getAsInt()));
+            if (!lost.isEmpty()) {
+                warnings.add(new Warning.FencingDisabled(members.names(lost)));
+            }
+        }
+        Set<String> silent = upkeep.silent(before, outage, failures);
+        List<Duty> duties = winner.isEmpty() && !resets.isEmpty() ? this.duties.resets(resets)
+                : fences ? this.duties.of(before, outage, membership.partitions(), winner, up, wereUp, failures.unstoppable().keySet()) : List.of();
+        duties = duties.stream().filter(duty -> !silent.contains(duty.target().name())).toList();
+        List<Node> unfenced = fences ? List.of() : this.duties.of(before, outage, membership.partitions(), winner, up, wereUp, Set.of()).stream()
+                .filter(Duty::isLost).map(Duty::target).filter(node -> !silent.contains(node.name())).toList();
+        if (winner.isPresent()) {
+            duties = order.inTurn(duties, before.stuck());
+            selfReset.spared(duties).ifPresent(warnings::add);
+        }
+        pretended(duties, warnings);
+        waiting(before, perPartition, duties, warnings);
+        Situation situation = situation(before, outage, failures, wereUp, winner.isPresent() ? membership.partitions().get(winner.getAsInt()) : up,
+                winner.isPresent(), duties, silent);
+        return new FencingPlan(failures, membership, acting, winner, duties, unfenced, situation, warnings);
+    }
+
+    private void waiting(ClusterCondition before, List<PartitionVotes> partitions, List<Duty> duties, List<Warning> warnings) {
+        Set<String> fenced = duties.stream().filter(Duty::isPossible).map(duty -> duty.target().name()).collect(Collectors.toSet());
+        List<String> waiting = partitions.stream().flatMap(partition -> partition.members().stream())
+                .filter(member -> !member.quorate() && !fenced.contains(member.node()))
+                .flatMap(member -> locks.on(before, member.node())).distinct().toList();
+        if (!waiting.isEmpty()) {
+            warnings.add(new Warning.StorageWaits(waiting));
+        }
+        locks.awaitingFencing(before, partitions, duties).ifPresent(warnings::add);
+    }
+
+    private void pretended(List<Duty> duties, List<Warning> warnings) {
+        Map<Boolean, List<String>> nodes = duties.stream().filter(duty -> duty.isPossible() && facts.fencing().isPretence(duty.outlook().devices()))
+                .collect(Collectors.partitioningBy(duty -> duty.cause() != FencingPlan.Cause.GONE && duty.cause() != FencingPlan.Cause.UNSEEN,
+                        Collectors.mapping(duty -> duty.target().name(), Collectors.toList())));
+        nodes.forEach((up, names) -> {
+            if (!names.isEmpty()) {
+                warnings.add(new Warning.Pretended(names, up));
+            }
+        });
+    }
+
+    /// A partition follows its DC, which is taken to be the member with the lowest node id.
+    private List<Integer> acting(List<PartitionVotes> partitions, Set<String> resets, List<Warning> warnings) {
+        List<Integer> acting = new ArrayList<>();
+        for (int i = 0; i < partitions.size(); i++) {
+            PartitionVotes partition = partitions.get(i);
+            if (partition.isDivided()) {
+                warnings.add(new Warning.Disagreement(partition.reason()));
+            }
+            if ((partition.members().getFirst().quorate() || policy == QuorumLoss.IGNORE) && partition.nodes().stream().noneMatch(resets::contains)) {
+                acting.add(i);
+            }
+        }
+        return acting;
+    }
+
+    private Situation situation(ClusterCondition before, Outage outage, Failures failures, BitSet wereUp, BitSet partition, boolean quorum, List<Duty> duties,
+                                Set<String> silent) {
+        Set<String> gone = new HashSet<>(failures.left());
+        Set<String> stuck = new HashSet<>();
+        duties.forEach(duty -> (duty.isPossible() ? gone : stuck).add(duty.target().name()));
+        BitSet lost = (BitSet) wereUp.clone();
+        lost.andNot(partition);
+        if (quorum && !facts.fencing().isEnabled()) {
+            gone.addAll(members.names(lost));
+        }
+        if (!quorum) {
+            stuck.addAll(members.names(lost));
+        }
+        BitSet returned = (BitSet) partition.clone();
+        returned.andNot(wereUp);
+        BitSet unstuck = members.numbers(before.stuck());
+        unstuck.and(partition);
+        returned.or(unstuck);
+        Set<String> failing = new HashSet<>(failures.crashed());
+        failing.addAll(upkeep.ticketlessMachines(before));
+        failing.removeAll(silent);
+        failing.addAll(failures.unstarted());
+        Set<String> banned = upkeep.banned(before, outage);
+        banned.addAll(before.running().startedInVain(before.placement(), node -> !gone.contains(node) && !stuck.contains(node)
+                && !before.down().contains(node) && !before.standby().contains(node) && facts.nodes().find(node).filter(outage::works).isPresent()));
+        banned.removeAll(silent);
+        return new Situation(new HashSet<>(members.names(returned)), gone, failures.left(), stuck, before.standby(), before.maintenance(), before.tickets(),
+                banned, failing, silent, quorum);
+    }
+
+    public FencingOutcome result(FencingPlan.Duty duty) {
+        if (duty.behind().isPresent()) {
+            return new FencingOutcome(duty.target().name(), duty.target().element(), Optional.empty(), Optional.empty(), List.of(), false,
+                    new FencingReason.Behind(duty.behind().get().name(), order.words()));
+        }
+        Optional<Integer> level = duty.outlook().level().flatMap(found -> Numbers.integer(found.index()));
+        List<Attempt> tried = duty.outlook().failed();
+        FencingReason reason = tried.isEmpty() ? new FencingReason.Due(duty.cause())
+                : tried.getFirst().devices().isEmpty() ? new FencingReason.NoDevice(tried.getFirst()) : new FencingReason.Tried(tried);
+        return new FencingOutcome(duty.target().name(), duty.target().element(), duty.outlook().executor().map(Node::name), level, duty.outlook().devices(),
+                duty.outlook().possible(), reason);
+    }
+}

@@ -1,0 +1,85 @@
+package org.quorate.simulate.whatif.fencing;
+
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAvailability;
+import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
+import org.quorate.simulate.schedule.ClusterState;
+import org.quorate.simulate.schedule.NodePriorities;
+import org.quorate.simulate.whatif.membership.Members;
+import org.quorate.simulate.whatif.state.Warning;
+
+/// Several partitions that all go on shoot at each other: the one whose shot has to wait least survives.
+///
+/// Source: Pacemaker Explained, Fencing, `pcmk_delay_base`, `pcmk_delay_max`; Cluster Options, `priority-fencing-delay`
+public final class Race {
+
+    private final Facts facts;
+
+    public Race(Facts facts) {
+        this.facts = facts;
+    }
+
+    /// @param partition by its place in the list
+    /// @param least     the shortest wait before its first shot, in ms
+    /// @param most      the longest
+    private record Shot(int partition, long least, long most) {
+    }
+
+    /// Which of the partitions that go on survives; what is uncertain about it is added to the warnings.
+    int winner(List<Integer> acting, List<BitSet> partitions, Members members, ClusterState running, Outage outage, List<Warning> warnings) {
+        List<Shot> shots = acting.stream().map(i -> shot(i, acting, partitions, members, running, outage))
+                .sorted(Comparator.comparingLong(Shot::least).thenComparingLong(Shot::most).thenComparingInt(Shot::partition)).toList();
+        Shot first = shots.getFirst();
+        Shot second = shots.get(1);
+        List<String> winner = members.names(partitions.get(first.partition()));
+        if (first.least() == Long.MAX_VALUE) {
+            warnings.add(new Warning.NobodyCanFence());
+        } else if (second.least() == Long.MAX_VALUE) {
+            warnings.add(new Warning.OnlyOneCanFence(winner));
+        } else if (first.most() < second.least()) {
+            warnings.add(new Warning.OneFencesFirst(winner));
+        } else if (first.most() > first.least() || second.most() > second.least()) {
+            warnings.add(new Warning.RandomRace(winner));
+        } else {
+            warnings.add(new Warning.FencingRace(winner));
+        }
+        return first.partition();
+    }
+
+    private Shot shot(int self, List<Integer> acting, List<BitSet> partitions, Members members, ClusterState running, Outage outage) {
+        List<Node> shooters = members.nodes(partitions.get(self));
+        long least = Long.MAX_VALUE;
+        long most = Long.MAX_VALUE;
+        for (int other : acting) {
+            for (Node target : other == self ? List.<Node>of() : members.nodes(partitions.get(other))) {
+                FenceAvailability.Outlook outlook = facts.fenceAvailability().outlook(target, shooters, outage);
+                if (outlook.possible() && !facts.fencing().isPretence(outlook.devices())) {
+                    long base = outlook.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
+                            .mapToLong(device -> facts.fenceDelays().base(device, target.name())).max().orElse(0);
+                    long priority = priorityDelay(target, shooters.size(), running);
+                    long max = outlook.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
+                            .mapToLong((FenceDevice device) -> facts.fenceDelays().max(device)).max().orElse(0);
+                    least = Math.min(least, base + priority);
+                    most = Math.min(most, Math.max(base, max) + priority);
+                }
+            }
+        }
+        return new Shot(self, least, most);
+    }
+
+    /// It protects the node that runs what matters most, and only from a partition of at most half of the nodes.
+    ///
+    /// Source: lib/pengine/pe_actions.c (`node_priority_fencing_delay`)
+    public long priorityDelay(Node target, int shooters, ClusterState running) {
+        List<String> members = facts.nodes().clusterNodes().stream().map(Node::name).toList();
+        if (facts.fenceDelays().byPriority() == 0 || shooters * 2 > members.size()) {
+            return 0;
+        }
+        return NodePriorities.of(running).isHighest(target.name(), members) ? facts.fenceDelays().byPriority() : 0;
+    }
+}

@@ -1,0 +1,133 @@
+package org.quorate.simulate.whatif.fencing;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Durations;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAvailability.Attempt;
+import org.quorate.analysis.FenceAvailability.Outlook;
+import org.quorate.analysis.FenceFailure;
+import org.quorate.analysis.FenceTimeouts.Limit;
+import org.quorate.analysis.Fencing;
+import org.quorate.analysis.Gap;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.PacemakerVersion;
+import org.quorate.analysis.Release;
+import org.quorate.model.Design;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.Info;
+import org.quorate.model.NvSet;
+import org.quorate.model.Primitive;
+import org.quorate.model.Value;
+import org.quorate.model.edit.Changes;
+import org.quorate.model.edit.Edit;
+
+/// Finds watchdog fencing that never succeeds before Pacemaker 2.1.6. There, the timer of the last failed device keeps running during
+/// the wait for the watchdog, and fails the whole operation when it expires.
+///
+/// Source: daemons/fenced/fenced_remote.c (`check_watchdog_fencing_and_wait`) of 2.1.5 and 2.1.6; observed with 2.1.5
+public final class WatchdogWait {
+
+    public static final String OPTION = "whether watchdog fencing outlasts the timeout of the failed level";
+    private static final String FIXED_IN = "2.1.6";
+    /// For a device that fails more slowly than is typical.
+    private static final long MARGIN = 30_000;
+
+    private final Facts facts;
+    private final PacemakerVersion version;
+    private final FencingTimes times;
+
+    /// A timeout that ends the wait.
+    ///
+    /// @param device has the timeout as a parameter; empty for the cluster property
+    /// @param needed in ms
+    public record ShortTimeout(Optional<Primitive> device, Limit limit, long needed) {
+
+        public Edit raising() {
+            String value = Durations.seconds(needed);
+            String label = "Set %s=%s".formatted(limit.option(), value);
+            return device.map(own -> Edit.of(label + " on " + own.name(), design -> Changes.element(design, own.id(), Primitive.class,
+                    each -> each
+                            .withInstanceAttributes(NvSet.with(each.instanceAttributes(), limit.option(), Optional.of(Value.of(value)))))))
+                    .orElseGet(() -> Edit.of(label, design -> Changes.property(design, limit.option(), Optional.of(value))));
+        }
+    }
+
+    public WatchdogWait(Facts facts, Info info) {
+        this.facts = facts;
+        version = Release.version(facts.topology(), info);
+        times = new FencingTimes(facts);
+    }
+
+    /// Raises all timeouts that can end the wait. Use it after an edit that adds a watchdog level or lengthens the wait.
+    public static Design withLongerTimeouts(Design design, Facts facts) {
+        Design raised = design;
+        for (ShortTimeout each : new WatchdogWait(facts, design.info()).shortTimeouts()) {
+            raised = each.raising().apply(raised);
+        }
+        return raised;
+    }
+
+    /// Whether the design's Pacemaker version is known to have the defect.
+    public boolean isAffected() {
+        return version.isBefore(FIXED_IN);
+    }
+
+    /// Lists the timeouts that end the wait when all earlier levels of a node fail. Empty if the version is known to have no such defect.
+    public List<ShortTimeout> shortTimeouts() {
+        Map<Optional<Primitive>, ShortTimeout> longest = new LinkedHashMap<>();
+        facts.nodes().all().stream().filter(facts.fencing()::isByWatchdog).flatMap(node -> after(levelsBeforeWatchdog(node)).stream())
+                .sorted(Comparator.comparingLong(ShortTimeout::needed)).forEach(each -> longest.put(each.device(), each));
+        return List.copyOf(longest.values());
+    }
+
+    private List<Attempt> levelsBeforeWatchdog(Node node) {
+        List<FencingLevel> levels = facts.fencing().levels(node.name());
+        List<FencingLevel> earlier = levels.stream().takeWhile(level -> !isWatchdog(level.devices())).toList();
+        return earlier.size() == levels.size() ? List.of() : earlier.stream().map(level -> new Attempt(Optional.of(level), level.devices(),
+                FenceFailure.of(FenceFailure.Kind.DEVICE_FAILED, String.join(" + ", level.devices())))).toList();
+    }
+
+    /// Corrects the outlook for a node that is not a member of the partition that fences it.
+    Outlook applyTo(Outlook outlook) {
+        if (!isAffected() || outlook.level().isEmpty() || !isWatchdog(outlook.devices())) {
+            return outlook;
+        }
+        return after(outlook.failed())
+                .map(each -> new Attempt(outlook.level(), outlook.devices(),
+                        FenceFailure.of(FenceFailure.Kind.WATCHDOG_TIMES_OUT, each.limit().option(), Durations.seconds(each.needed()))))
+                .map(last -> new Outlook(false, Optional.empty(), List.of(), Optional.empty(),
+                        Stream.concat(outlook.failed().stream(), Stream.of(last)).toList()))
+                .orElse(outlook);
+    }
+
+    /// Names the assumption if the outcomes depend on a version that the design does not specify.
+    public Optional<Gap> gap(List<List<FencingOutcome>> outcomes) {
+        return outcomes.stream().flatMap(List::stream)
+                .filter(each -> !isAffected() && each.level().isPresent() && isWatchdog(each.devices()))
+                .flatMap(each -> after(each.attempts()).stream()).max(Comparator.comparingLong(ShortTimeout::needed))
+                .map(each -> new Gap(OPTION, "yes, as since Pacemaker 2.1.6",
+                        "Assumed Pacemaker 2.1.6 or later. In earlier versions, this watchdog fencing times out and recovery is blocked. "
+                                + each.raising().label()));
+    }
+
+    private static boolean isWatchdog(List<String> devices) {
+        return devices.equals(List.of(Fencing.WATCHDOG));
+    }
+
+    private Optional<ShortTimeout> after(List<Attempt> failed) {
+        long wait = facts.sbd().waitMillis();
+        if (failed.isEmpty() || version.isAtLeast(FIXED_IN) || wait < times.remaining(failed)) {
+            return Optional.empty();
+        }
+        return times.device(failed.getLast()).map(device -> {
+            Limit limit = facts.fenceTimeouts().ofPacemaker(device);
+            return new ShortTimeout(Optional.of(device.primitive()).filter(_ -> !limit.equals(facts.fenceTimeouts().ofAll())), limit,
+                    times.failure(failed.getLast()).typical() + wait + MARGIN);
+        });
+    }
+}

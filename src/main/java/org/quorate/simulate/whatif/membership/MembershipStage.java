@@ -1,0 +1,53 @@
+package org.quorate.simulate.whatif.membership;
+
+import java.util.BitSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.analysis.Links;
+import org.quorate.simulate.quorum.PartitionVotes;
+import org.quorate.simulate.quorum.Partitioning;
+import org.quorate.simulate.quorum.VoteState;
+import org.quorate.simulate.whatif.outage.Failures;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+
+/// Finds the partitions and counts their votes. Counts are cached, because most failures lead to the same few partitions.
+public final class MembershipStage {
+
+    private record VoteKey(VoteState before, List<BitSet> partitions, BitSet toQnetd, Set<String> left) {
+    }
+
+    private record Counted(VoteState state, List<PartitionVotes> partitions) {
+    }
+
+    private final Members members;
+    private final Map<VoteKey, Counted> counted = new ConcurrentHashMap<>();
+
+    public MembershipStage(Members members) {
+        this.members = members;
+    }
+
+    public Membership after(Failures failures) {
+        ClusterCondition before = failures.condition();
+        BitSet down = failures.outage().numbers();
+        BitSet up = members.alive(down);
+        up.andNot(members.numbers(before.down()));
+        up.andNot(members.numbers(failures.left()));
+        Links.Partitions groups = members.partitions(up, down, members.groups(before.split()));
+        Counted votes = count(before.votes(), groups.partitions(), members.toQnetd(up, down), failures.left());
+        return new Membership(up, groups.partitions(), groups.stable(), votes.state(), votes.partitions());
+    }
+
+    private Counted count(VoteState before, List<BitSet> partitions, BitSet toQnetd, Set<String> left) {
+        return counted.computeIfAbsent(new VoteKey(before, partitions, toQnetd, left), _ -> {
+            VoteState state = before.next(Partitioning.of(partitions.stream().map(group -> {
+                BitSet reaching = (BitSet) group.clone();
+                reaching.and(toQnetd);
+                return new Partitioning.Partition(new LinkedHashSet<>(members.names(group)), new LinkedHashSet<>(members.names(reaching)));
+            }).toList()).afterLeaving(left));
+            return new Counted(state, partitions.stream().map(group -> state.partition(members.node(group.nextSetBit(0)).name()).orElseThrow()).toList());
+        });
+    }
+}

@@ -1,0 +1,165 @@
+package org.quorate.simulate.whatif.outage;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.quorate.analysis.Actions;
+import org.quorate.analysis.Durations;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.schedule.ClusterState;
+import org.quorate.simulate.schedule.FailureResponse;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+
+/// What starts and stops that fail do to a condition, by `on-fail`, `start-failure-is-fatal` and `migration-threshold`.
+///
+/// Source: Pacemaker Explained, "Failure Response"; daemons/controld/controld_te_callbacks.c (`update_failcount`)
+public final class FailedOperations {
+
+    private static final String MONITOR = "monitor";
+
+    private final Facts facts;
+    private final Map<String, String> placement;
+    private final Set<Part> failed;
+    private final Set<String> standby;
+    private ClusterState running;
+
+    /// @param failed  is given the resources that stay stopped
+    /// @param standby is given the nodes that go into standby
+    FailedOperations(Facts facts, ClusterCondition before, Set<Part> failed, Set<String> standby) {
+        this.facts = facts;
+        placement = before.placement();
+        this.failed = failed;
+        this.standby = standby;
+        running = before.running().later();
+    }
+
+    /// The cluster as it runs, with what has failed.
+    ClusterState running() {
+        return running;
+    }
+
+    void start(Event.StartFails start) {
+        List<String> instances = running.problem().instancesWithin(start.resource());
+        Optional<String> here = instances.stream().filter(instance -> start.node().equals(placement.get(instance))).findFirst();
+        for (String instance : here.or(() -> instances.stream().findFirst()).stream().toList()) {
+            boolean there = here.isPresent();
+            switch (running.problem().response(instance, "start")) {
+                case RECOVERED -> {
+                    if (there || !running.problem().isTriedForEver(instance)) {
+                        running = running.failingToStart(instance, start.node());
+                    }
+                }
+                case BLOCKED, STOPPED -> {
+                    if (there) {
+                        running = running.failingToStart(instance, start.node());
+                    }
+                }
+                case STANDBY -> standby.add(start.node());
+                case IGNORED, FENCED -> {
+                }
+            }
+        }
+    }
+
+    private void fail(String resource) {
+        facts.resources().find(resource).map(Resource::id).map(Part::of).ifPresent(failed::add);
+    }
+
+    /// Something dies where it runs, and its monitor tells.
+    void crash(Collection<String> instances) {
+        for (String instance : instances) {
+            Optional<Long> interval = interval(facts, instance);
+            String node = placement.get(instance);
+            if (interval.isEmpty() || node == null) {
+                continue;
+            }
+            switch (running.problem().response(instance, MONITOR, interval.get())) {
+                case RECOVERED -> running = running.failing(instance, node, interval.get());
+                case STANDBY -> standby.add(node);
+                case BLOCKED, STOPPED, IGNORED -> fail(Assignment.resource(instance));
+                case FENCED -> {
+                }
+            }
+        }
+    }
+
+    /// that of its first monitor, in ms; empty: nobody notices
+    private static Optional<Long> interval(Facts facts, String instance) {
+        return facts.resources().find(Assignment.resource(instance)).filter(Primitive.class::isInstance).map(Primitive.class::cast)
+                .filter(primitive -> !primitive.isRemoteConnection())
+                .flatMap(primitive -> Actions.monitors(primitive).findFirst()).flatMap(monitor -> Durations.millis(monitor.interval()));
+    }
+
+    void cleanUp(String resource) {
+        running = running.cleanedUp(resource);
+    }
+
+    void stop(Event.StopFails stop) {
+        blocked(placement, running, stop)
+                .forEach(instance -> running = running.blocking(running.numbered(instance, placement.getOrDefault(instance, ""))));
+    }
+
+    private static List<String> blocked(Map<String, String> placement, ClusterState running, Event.StopFails stop) {
+        return running(placement, running, stop.resource()).stream()
+                .filter(instance -> running.problem().response(instance, "stop") == FailureResponse.BLOCKED).toList();
+    }
+
+    /// The instances that stay as they are until somebody cleans their failure up.
+    public static List<String> blocked(ClusterCondition before, List<Event> events) {
+        return events.stream()
+                .flatMap(event -> event instanceof Event.StopFails stop ? blocked(before.placement(), before.running(), stop).stream()
+                        : Stream.empty())
+                .distinct().toList();
+    }
+
+    /// The instances that ran where they cannot be started: they do not run there any more.
+    public static Set<String> stopped(ClusterCondition before, List<Event> events) {
+        Set<String> stopped = new LinkedHashSet<>();
+        for (Event event : events) {
+            if (event instanceof Event.StartFails(String resource, String node)) {
+                before.running().problem().instancesWithin(resource).stream()
+                        .filter(instance -> node.equals(before.placement().get(instance)))
+                        .filter(instance -> before.running().problem().response(instance, "start") == FailureResponse.RECOVERED).limit(1)
+                        .forEach(stopped::add);
+            }
+        }
+        return stopped;
+    }
+
+    /// The nodes that are fenced because of them, with the resource.
+    ///
+    /// @param crashed instances that have died
+    public static Map<String, String> fenced(Facts facts, ClusterCondition before, List<Event> events, Collection<String> crashed) {
+        Map<String, String> fenced = new LinkedHashMap<>();
+        crashed.stream().filter(before.placement()::containsKey).filter(instance -> interval(facts, instance).filter(interval ->
+                before.running().problem().response(instance, MONITOR, interval) == FailureResponse.FENCED).isPresent())
+                .forEach(instance -> fenced.put(before.placement().get(instance), Assignment.resource(instance)));
+        for (Event event : events) {
+            if (event instanceof Event.StopFails(String resource)) {
+                running(before.placement(), before.running(), resource).stream()
+                        .filter(instance -> before.running().problem().response(instance, "stop") == FailureResponse.FENCED)
+                        .forEach(instance -> fenced.put(before.placement().get(instance), resource));
+            } else if (event instanceof Event.StartFails(String resource, String node)
+                    && before.running().problem().instancesWithin(resource).stream().limit(1)
+                            .anyMatch(instance -> before.running().problem().response(instance, "start") == FailureResponse.FENCED)) {
+                fenced.put(node, resource);
+            }
+        }
+        return fenced;
+    }
+
+    /// the one instance whose stop fails
+    private static List<String> running(Map<String, String> placement, ClusterState running, String resource) {
+        return running.problem().instancesWithin(resource).stream().filter(placement::containsKey).limit(1).toList();
+    }
+}

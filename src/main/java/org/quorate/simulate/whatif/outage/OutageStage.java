@@ -1,0 +1,49 @@
+package org.quorate.simulate.whatif.outage;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Part;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+
+/// Applies events to the cluster, and finds what is down.
+public final class OutageStage {
+
+    private final Facts facts;
+    private final Upkeep upkeep;
+    private final Happenings happenings;
+
+    public OutageStage(Facts facts, Upkeep upkeep) {
+        this.facts = facts;
+        this.upkeep = upkeep;
+        happenings = new Happenings(facts);
+    }
+
+    public Failures after(ClusterCondition before, List<Event> events) {
+        Set<String> crashed = crashed(before, events);
+        ClusterCondition changed = happenings.after(before, events, crashed);
+        Outage outage = facts.faultTree().outage(changed.failed());
+        Map<String, String> unstoppable = new LinkedHashMap<>(changed.owed());
+        unstoppable.putAll(FailedOperations.fenced(facts, before, events, crashed));
+        crashed.addAll(upkeep.machinesOf(unstoppable.keySet()));
+        Set<String> left = happenings.left(before, outage, events);
+        return new Failures(changed, outage, left, crashed, FailedOperations.stopped(before, events), unstoppable);
+    }
+
+    private Set<String> crashed(ClusterCondition before, List<Event> events) {
+        Set<String> crashed = new HashSet<>();
+        for (Event event : events) {
+            if (event instanceof Event.Crash(Part part, Optional<String> node) && happenings.isRecovered(part)) {
+                upkeep.crashed(part, before).stream()
+                        .filter(instance -> node.isEmpty() || node.get().equals(before.placement().get(instance))).forEach(crashed::add);
+            }
+        }
+        return crashed;
+    }
+}

@@ -1,0 +1,86 @@
+package org.quorate.simulate.whatif.outage;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Actions;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.model.Bundle;
+import org.quorate.model.Clone;
+import org.quorate.model.Cluster;
+import org.quorate.model.ClusterPart;
+import org.quorate.model.Operation;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+
+/// Resources that no recurring monitor asks for: nobody notices when one dies where it runs. A remote node whose connection is one of them
+/// stays
+/// online for the cluster, and what ran there started, until something else touches the connection.
+///
+/// Only a CIB says that there is no monitor: to a design that was drawn pcs adds the agent's own. A guest node's connection always has one.
+///
+/// Source: seen on a cluster with Pacemaker 2.1.5; daemons/controld/controld_remote_ra.c; lib/pengine/remote.c (`pe_create_remote_xml`)
+final class Unwatched {
+
+    private final Facts facts;
+    private final Set<String> names;
+    /// those whose promoted instances have none: a monitor without a role is for the others
+    private final Set<String> whenPromoted;
+
+    Unwatched(Facts facts) {
+        this.facts = facts;
+        Cluster cluster = facts.topology().cluster();
+        List<Primitive> known = cluster.validateWith().isEmpty() || cluster.unknown().contains(ClusterPart.OPERATIONS) ? List.of()
+                : facts.topology().all(Primitive.class).filter(primitive -> !primitive.isFenceDevice() && primitive.guestNode().isEmpty())
+                        .toList();
+        names = without(known.stream(), monitor -> !Actions.isOfPromoted(monitor));
+        whenPromoted =
+                without(known.stream()
+                        .filter(each -> facts.resources().outermost(each) instanceof Bundle
+                                || facts.resources().cloneOf(each.name()).filter(Clone::isPromotable).isPresent()),
+                        Actions::isOfPromoted);
+    }
+
+    private static Set<String> without(Stream<Primitive> primitives, Predicate<Operation> monitor) {
+        return primitives.filter(each -> Actions.monitors(each).noneMatch(monitor)).map(Primitive::name)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    boolean isEmpty() {
+        return names.isEmpty() && whenPromoted.isEmpty();
+    }
+
+    /// What has died without anybody noticing, now or before. Nothing is done about what is blocked either.
+    ///
+    /// @param dead    what has failed
+    /// @param inPlace whether a node is there and keeps what it runs
+    Set<String> silent(ClusterCondition before, Set<String> dead, Predicate<Node> inPlace) {
+        Set<String> silent = new LinkedHashSet<>();
+        before.placement().forEach((instance, holder) -> {
+            boolean died = dead.contains(instance) && (before.isBlocked(instance)
+                    || (before.running().isPromoted(instance, holder) ? whenPromoted : names).contains(Assignment.resource(instance)))
+                    || before.silent().contains(instance) && !isConnection(instance);
+            // a replica of a bundle is no node of the design, and stays with the one that holds it
+            if (died && facts.nodes().find(holder).or(() -> facts.nodes().find(before.placement().getOrDefault(holder, ""))).filter(inPlace)
+                    .isPresent()) {
+                silent.add(instance);
+            }
+        });
+        Set<String> connections = silent.stream().filter(this::isConnection).collect(Collectors.toSet());
+        before.placement().forEach((instance, holder) -> {
+            if (connections.contains(holder)) {
+                silent.add(instance);
+            }
+        });
+        return silent;
+    }
+
+    private boolean isConnection(String instance) {
+        return facts.nodes().find(instance).isPresent();
+    }
+}

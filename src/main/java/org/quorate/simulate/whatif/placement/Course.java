@@ -1,0 +1,81 @@
+package org.quorate.simulate.whatif.placement;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.quorate.analysis.Node;
+import org.quorate.simulate.quorum.PartitionVotes;
+import org.quorate.simulate.schedule.Decision;
+import org.quorate.simulate.schedule.SchedulingProblem;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.state.Situation;
+
+/// The result of the placement stage: where each resource runs after some events, without times.
+///
+/// @param fates of the instances that the cluster knows about; an unnoticed failure causes no action
+public record Course(List<Event> events, FencingPlan plan, List<FencingOutcome> fenced, Decision decision, List<Fate> allFates, List<Fate> fates) {
+
+    /// The cluster with the events applied, before it reacts.
+    public ClusterCondition before() {
+        return plan.failures().condition();
+    }
+
+    /// The cluster nodes that shut down cleanly.
+    Set<String> left() {
+        return plan.failures().left();
+    }
+
+    /// The cluster nodes that were up and are silent now.
+    public List<String> silent() {
+        Set<String> silent = new LinkedHashSet<>(before().up());
+        silent.removeAll(left());
+        plan.membership().votes().forEach(partition -> silent.removeAll(partition.nodes()));
+        return List.copyOf(silent);
+    }
+
+    /// Whether corosync has to form the membership anew because nodes are lost or the network has parted.
+    public boolean isMembershipChanged() {
+        return plan.lost().stream().anyMatch(Node::isClusterNode) || plan.membership().partitions().size() > 1 || !plan.isQuorate();
+    }
+
+    /// Whether a node can still run actions. A guest node or a bundle's node can as long as its container and that one's host can.
+    public boolean isAlive(String node) {
+        Situation situation = plan.situation();
+        return !situation.stuck().contains(node) && (!situation.gone().contains(node) || left().contains(node)) && isContainerAlive(node);
+    }
+
+    public boolean isContainerAlive(String node) {
+        return before().running().problem().container(node).map(container -> !plan.situation().failing().contains(container)
+                && Optional.ofNullable(before().placement().get(container)).map(this::isAlive).orElse(true)).orElse(true);
+    }
+
+    /// Whether a node ran the container of a guest node or of a bundle's node.
+    public boolean hostsGuest(String host) {
+        SchedulingProblem problem = before().running().problem();
+        return problem.nodeNames().stream().flatMap(node -> problem.container(node).stream()).map(before().placement()::get).anyMatch(host::equals);
+    }
+
+    /// Whether some partition had quorum before.
+    public boolean hadQuorum() {
+        return before().votes().isQuorate();
+    }
+
+    /// Whether a node had quorum before, or acted without.
+    public boolean hadQuorum(String node) {
+        return before().up().contains(node) && before().votes().partition(node).filter(PartitionVotes::quorate).isPresent();
+    }
+
+    /// Whether nothing changes in the membership but that nodes are up again.
+    public boolean isOnlyJoined() {
+        return silent().isEmpty() && !joined().isEmpty() && plan.membership().votes().size() == 1;
+    }
+
+    /// The cluster nodes that are up again.
+    public List<String> joined() {
+        return plan.membership().votes().stream().flatMap(partition -> partition.nodes().stream()).filter(node -> !before().up().contains(node)).toList();
+    }
+}

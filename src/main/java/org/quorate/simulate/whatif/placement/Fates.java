@@ -1,0 +1,282 @@
+package org.quorate.simulate.whatif.placement;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.model.ElementId;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.schedule.CloneNumbers;
+import org.quorate.simulate.schedule.Placed;
+import org.quorate.simulate.schedule.Reason;
+import org.quorate.simulate.schedule.Role;
+import org.quorate.simulate.schedule.SchedulingProblem;
+import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.fencing.SharedLocks;
+import org.quorate.simulate.whatif.membership.QuorumLoss;
+import org.quorate.simulate.whatif.state.Situation;
+
+/// What becomes of each resource instance, and why.
+final class Fates {
+
+    private final Facts facts;
+    private final SchedulingProblem problem;
+    private final Map<String, String> before;
+    private final Predicate<String> isBlocked;
+    private final FencingPlan plan;
+    private final Assignment assignment;
+    private final QuorumLoss policy;
+    private final Map<String, Placed> places = new LinkedHashMap<>();
+    private final Map<String, String> interrupted;
+
+    Fates(Facts facts, SchedulingProblem problem, Map<String, String> before, Predicate<String> isBlocked, FencingPlan plan, Assignment assignment,
+          QuorumLoss policy) {
+        this.isBlocked = isBlocked;
+        this.facts = facts;
+        this.problem = problem;
+        this.before = before;
+        this.plan = plan;
+        this.assignment = assignment;
+        this.policy = policy;
+        interrupted = interrupted();
+        CloneNumbers.kept(assignment.places(), before).forEach((instance, placed) -> {
+            if (!problem.isImplied(instance) && (placed.runs() || before.containsKey(instance) || !problem.isSpare(instance, assignment))) {
+                places.put(instance, placed);
+            }
+        });
+    }
+
+    /// Where the engine puts each instance, by the number that it had.
+    Map<String, Placed> places() {
+        return Collections.unmodifiableMap(places);
+    }
+
+    List<Fate> all() {
+        Set<String> restarting = restarting();
+        restarting.addAll(interrupted.keySet());
+        List<Fate> fates = new ArrayList<>();
+        places.forEach((instance, placed) -> fates.add(fate(instance, placed, restarting)));
+        return fates;
+    }
+
+    /// the guest nodes whose machines are started anew, and the remote nodes that were fenced and are connected again
+    private Set<String> restarting() {
+        Set<String> nodes = new HashSet<>();
+        facts.nodes().of(Node.Kind.REMOTE).map(Node::name).filter(this::isFencedAndBack).forEach(nodes::add);
+        facts.remotes().stream().filter(remote -> remote.node().kind() == Node.Kind.GUEST).forEach(remote -> {
+            String vm = remote.resource().name();
+            Optional<String> from = Optional.ofNullable(before.get(vm));
+            Optional<String> to = Optional.ofNullable(assignment.place(vm)).flatMap(Placed::runsOn);
+            if (plan.situation().failing().contains(vm) || from.isPresent() && !migrates(vm, from, to) && (!from.equals(to) || plan.situation().gone().contains(from.get()))) {
+                nodes.add(remote.node().name());
+            }
+        });
+        return nodes;
+    }
+
+    private boolean isFencedAndBack(String remote) {
+        return plan.situation().gone().contains(remote) && places.containsKey(remote) && places.get(remote).runs();
+    }
+
+    /// The remote nodes of which the connection was held by a node that has lost quorum, by name, with that node: it stops what runs there before the
+    /// others are connected. crm_simulate plans so for such a node.
+    private Map<String, String> interrupted() {
+        if (plan.winner().isEmpty() || !policy.stopsAll()) {
+            return Map.of();
+        }
+        Set<String> stopping = IntStream.range(0, plan.membership().votes().size()).filter(i -> !plan.acting().contains(i))
+                .mapToObj(i -> plan.membership().votes().get(i).nodes()).flatMap(List::stream).collect(Collectors.toSet());
+        return facts.nodes().of(Node.Kind.REMOTE).map(Node::name).filter(remote -> stopping.contains(before.getOrDefault(remote, "")))
+                .collect(Collectors.toMap(remote -> remote, before::get));
+    }
+
+    private Fate fate(String instance, Placed placed, Set<String> restarting) {
+        Optional<String> from = Optional.ofNullable(before.get(instance));
+        Optional<String> to = placed.runsOn();
+        Turn planned = turn(instance, from, to, restarting);
+        boolean interrupted = planned == Turn.KEPT && placed.restartsAfter().filter(this::startsAnew).isPresent();
+        Turn turn = interrupted ? Turn.RESTARTED : planned;
+        // crm_simulate takes every lost node for one that can be fenced
+        boolean held = !assignment.engine().equals(Assignment.BUILT_IN) && isHeldUp(instance, from, to, restarting);
+        if (turn == Turn.KEPT && plan.situation().silent().contains(instance)) {
+            Optional<String> remote = Stream.of(instance, from.orElseThrow()).filter(name -> plan.situation().silent().contains(name)
+                    && facts.nodes().find(name).isPresent()).findFirst();
+            return new Fate(instance, from, Optional.empty(), Turn.LOST, Optional.of(isBlocked.test(instance) ? new FateReason.LeftBlocked() : new FateReason.Unnoticed(remote)));
+        }
+        if (to.isPresent() && !held) {
+            return new Fate(instance, from, to, turn, placed.restartsAfter().filter(_ -> interrupted || turn == Turn.MOVED)
+                    .<FateReason>map(FateReason.NeededStartsAnew::new).or(() -> moved(instance, from, turn)));
+        }
+        if (from.isEmpty()) {
+            return new Fate(instance, from, Optional.empty(), Turn.IDLE, (held ? Optional.of(Reason.FENCING) : placed.reason()).map(FateReason.Unplaced::new));
+        }
+        if (placed.reason().filter(Reason.DEADLOCK::equals).isPresent()) {
+            return new Fate(instance, from, Optional.empty(), Turn.BLOCKED, Optional.of(new FateReason.Unplaced(Reason.DEADLOCK)));
+        }
+        if (placed.reason().filter(Reason.HELD::equals).isPresent() && plan.situation().stuck().isEmpty()) {
+            return new Fate(instance, from, Optional.empty(), Turn.BLOCKED, Optional.of(new FateReason.Unplaced(Reason.HELD)));
+        }
+        boolean blocked = held || waitsForFencing(placed) || placed.stuck() || isOnStuck(from.get()) || machine(from.get()).map(places::get).filter(this::waitsForFencing).isPresent();
+        if (blocked) {
+            return new Fate(instance, from, Optional.empty(), Turn.BLOCKED, Optional.of(blocked(from.get())));
+        }
+        List<String> others = problem.cloneOf(instance).stream().filter(other -> !other.equals(instance) && places.containsKey(other) && places.get(other).runs()).toList();
+        boolean resting = plan.situation().standby().contains(from.get());
+        if (!others.isEmpty() && (resting || plan.situation().gone().contains(from.get()))) {
+            return new Fate(instance, from, Optional.empty(), Turn.ENDED, Optional.of(new FateReason.CloneRunsOn(from.get(),
+                    resting ? FateReason.Absence.STANDBY : absence(from.get()), others.size(),
+                    others.size() == 1 ? Optional.of(others.getFirst()) : Optional.empty())));
+        }
+        return new Fate(instance, from, Optional.empty(), Turn.LOST, Optional.of(lost(instance, placed)));
+    }
+
+    /// Whether something that others wait for starts: what stays stopped keeps those that run elsewhere from nothing.
+    ///
+    /// @param cause an instance, or a resource
+    private boolean startsAnew(String cause) {
+        List<Map.Entry<String, Placed>> instances = places.entrySet().stream()
+                .filter(each -> each.getKey().equals(cause) || Assignment.resource(each.getKey()).equals(cause)).toList();
+        return instances.isEmpty() || instances.stream().anyMatch(each -> each.getValue().runs()
+                && (!Optional.ofNullable(before.get(each.getKey())).equals(each.getValue().runsOn()) || each.getValue().restartsAfter().isPresent()
+                        || each.getValue().role() == Role.PROMOTED || plan.situation().failing().contains(each.getKey())));
+    }
+
+    private Optional<FateReason> moved(String instance, Optional<String> from, Turn turn) {
+        return switch (turn) {
+            case RESTARTED -> Optional.of(plan.situation().failing().contains(instance) ? new FateReason.Recovered()
+                    : from.map(interrupted::get).<FateReason>map(FateReason.StoppedByHolder::new)
+                            .orElseGet(() -> new FateReason.MachineRestarted(from.filter(_ -> facts.nodes().find(instance).isEmpty()).orElse(instance))));
+            case MOVED -> from.filter(plan.situation().gone()::contains)
+                    .<FateReason>map(node -> new FateReason.NodeGone(node, absence(node))).or(() -> takenAlong(instance, from));
+            default -> Optional.empty();
+        };
+    }
+
+    private FateReason.Absence absence(String node) {
+        boolean lives = plan.membership().votes().stream().anyMatch(partition -> partition.nodes().contains(node))
+                && plan.lost().stream().anyMatch(each -> each.name().equals(node));
+        return lives ? FateReason.Absence.APART : FateReason.Absence.GONE;
+    }
+
+    private Optional<FateReason> takenAlong(String instance, Optional<String> from) {
+        Set<String> failing = plan.situation().failing();
+        return failing.contains(instance) ? Optional.empty() : failing.stream().sorted()
+                .filter(other -> Optional.ofNullable(before.get(other)).equals(from) && facts.colocations().areTied(instance, other))
+                .findFirst().map(FateReason.TakenAlong::new);
+    }
+
+    private Turn turn(String instance, Optional<String> from, Optional<String> to, Set<String> restarting) {
+        boolean again = to.filter(restarting::contains).isPresent() || restarting.contains(instance) || plan.situation().failing().contains(instance);
+        return from.isEmpty() ? Turn.STARTED : !from.equals(to) ? migrates(instance, from, to) ? Turn.MIGRATED : Turn.MOVED : again ? Turn.RESTARTED : Turn.KEPT;
+    }
+
+    /// Whether it moves live: from a node that is up or leaves in order, while nothing that it needs is stopped.
+    ///
+    /// Source: lib/pacemaker/pcmk_sched_migration.c (`pcmk__rsc_can_migrate`)
+    private boolean migrates(String instance, Optional<String> from, Optional<String> to) {
+        return mayMigrate(instance, from, to) && facts.startOrder().neededBy(instance).stream().noneMatch(first -> stops(first.name()));
+    }
+
+    private boolean stops(String instance) {
+        Optional<String> from = Optional.ofNullable(before.get(instance));
+        Optional<String> to = Optional.ofNullable(assignment.place(instance)).flatMap(Placed::runsOn);
+        return from.isPresent() && (plan.situation().failing().contains(instance) || !from.equals(to) && !mayMigrate(instance, from, to));
+    }
+
+    private boolean mayMigrate(String instance, Optional<String> from, Optional<String> to) {
+        Situation now = plan.situation();
+        return problem.isMigratable(instance) && to.isPresent() && !from.equals(to) && !now.failing().contains(instance)
+                && Optional.ofNullable(assignment.place(instance)).flatMap(Placed::restartsAfter).isEmpty()
+                && from.filter(node -> (!now.gone().contains(node) || now.left().contains(node)) && !isOnStuck(node)).isPresent();
+    }
+
+    /// Whether it, or the machine that it is to run in, waits for a node that the engine wants fenced and that cannot be. A live migration waits for nothing.
+    private boolean isHeldUp(String instance, Optional<String> from, Optional<String> to, Set<String> restarting) {
+        if (to.isEmpty() || assignment.fenced().stream().noneMatch(plan.situation().stuck()::contains)) {
+            return false;
+        }
+        Turn turn = turn(instance, from, to, restarting);
+        boolean starts = turn != Turn.KEPT && turn != Turn.MIGRATED;
+        return starts && problem.requiresFencing(instance) || to.flatMap(this::machine).filter(places::containsKey)
+                .filter(vm -> isHeldUp(vm, Optional.ofNullable(before.get(vm)), places.get(vm).runsOn(), restarting)).isPresent();
+    }
+
+    private boolean waitsForFencing(Placed placed) {
+        return placed.reason().filter(reason -> reason == Reason.UNFENCED || reason == Reason.FENCING).isPresent();
+    }
+
+    private boolean isOnStuck(String node) {
+        return plan.situation().stuck().contains(node) || host(node).filter(plan.situation().stuck()::contains).isPresent();
+    }
+
+    /// where the machine of a guest ran
+    private Optional<String> host(String node) {
+        return machine(node).map(before::get);
+    }
+
+    private Optional<String> machine(String node) {
+        return facts.nodes().find(node).flatMap(found -> facts.topology().find(found.element(), Primitive.class)).map(Primitive::name);
+    }
+
+    private FateReason blocked(String from) {
+        if (plan.membership().partitions().isEmpty()) {
+            return new FateReason.NoClusterNode();
+        }
+        if (!plan.isQuorate() && !facts.fencing().isEnabled()) {
+            return new FateReason.Unplaced(Reason.QUORUM);
+        }
+        if (!plan.isQuorate()) {
+            return new FateReason.NobodyMayFence(host(from).filter(plan.situation().stuck()::contains).orElse(from));
+        }
+        if (!isOnStuck(from)) {
+            return new FateReason.StartsWait(plan.duties().stream().filter(duty -> !duty.outlook().possible()).map(duty -> duty.target().name()).toList());
+        }
+        return new FateReason.MayStillRun(plan.situation().stuck().contains(from) ? from : host(from).orElse(from),
+                plan.duties().stream().anyMatch(duty -> duty.behind().isPresent() && isAt(duty, from)));
+    }
+
+    private boolean isAt(FencingPlan.Duty duty, String from) {
+        return duty.target().name().equals(from) || host(from).filter(duty.target().name()::equals).isPresent();
+    }
+
+    private FateReason machineLost(ElementId machine) {
+        return plan.failures().outage().works(machine)
+                ? new FateReason.MachineUnreachable() : new FateReason.MachineDead();
+    }
+
+    private boolean works(Resource resource) {
+        return plan.failures().outage().works(resource.id()) && facts.resources().parent(resource.name()).filter(parent -> !works(parent)).isEmpty();
+    }
+
+    private FateReason lost(String instance, Placed placed) {
+        if (plan.membership().partitions().isEmpty()) {
+            return new FateReason.NoClusterNode();
+        }
+        if (!plan.isQuorate()) {
+            Optional<String> node = Optional.ofNullable(before.get(instance)).filter(plan::isFencedForStorage);
+            if (node.isPresent() && new SharedLocks(facts).has(instance)) {
+                return new FateReason.StopFails(node.get());
+            }
+            return Stream.of(Optional.ofNullable(before.get(instance)), Optional.ofNullable(before.get(instance)).flatMap(this::host)).flatMap(Optional::stream)
+                    .filter(plan::isReset).findFirst().<FateReason>map(FateReason.NodeReset::new).orElseGet(() -> new FateReason.QuorumLost(policy));
+        }
+        if (plan.situation().banned().contains(instance)) {
+            Optional<Resource> well = facts.resources().find(Assignment.resource(instance)).filter(this::works);
+            return well.filter(Primitive.class::isInstance).flatMap(resource -> ((Primitive) resource).machine()).map(this::machineLost)
+                    .orElseGet(() -> well.isPresent() && problem.isTriedForEver(instance) ? new FateReason.StartedInVain(before.get(instance)) : new FateReason.Failed());
+        }
+        return placed.reason().<FateReason>map(FateReason.Unplaced::new).orElseGet(FateReason.NowhereLeft::new);
+    }
+}

@@ -1,0 +1,87 @@
+package org.quorate.simulate.whatif.placement;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.analysis.Facts;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.schedule.ClusterState;
+import org.quorate.simulate.schedule.Decision;
+import org.quorate.simulate.schedule.Reason;
+import org.quorate.simulate.schedule.SchedulingProblem;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.membership.QuorumLoss;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.state.FormerPrimary;
+import org.quorate.simulate.whatif.state.Situation;
+
+/// Asks the scheduler where resources run after fencing, and derives the change for each instance.
+public final class PlacementStage {
+
+    private final Facts facts;
+    private final SchedulingProblem problem;
+    private final Engine engine;
+
+    public PlacementStage(Facts facts, SchedulingProblem problem, Engine engine) {
+        this.facts = facts;
+        this.problem = problem;
+        this.engine = engine;
+    }
+
+    public Course after(List<Event> events, FencingPlan plan, List<FencingOutcome> fenced) {
+        return course(events, plan, fenced, decide(plan.failures().condition(), plan.situation()));
+    }
+
+    /// Places the instances again whose start an aborted transition has postponed. Empty if nothing changes.
+    public Optional<Course> afterAbort(Course first, Set<String> postponed) {
+        return SecondPlacement.of(engine, first, first.decision(), postponed)
+                .map(decision -> course(first.events(), first.plan(), first.fenced(), decision));
+    }
+
+    /// Runs the scheduler a second time if started agents set promotion scores or attributes.
+    public Decision decide(ClusterCondition before, Situation situation) {
+        ClusterState state = before.replication().scored(FormerPrimary.refusing(before.former(), situation.in(before)));
+        Assignment planned = engine.assign(state, situation);
+        if (!situation.stuck().isEmpty()) {
+            return new Decision(state, planned);
+        }
+        if (problem.lacksPromotion(planned)) {
+            ClusterState started = before.replication().scored(state.running(planned).banning(situation.banned()));
+            return new Decision(state, started, planned.promoting(engine.assign(started, situation)));
+        }
+        if (problem.isToldOtherwise(state, planned) || problem.misjudgesGuests(planned)) {
+            ClusterState next = before.replication().scored(state.running(planned).banning(situation.banned()));
+            return new Decision(next, planned.followedBy(engine.assign(next, situation)));
+        }
+        return new Decision(state, planned);
+    }
+
+    private Course course(List<Event> events, FencingPlan plan, List<FencingOutcome> fenced, Decision decision) {
+        ClusterCondition before = plan.failures().condition();
+        Fates turns = new Fates(facts, problem, before.placement(), before::isBlocked, plan, decision.assignment(), QuorumLoss.of(facts));
+        Promotions promotions = new Promotions(problem, before.running(), plan, decision.assignment(), turns.places());
+        List<Fate> fates = withLostReplicas(promotions.in(turns.all()).stream().map(fate -> withRefusal(before.former(), fate)).toList());
+        return new Course(events, plan, fenced, decision, fates, fates.stream().filter(fate -> !fate.isUnnoticed()).toList());
+    }
+
+    /// Marks the lost parts of each bundle replica whose container is lost.
+    private List<Fate> withLostReplicas(List<Fate> fates) {
+        Set<String> lost = fates.stream().filter(fate -> fate.turn() == Turn.LOST).map(Fate::instance).collect(Collectors.toSet());
+        return fates.stream().map(fate -> Optional.of(fate.instance()).filter(lost::contains).flatMap(problem::replicaOf)
+                .filter(replica -> lost.contains(replica.container())).map(fate::partOf).orElse(fate)).toList();
+    }
+
+    /// The same fate, with the refusal as its reason where an instance is lost for it.
+    private static Fate withRefusal(Set<FormerPrimary> all, Fate fate) {
+        boolean isRefused = fate.turn() == Turn.LOST && fate.reason().filter(reason -> reason instanceof FateReason.Unplaced(Reason why)
+                && (why == Reason.FAILED
+                        || why == Reason.NO_NODE && all.stream().anyMatch(each -> fate.from().equals(Optional.of(each.node())))))
+                .isPresent();
+        return all.stream().filter(each -> isRefused && each.resource().equals(fate.resource())).findFirst()
+                .map(each -> fate.with(Turn.LOST, Optional.of(new FateReason.NotRejoined(each.node(), each.until())), fate.role()))
+                .orElse(fate);
+    }
+}

@@ -1,0 +1,241 @@
+package org.quorate.simulate.whatif.state;
+
+import java.util.List;
+import org.quorate.simulate.quorum.Reason;
+import org.quorate.simulate.whatif.event.Prose;
+import org.quorate.text.Names;
+
+/// Something that is uncertain or dangerous about an outcome.
+public sealed interface Warning {
+
+    /// Some nodes hear only some of the others.
+    record UnstableMembership() implements Warning {
+    }
+
+    /// Members of one partition count different votes.
+    record Disagreement(Reason reason) implements Warning {
+    }
+
+    /// @param nodes that are lost, and may still run what is started elsewhere
+    record FencingDisabled(List<String> nodes) implements Warning {
+
+        public FencingDisabled {
+            nodes = List.copyOf(nodes);
+        }
+    }
+
+    /// Several partitions go on, and none can fence another one.
+    record NobodyCanFence() implements Warning {
+    }
+
+    /// Several partitions go on, and one of them alone can fence.
+    ///
+    /// @param survivor its nodes
+    record OnlyOneCanFence(List<String> survivor) implements Warning {
+
+        public OnlyOneCanFence {
+            survivor = List.copyOf(survivor);
+        }
+    }
+
+    /// Several partitions go on, and one of them has to wait less before it fences the others.
+    ///
+    /// @param survivor its nodes
+    record OneFencesFirst(List<String> survivor) implements Warning {
+
+        public OneFencesFirst {
+            survivor = List.copyOf(survivor);
+        }
+    }
+
+    /// Several partitions go on and fence each other at the same time.
+    ///
+    /// @param survivor the nodes of the one that is taken to survive
+    record FencingRace(List<String> survivor) implements Warning {
+
+        public FencingRace {
+            survivor = List.copyOf(survivor);
+        }
+    }
+
+    /// Several partitions go on and fence each other after random delays: one of them survives.
+    ///
+    /// @param survivor the nodes of the one that is taken to survive
+    record RandomRace(List<String> survivor) implements Warning {
+
+        public RandomRace {
+            survivor = List.copyOf(survivor);
+        }
+    }
+
+    /// Nodes that are up count as reset by their watchdogs, and sbd does not reset them, or does so later.
+    record NotReset(List<String> nodes, Cause cause) implements Warning {
+
+        /// Why sbd does not reset them.
+        public enum Cause {
+            LAST_OF_TWO, SLOW_QUORUM_DEVICE, PACEMAKER_IGNORED
+        }
+
+        public NotReset {
+            nodes = List.copyOf(nodes);
+        }
+    }
+
+    /// Nodes count as fenced, and nothing has switched them off.
+    ///
+    /// @param up whether they live
+    record Pretended(List<String> nodes, boolean up) implements Warning {
+
+        public Pretended {
+            nodes = List.copyOf(nodes);
+        }
+    }
+
+    /// Whatever uses this storage waits, since there is no quorum.
+    record StorageWaits(List<String> resources) implements Warning {
+
+        public StorageWaits {
+            resources = List.copyOf(resources);
+        }
+    }
+
+    /// Access to this storage waits, because DLM recovers the locks of lost nodes only after their fencing.
+    record LocksAwaitFencing(List<String> resources, List<String> nodes) implements Warning {
+
+        public LocksAwaitFencing {
+            resources = List.copyOf(resources);
+            nodes = List.copyOf(nodes);
+        }
+    }
+
+    /// Resources fail again, and their earlier failures are taken to have expired.
+    record FailuresExpired(List<String> resources) implements Warning {
+
+        public FailuresExpired {
+            resources = List.copyOf(resources);
+        }
+    }
+
+    /// Instances could not be stopped, and nobody is fenced for that.
+    record StopBlocked(List<String> instances, boolean isFencingEnabled) implements Warning {
+
+        public StopBlocked {
+            instances = List.copyOf(instances);
+        }
+    }
+
+    /// A replicated resource loses data, its protection or its primary.
+    record Replicas(ReplicaRisk risk, String resource, List<String> nodes) implements Warning {
+
+        public Replicas {
+            nodes = List.copyOf(nodes);
+        }
+    }
+
+    /// What a warning is of.
+    enum Danger {
+        /// the same resources may run twice, which destroys their data
+        TWICE,
+        /// several outcomes are possible, and nothing in the design decides between them
+        CHANCE,
+        /// several partitions go on, and the design says which one survives
+        RACE,
+        /// commits are lost, or may be
+        DATA_LOSS,
+        /// a replicated resource runs, but with fewer usable replicas
+        UNPROTECTED,
+        /// an agent promotes none of its replicas
+        NO_PRIMARY,
+        /// it does no harm this time
+        LUCK,
+        /// services do nothing, and count as running
+        HANG
+    }
+
+    default Danger danger() {
+        return switch (this) {
+            case Replicas replicas -> replicas.risk().danger();
+            case Pretended(List<String> _, boolean up) -> up ? Danger.TWICE : Danger.LUCK;
+            case FencingDisabled _, NobodyCanFence _, NotReset _ -> Danger.TWICE;
+            case StorageWaits _, LocksAwaitFencing _, StopBlocked _ -> Danger.HANG;
+            case FailuresExpired _ -> Danger.LUCK;
+            case UnstableMembership _, Disagreement _, FencingRace _ -> Danger.CHANCE;
+            case OnlyOneCanFence _, OneFencesFirst _, RandomRace _ -> Danger.RACE;
+        };
+    }
+
+    /// The name that programs know it by: it stays when the text changes.
+    default String word() {
+        return switch (this) {
+            case UnstableMembership _ -> "unstable-membership";
+            case Replicas replicas -> replicas.risk().word();
+            case Disagreement _ -> "members-disagree";
+            case FencingDisabled _ -> "fencing-disabled";
+            case NobodyCanFence _ -> "nobody-can-fence";
+            case OnlyOneCanFence _ -> "only-one-can-fence";
+            case OneFencesFirst _ -> "one-fences-first";
+            case FencingRace _ -> "fencing-race";
+            case RandomRace _ -> "random-race";
+            case NotReset _ -> "not-reset";
+            case StorageWaits _ -> "storage-waits";
+            case LocksAwaitFencing _ -> "locks-await-fencing";
+            case StopBlocked _ -> "stop-blocked";
+            case Pretended _ -> "pretended";
+            case FailuresExpired _ -> "failures-expired";
+        };
+    }
+
+    /// One or two sentences.
+    default String text() {
+        return switch (this) {
+            case UnstableMembership _ ->
+                    "Some nodes can reach only some of the others, so the membership keeps changing. "
+                            + "This prediction is one possible outcome.";
+            case Replicas(ReplicaRisk risk, String resource, List<String> nodes) -> risk.text(resource, nodes);
+            case Disagreement(Reason reason) ->
+                    "Nodes in one partition count different votes (%s). The outcome depends on which node is the DC."
+                            .formatted(reason.text());
+            case FencingDisabled(List<String> nodes) ->
+                    "Fencing is disabled. Resources that start on other nodes may still be running on %s."
+                            .formatted(String.join(", ", nodes));
+            case NobodyCanFence _ ->
+                    "Split brain: several partitions stay active and cannot fence each other. "
+                            + "Resources may run twice and corrupt their data.";
+            case OnlyOneCanFence(List<String> survivor) ->
+                    "Several partitions stay active. The partition of %s survives because no other partition can fence."
+                            .formatted(String.join(", ", survivor));
+            case OneFencesFirst(List<String> survivor) ->
+                    "Several partitions stay active. The partition of %s wins the fence race because of the fencing delays."
+                            .formatted(String.join(", ", survivor));
+            case FencingRace(List<String> survivor) ->
+                    "Fence race: several partitions fence each other at the same time. Any of them, or none, may survive. "
+                            + "This prediction assumes that the partition of %s survives.".formatted(String.join(", ", survivor));
+            case RandomRace(List<String> survivor) ->
+                    "Fence race: several partitions fence each other after random delays, so any one of them may survive. "
+                            + "This prediction assumes that the partition of %s survives.".formatted(String.join(", ", survivor));
+            case NotReset(List<String> nodes, NotReset.Cause cause) -> (switch (cause) {
+                case LAST_OF_TWO -> "sbd before 1.3.1 accepts the quorum that each of two nodes has alone, so it does not reset %s. ";
+                case SLOW_QUORUM_DEVICE ->
+                        "The quorum device may respond later than the watchdog timeout, so SBD does not reset %s in time. ";
+                case PACEMAKER_IGNORED -> "With SBD_PACEMAKER=no, SBD ignores quorum and does not reset %s. ";
+            })
+                    .formatted(String.join(", ", nodes)) + "The other nodes assume a reset anyway, so resources may run twice.";
+            case Pretended(List<String> nodes, boolean up) ->
+                    "Fencing of %s reports success without powering anything off%s".formatted(String.join(", ", nodes),
+                            up ? ", so resources run twice." : ". This is harmless here, because no resources still run there.");
+            case FailuresExpired(List<String> resources) ->
+                    ("This prediction assumes that the failure-timeout of %s has expired. "
+                            + "Until then, earlier failures count towards migration-threshold.")
+                            .formatted(Names.listed(resources, Prose.MOST));
+            case StopBlocked(List<String> instances, boolean isFencingEnabled) ->
+                    "%s, so the failed stop does not cause fencing. Pacemaker does not recover %s until a cleanup."
+                            .formatted(isFencingEnabled ? "on-fail is block" : "Fencing is disabled", Names.listed(instances, Prose.MOST));
+            case LocksAwaitFencing(List<String> resources, List<String> nodes) ->
+                    "DLM grants no locks until the fencing of %s succeeds. Access to %s hangs on the remaining nodes."
+                            .formatted(Names.listed(nodes, Prose.MOST), Names.listed(resources, Prose.MOST));
+            case StorageWaits(List<String> resources) ->
+                    "DLM grants no locks without quorum. Access to %s hangs until quorum returns."
+                            .formatted(Names.listed(resources, Prose.MOST));
+        };
+    }
+}

@@ -1,0 +1,40 @@
+package org.quorate.simulate.whatif.timeline;
+
+/// The time for which a resource instance is down before it runs again.
+///
+/// @param typical in ms, with typical durations for all steps
+/// @param worst   in ms, if every step takes as long as its timeout allows
+/// @param isPartial whether the typical time lacks the recovery of a database whose start or promote time is unknown
+public record Downtime(long typical, long worst, boolean isPartial) {
+
+    public Downtime(long typical, long worst) {
+        this(typical, worst, false);
+    }
+
+    /// Returns the typical time for a table: `87 s`, or `> 87 s` if it is partial.
+    public String brief() {
+        return (isPartial ? "> " : "") + seconds() + " s";
+    }
+
+    /// Returns the words that follow the typical time in a sentence; empty if the time is complete.
+    public String addition() {
+        return isPartial ? " plus the database's own recovery" : "";
+    }
+
+    /// Rounds a time in ms to the nearest second, so that all output shows the same figure.
+    public static long toSeconds(long millis) {
+        return Math.round(millis / (double) Timeline.SECOND);
+    }
+
+    public long seconds() {
+        return toSeconds(typical);
+    }
+
+    public long worstSeconds() {
+        return toSeconds(worst);
+    }
+
+    public Downtime max(Downtime other) {
+        return new Downtime(Math.max(typical, other.typical), Math.max(worst, other.worst), isPartial || other.isPartial);
+    }
+}

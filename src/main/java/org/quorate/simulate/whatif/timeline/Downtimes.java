@@ -1,0 +1,59 @@
+package org.quorate.simulate.whatif.timeline;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.simulate.whatif.placement.Course;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.state.Situation;
+import org.quorate.simulate.whatif.timeline.RecoveryAction.Deed;
+
+/// Computes the downtime of each instance from the actions that recover it.
+///
+/// An instance that fails, or whose node fails, is down from the moment of the events. A healthy instance is down from the moment when
+/// the cluster stops it. A promoted role is down from the failure or demotion of one instance to the promotion of the next.
+final class Downtimes {
+
+    private final RecoveryOrder order;
+    private final Course course;
+
+    private Downtimes(RecoveryOrder order, Course course) {
+        this.order = order;
+        this.course = course;
+    }
+
+    /// @return by instance; an instance that was stopped before, or that migrates live, has no entry
+    static Map<String, Downtime> of(List<RecoveryAction> actions, RecoveryOrder order, Course course) {
+        Downtimes times = new Downtimes(order, course);
+        Map<String, Downtime> all = new HashMap<>();
+        for (List<RecoveryAction> ofResource : actions.stream().collect(Collectors.groupingBy(each -> each.fate().resource())).values()) {
+            ofResource.forEach(end -> causes(end, ofResource).mapToLong(times::downSince).min()
+                    .ifPresent(since -> all.merge(end.fate().instance(), times.between(since, end), Downtime::max)));
+        }
+        return all;
+    }
+
+    /// Returns the actions that begin the interruption which the given action ends.
+    private static Stream<RecoveryAction> causes(RecoveryAction end, List<RecoveryAction> ofResource) {
+        return switch (end.deed()) {
+            case START -> ofResource.stream().filter(each -> each.deed() == Deed.STOP && each.fate().equals(end.fate()));
+            case PROMOTE -> ofResource.stream().filter(each -> each.deed() == Deed.DEMOTE);
+            case DEMOTE, STOP, MIGRATE, BOOT -> Stream.empty();
+        };
+    }
+
+    private long downSince(RecoveryAction stop) {
+        Situation situation = course.plan().situation();
+        String instance = stop.fate().instance();
+        boolean hasFailed = stop.isImplied() || situation.failing().contains(instance)
+                || stop.fate().turn() == Turn.LOST && situation.banned().contains(instance);
+        return hasFailed ? 0 : order.begin(stop).typical();
+    }
+
+    private Downtime between(long since, RecoveryAction end) {
+        When running = order.end(end);
+        return new Downtime(running.typical() - since, running.bound() - since, order.awaitsUnmeasuredDatabase(end));
+    }
+}

@@ -1,0 +1,56 @@
+package org.quorate.simulate.whatif.timeline;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.OperationTimes;
+import org.quorate.analysis.Part;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.FencingTimes;
+import org.quorate.simulate.whatif.placement.Course;
+import org.quorate.simulate.whatif.placement.Turn;
+
+/// The starts of fence devices that have lost both their node and their hardware. Each transition tries the next node, and is aborted when
+/// that start fails.
+///
+/// Source: observed with Pacemaker 2.1.5
+record FailingStarts(List<Start> starts) {
+
+    /// @param millis until a start fails
+    /// @param nodes  the number of nodes that have not tried yet
+    record Start(String device, long millis, long nodes) {}
+
+    static FailingStarts of(Facts facts, Course course) {
+        List<FenceDevice> moved = course.fates().stream().filter(fate -> fate.turn() == Turn.MOVED)
+                .flatMap(fate -> facts.fencing().device(fate.resource()).stream()).toList();
+        List<FenceDevice> broken = moved.isEmpty() ? List.of() : newlyBroken(facts, course);
+        return new FailingStarts(moved.stream().filter(broken::contains).map(device -> new Start(device.name(),
+                Math.min(FencingTimes.TRIES * OperationTimes.NO_RESPONSE,
+                        facts.actions().timeout(device.primitive(), "start").orElse(Long.MAX_VALUE)),
+                facts.fencePaths().executors(device).stream().map(Node::name).filter(node -> isAvailable(node, course)).count())).toList());
+    }
+
+    /// A device whose hardware failed in an earlier step has been tried on all nodes.
+    private static List<FenceDevice> newlyBroken(Facts facts, Course course) {
+        List<FenceDevice> broken = new ArrayList<>(facts.fenceAvailability().broken(course.plan().failures().outage()));
+        List<Part> earlier = course.before().failed().stream().filter(part -> !course.events().contains(new Event.Fail(part))
+                && !course.events().contains(new Event.Crash(part, Optional.empty()))).toList();
+        if (!earlier.isEmpty()) {
+            broken.removeAll(facts.fenceAvailability().broken(facts.faultTree().outage(earlier)));
+        }
+        return broken;
+    }
+
+    private static boolean isAvailable(String node, Course course) {
+        return course.before().up().contains(node) && course.isAlive(node) && !course.before().standby().contains(node);
+    }
+
+    /// Returns the starts that remain after a transition has tried each device once.
+    FailingStarts afterAttempt() {
+        return new FailingStarts(starts.stream().filter(each -> each.nodes() > 1)
+                .map(each -> new Start(each.device(), each.millis(), each.nodes() - 1)).toList());
+    }
+}

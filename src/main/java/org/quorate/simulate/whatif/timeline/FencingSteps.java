@@ -1,0 +1,181 @@
+package org.quorate.simulate.whatif.timeline;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Durations;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAvailability.Attempt;
+import org.quorate.analysis.FenceAvailability.Outlook;
+import org.quorate.analysis.FenceDelays;
+import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.Node;
+import org.quorate.model.ElementId;
+import org.quorate.model.FencingLevel;
+import org.quorate.simulate.whatif.event.Prose;
+import org.quorate.simulate.whatif.fencing.FencingOrder;
+import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
+import org.quorate.simulate.whatif.fencing.FencingTimes;
+import org.quorate.simulate.whatif.fencing.Race;
+import org.quorate.simulate.whatif.fencing.SelfReset;
+import org.quorate.simulate.whatif.fencing.SharedLocks;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// The fencing of each lost node: what fails first, then what works, or that nothing does.
+///
+/// Source: Pacemaker Explained, "Fencing" (levels, `pcmk_delay_base`, `pcmk_delay_max`), "Cluster Options" (`priority-fencing-delay`)
+public final class FencingSteps {
+
+    private final Facts facts;
+    private final FencingTimes times;
+    private final FencingOrder order;
+
+    public FencingSteps(Facts facts, FencingOrder order) {
+        this.facts = facts;
+        times = new FencingTimes(facts);
+        this.order = order;
+    }
+
+    /// @param duties those of the judged that are known by then
+    public Phase after(When start, FencingPlan plan, List<Duty> duties) {
+        List<TimelineStep> steps = new ArrayList<>();
+        FencingQueue queue = new FencingQueue(facts.fencing(), order, start);
+        String turns = plan.duties().size() > 1 ? "; " + order.words() : "";
+        for (Duty duty : duties) {
+            if (duty.cause().isReset()) {
+                steps.add(reset(duty, start));
+                continue;
+            }
+            if (duty.behind().isPresent()) {
+                steps.add(waiting(duty, duty.behind().get(), start));
+                continue;
+            }
+            long stop = duty.cause() == FencingPlan.Cause.STORAGE ? new SharedLocks(facts).stopTimeout(plan.failures().condition(), duty.target().name()) : 0;
+            When turn = queue.turn(duty.outlook().devices()).plus(stop, stop);
+            List<TimelineStep> own = fence(duty, turn, delay(duty, plan), stop > 0 ? "; after the stop timeout of %s".formatted(Durations.seconds(stop))
+                    : queue.isHeldUp(turn) ? "; " + queue.reason(duty.outlook().devices()) : turns);
+            steps.addAll(own);
+            queue.take(duty.outlook().devices(), new When(own.getLast().typical(), own.getLast().bound()));
+        }
+        return new Phase(steps, queue.end());
+    }
+
+    /// each node by itself, whatever becomes of the others
+    private TimelineStep reset(Duty duty, When start) {
+        return step(duty, Ending.DONE, start, start.afterSelfReset(facts), "reset by SBD", fenced(duty),
+                "%s until SBD marks the node as unhealthy, then SBD_WATCHDOG_TIMEOUT %s".formatted(Durations.seconds(SelfReset.UNHEALTHY),
+                        Durations.seconds(facts.sbd().watchdogTimeout()))).asMilestone(duty.target().name() + " is reset by its own watchdog");
+    }
+
+    /// before the device begins
+    private Delay delay(Duty duty, FencingPlan plan) {
+        Node target = duty.target();
+        List<FenceDevice> devices = duty.outlook().devices().stream().flatMap(name -> facts.fencing().device(name).stream()).toList();
+        long base = devices.stream().mapToLong(device -> facts.fenceDelays().base(device, target.name())).max().orElse(0);
+        long most = Math.max(base, devices.stream().mapToLong(facts.fenceDelays()::max).max().orElse(0));
+        int shooters = plan.winner().stream().map(winner -> plan.membership().partitions().get(winner).cardinality()).findFirst().orElse(0);
+        long priority = target.isClusterNode() ? new Race(facts).priorityDelay(target, shooters, plan.failures().condition().running()) : 0;
+        String names = Stream.of("pcmk_delay_base", "delay").filter(name -> devices.stream().anyMatch(device -> FenceDelays.isSet(device, name)))
+                .collect(Collectors.joining(" + "));
+        return new Delay(base, names, most, priority);
+    }
+
+    /// @param base     what the device waits in any case
+    /// @param names    the parameters that say so
+    /// @param most     with the random part that `pcmk_delay_max` adds
+    /// @param priority `priority-fencing-delay`
+    private record Delay(long base, String names, long most, long priority) {
+
+        public When after(When start) {
+            return start.plus(priority + (base + most) / 2, priority + most);
+        }
+
+        String origin() {
+            return (base > 0 ? "; " + names : "") + (most > base ? "; half of the random delay (pcmk_delay_max)" : "") + (priority > 0 ? "; priority-fencing-delay" : "");
+        }
+    }
+
+    private List<TimelineStep> fence(Duty duty, When start, Delay delay, String queue) {
+        String node = duty.target().name();
+        Outlook outlook = duty.outlook();
+        List<TimelineStep> steps = new ArrayList<>();
+        List<Attempt> tried = outlook.failed().stream().filter(attempt -> !attempt.devices().isEmpty()).toList();
+        When begin = start;
+        if (!tried.isEmpty()) {
+            List<FencingTimes.Failure> failures = times.failures(tried);
+            When end = start.plus(failures.stream().mapToLong(FencingTimes.Failure::typical).sum(), failures.stream().mapToLong(FencingTimes.Failure::bound).sum());
+            steps.add(step(duty, Ending.IN_VAIN, start, end, "%s %s".formatted(brief(tried), Count.form(tried.size(), "fails", "fail")),
+                    "Fencing of %s fails with %s.".formatted(node, Names.listed(tried.stream().map(FencingSteps::words).toList(), Prose.MOST)),
+                    failures.stream().map(FencingTimes.Failure::origin).distinct().collect(Collectors.joining("; ")) + queue));
+            begin = end;
+        }
+        if (outlook.possible()) {
+            List<String> devices = devices(outlook);
+            When end = delay.after(begin).plus(devices.stream().mapToLong(times::typically).sum(), devices.stream().mapToLong(times::limit).sum());
+            steps.add(step(duty, Ending.DONE, begin, end, number(outlook.level()) + (isByWatchdog(outlook) ? "watchdog" : String.join(" + ", devices)), fenced(duty),
+                    devices.stream().map(times::origin).distinct().collect(Collectors.joining("; ")) + delay.origin() + openOrder(node) + queue)
+                    .asMilestone(node + (isByWatchdog(outlook) ? " is assumed fenced" : " is fenced")));
+        } else {
+            steps.add(step(duty, Ending.OPEN, begin, begin, "blocked: needs manual confirmation", "%s cannot be fenced: %s. Recovery is blocked until an administrator confirms that the node is down."
+                    .formatted(node, outlook.failed().stream().map(Attempt::text).collect(Collectors.joining("; "))), "")
+                    .asMilestone("Fencing of " + node + " fails"));
+        }
+        return steps;
+    }
+
+    private String openOrder(String node) {
+        return facts.fencingMatrix().byDevice().filter(row -> row.node().name().equals(node)).findFirst().map(FencingMatrix.ByDevice::unordered)
+                .filter(devices -> !devices.isEmpty())
+                .map(devices -> "; without fencing levels, Pacemaker may use any of %s first".formatted(Names.listed(devices, Prose.MOST))).orElse("");
+    }
+
+    private TimelineStep waiting(Duty duty, Node behind, When start) {
+        return step(duty, Ending.OPEN, start, start, "blocked: queued behind " + behind.name(),
+                "Fencing of %s is queued behind %s, which cannot be fenced.".formatted(duty.target().name(), behind.name()), order.words());
+    }
+
+    private static TimelineStep step(Duty duty, Ending ending, When begin, When end, String label, String text, String origin) {
+        return new TimelineStep(Kind.FENCING, Lane.of(Lane.Subject.FENCING, List.of(duty.target().name())), ending, begin.typical(), end.typical(), end.bound(), label, text,
+                List.<ElementId>of(duty.target().element()), origin);
+    }
+
+    /// `levels 1, 2`, or the devices where there are no levels
+    private static String brief(List<Attempt> tried) {
+        List<String> levels = tried.stream().flatMap(attempt -> attempt.level().stream()).map(FencingLevel::index).toList();
+        return levels.isEmpty() ? tried.stream().map(attempt -> String.join(" + ", attempt.devices())).collect(Collectors.joining(", "))
+                : Count.form(levels.size(), "level ", "levels ") + String.join(", ", levels);
+    }
+
+    /// `level 1 (the management controller of node2 is dead)`
+    private static String words(Attempt attempt) {
+        return "%s (%s)".formatted(attempt.level().map(level -> "level " + level.index()).orElseGet(() -> String.join(" + ", attempt.devices())), attempt.reason().text());
+    }
+
+    private static String number(Optional<FencingLevel> level) {
+        return level.map(present -> present.index() + ": ").orElse("");
+    }
+
+    private static List<String> devices(Outlook outlook) {
+        return outlook.devices().isEmpty() ? List.of(FencingTimes.UNNAMED) : outlook.devices();
+    }
+
+    private boolean isByWatchdog(Outlook outlook) {
+        return devices(outlook).stream().allMatch(times::isWatchdog);
+    }
+
+    private String fenced(Duty duty) {
+        Outlook outlook = duty.outlook();
+        String by = duty.cause().isReset() ? "is fenced by its own watchdog" : isByWatchdog(outlook) ? "is assumed fenced after the watchdog timeout"
+                : "is fenced by " + outlook.executor().map(executor -> executor.name() + " with ").orElse("") + Names.listed(devices(outlook), Prose.MOST);
+        String level = outlook.level().map(present -> " (level " + present.index() + ")").orElse("");
+        String why = outlook.failed().isEmpty() ? "" : ", because " + Names.listed(outlook.failed().stream().map(attempt -> attempt.reason().text()).toList(), Prose.MOST);
+        return "%s %s%s%s%s.".formatted(duty.target().name(), by, level, why, duty.isLost() ? "" : ": " + duty.cause().text());
+    }
+}

@@ -1,0 +1,197 @@
+package org.quorate.simulate.whatif.timeline;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Durations;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Totem;
+import org.quorate.model.ElementId;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.Prose;
+import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
+import org.quorate.simulate.whatif.outage.FailedOperations;
+import org.quorate.simulate.whatif.placement.Course;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.state.Situation;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// From the events to votes that are counted: corosync, or a connection's monitor, notices who is gone.
+///
+/// Source: corosync.conf(5) (token, consensus); corosync-qdevice(8) (sync_timeout)
+final class NoticingSteps {
+
+    private static final long SECOND = Timeline.SECOND;
+    /// joining and recovery of a membership, beyond token and consensus
+    private static final long JOIN = 550;
+    /// A machine that is gone closes no connection: qnetd counts it until heartbeats are missing. Measured with corosync 3.1: 1 to 7 s.
+    private static final long UNTIL_MISSED = 5 * SECOND;
+
+    private final Facts facts;
+
+    NoticingSteps(Facts facts) {
+        this.facts = facts;
+    }
+
+    Phase after(When start, Course course) {
+        List<TimelineStep> steps = new ArrayList<>();
+        FencingPlan plan = course.plan();
+        if (course.isMembershipChanged() && !course.isOnlyJoined()) {
+            steps.add(membership(start, course));
+        } else {
+            monitor(start, course).or(() -> joining(start, course)).or(() -> failed(start, course)).ifPresent(steps::add);
+        }
+        When noticed = steps.isEmpty() ? start : new When(steps.getLast().typical(), steps.getLast().bound());
+        if (plan.membership().partitions().size() > 1 || !plan.isQuorate() || !plan.lost().isEmpty()) {
+            steps.add(quorum(noticed, course));
+            noticed = new When(steps.getLast().typical(), steps.getLast().bound());
+        }
+        return new Phase(steps, noticed);
+    }
+
+    private TimelineStep membership(When start, Course course) {
+        Totem totem = facts.totem();
+        List<String> silent = course.silent();
+        List<String> still = course.plan().lost().stream().filter(Node::isClusterNode).map(Node::name).toList();
+        List<String> remotes = course.plan().lost().stream().filter(node -> !node.isClusterNode()).map(Node::name).filter(name -> LateRemotes.isHeldByTheLost(name, course)).toList();
+        List<String> clauses = new ArrayList<>();
+        if (!silent.isEmpty()) {
+            clauses.add("Corosync detects the loss of " + Names.listed(silent, Prose.MOST));
+        }
+        if (course.plan().partitions().size() > 1) {
+            clauses.add("%s cluster splits into partitions: %s".formatted(clauses.isEmpty() ? "The" : "the", course.plan().partitions().stream().map(part -> Names.listed(part.nodes(), Prose.MOST)).collect(Collectors.joining(" | "))));
+        }
+        if (clauses.isEmpty()) {
+            clauses.add(still.isEmpty() ? "Corosync forms a new membership" : "%s %s still unreachable".formatted(Names.listed(still, Prose.MOST), Count.form(still.size(), "is", "are")));
+        }
+        String milestone = String.join("; ", clauses);
+        if (!remotes.isEmpty()) {
+            clauses.add("the connection to %s is also lost".formatted(Names.listed(remotes, Prose.MOST)));
+        }
+        return step(Kind.DETECTION, start, start.plus(totem.detection(), totem.detection() + JOIN),
+                String.format(Locale.ROOT, "%s: token + consensus %.1f s", silent.isEmpty() ? course.plan().partitions().size() > 1 ? "split" : "unchanged" : Names.listed(silent, Prose.MOST) + " lost",
+                        totem.detection() / (double) SECOND),
+                String.join("; ", clauses) + ".", course.plan().lost().stream().filter(Node::isClusterNode).map(Node::element).toList(),
+                "token %d ms + consensus %d ms".formatted(totem.effective(), totem.consensus())).asMilestone(milestone);
+    }
+
+    private Optional<TimelineStep> monitor(When start, Course course) {
+        List<Node> remotes = course.plan().lost().stream().filter(node -> node.kind() == Node.Kind.REMOTE).toList();
+        if (remotes.isEmpty()) {
+            return Optional.empty();
+        }
+        Monitor monitor = Monitor.of(facts.actions(), remotes.stream().flatMap(node -> facts.topology().find(node.element(), Primitive.class).stream())
+                .filter(primitive -> Operations.of(primitive, "monitor").isPresent()).findFirst());
+        List<String> names = remotes.stream().map(Node::name).toList();
+        return Optional.of(step(Kind.DETECTION, start, monitor.failsAfter(start),
+                "%s lost: monitor %s + timeout %s".formatted(Names.listed(names, Prose.MOST), Durations.seconds(monitor.interval()), Durations.seconds(monitor.timeout())),
+                connectionLost(names) + ".",
+                remotes.stream().map(Node::element).toList(),
+                monitor.origin()).asMilestone(connectionLost(names)));
+    }
+
+    static String connectionLost(List<String> nodes) {
+        return "The connection monitor detects the loss of " + Names.listed(nodes, Prose.MOST);
+    }
+
+    /// resources that fail where they run: their monitors tell, as soon as they run again
+    private Optional<TimelineStep> failed(When start, Course course) {
+        Situation situation = course.plan().situation();
+        boolean crashed = course.events().stream().anyMatch(Event.Crash.class::isInstance);
+        Set<String> told = new HashSet<>(crashed ? Set.of() : FailedOperations.stopped(course.before(), course.events()));
+        told.addAll(fencedGuests(course));
+        List<Primitive> failed = Stream.concat(situation.failing().stream(), situation.banned().stream()).distinct().filter(instance -> !told.contains(instance)).filter(course.before().placement()::containsKey).sorted()
+                .flatMap(instance -> facts.resources().find(Assignment.resource(instance)).stream()).filter(Primitive.class::isInstance).map(Primitive.class::cast)
+                .filter(primitive -> !primitive.isFenceDevice() && !primitive.isRemoteConnection()).distinct().toList();
+        if (failed.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Primitive> watched = failed.stream().filter(primitive -> Operations.of(primitive, "monitor").isPresent()).toList();
+        List<String> names = (watched.isEmpty() ? failed : watched).stream().map(Primitive::name).toList();
+        List<String> guests = failed.stream().flatMap(primitive -> primitive.guestNode().stream()).toList();
+        if (watched.isEmpty() && !guests.isEmpty()) {
+            return Optional.of(step(Kind.DETECTION, start, Monitor.OF_GUEST.failsAfter(start), Names.listed(guests, Prose.MOST) + " lost",
+                    connectionLost(guests) + ".",
+                    failed.stream().filter(primitive -> primitive.guestNode().isPresent()).map(Primitive::id).toList(), Monitor.OF_GUEST.origin()).asMilestone(connectionLost(guests)));
+        }
+        // what is known to have no monitor is not noticed at all; to the others pcs adds the agent's own
+        Monitor monitor = (watched.isEmpty() ? failed : watched).stream().map(each -> Monitor.orAdvised(facts.actions(), each)).max(Comparator.comparingLong(Monitor::interval)).orElseThrow();
+        String detected = "%s the failure of %s".formatted(Count.form(names.size(), "The monitor detects", "Monitors detect"), Names.listed(names, Prose.MOST));
+        return Optional.of(step(Kind.DETECTION, start, start.plus(monitor.interval() / 2, monitor.interval() + monitor.timeout()),
+                "%s failed: monitor %s".formatted(Names.listed(names, Prose.MOST), Durations.seconds(monitor.interval())),
+                detected + ".",
+                failed.stream().map(Primitive::id).toList(), "half of the %s monitor interval%s; monitor timeout %s at worst".formatted(Durations.seconds(monitor.interval()),
+                        watched.isEmpty() ? " (pcs adds this monitor by default)" : "", Durations.seconds(monitor.timeout()))).asMilestone(detected));
+    }
+
+    /// the machines that the cluster starts anew because of what ran in them
+    private Set<String> fencedGuests(Course course) {
+        ClusterCondition before = course.before();
+        Set<String> machines = new HashSet<>(before.running().ticketlessMachines(before.tickets(), before.maintenance()));
+        Set<String> nodes = FailedOperations.fenced(facts, before, course.events(), course.plan().situation().failing()).keySet();
+        facts.remotes().stream().filter(remote -> nodes.contains(remote.node().name())).map(remote -> remote.resource().name()).forEach(machines::add);
+        return machines;
+    }
+
+    private Optional<TimelineStep> joining(When start, Course course) {
+        List<String> joined = course.joined();
+        boolean isFirst = course.before().up().isEmpty();
+        List<String> still = course.plan().lost().stream().filter(Node::isClusterNode).map(Node::name).toList();
+        return joined.isEmpty() ? Optional.empty() : Optional.of(step(Kind.DETECTION, start, start.plus(JOIN, facts.totem().consensus()),
+                Names.listed(joined, Prose.MOST) + " joined", "%s %s%s.".formatted(Names.listed(joined, Prose.MOST), isFirst ? Count.form(joined.size(), "starts the cluster alone", "start the cluster")
+                        : Count.form(joined.size(), "has", "have") + " rejoined the cluster",
+                        still.isEmpty() ? "" : "; %s %s still missing".formatted(Names.listed(still, Prose.MOST), Count.form(still.size(), "is", "are"))),
+                joined.stream().flatMap(name -> facts.nodes().find(name).stream()).map(Node::element).toList(), "typically as soon as Corosync runs; consensus timeout at worst"));
+    }
+
+    private TimelineStep quorum(When start, Course course) {
+        boolean device = facts.topology().quorumDevice().isPresent();
+        boolean isMissed = course.silent().stream().flatMap(name -> facts.nodes().find(name).stream())
+                .anyMatch(node -> node.machine().filter(machine -> !course.plan().failures().outage().works(machine)).isPresent());
+        When end = device ? start.plus(isMissed ? UNTIL_MISSED : SECOND / 2, 30 * SECOND) : start;
+        boolean kept = course.plan().isQuorate();
+        List<ElementId> none = List.of();
+        TimelineStep step = new TimelineStep(Kind.QUORUM, Lane.MEMBERSHIP, kept ? Ending.DONE : Ending.OPEN, start.typical(), end.typical(), end.bound(),
+                "quorum " + (kept ? course.hadQuorum() ? "kept" : "regained" : course.hadQuorum() ? "lost" : "missing"), kept ? keeping(course) : losing(course), none, device ? "wait for the quorum device's vote%s; sync_timeout 30s at worst".formatted(isMissed ? ", after qnetd detects the loss" : "") : "");
+        return kept == course.hadQuorum() ? step : step.asMilestone(kept ? "The cluster regains quorum" : "The cluster loses quorum");
+    }
+
+    private static String keeping(Course course) {
+        PartitionOutcome winner = course.plan().partitions().get(course.plan().winner().orElseThrow());
+        List<String> nodes = winner.nodes();
+        String first = winner.quorate() ? "%s %s quorum (%s)".formatted(Names.listed(nodes, Prose.MOST), course.hadQuorum() ? Count.form(nodes.size(), "keeps", "keep") : Count.form(nodes.size(), "gains", "gain"),
+                winner.reason().text())
+                : "%s %s without quorum because no-quorum-policy=ignore (%s)".formatted(Names.listed(nodes, Prose.MOST), Count.form(nodes.size(), "continues", "continue"), winner.reason().text());
+        String rivals = course.plan().partitions().stream().filter(part -> part.acts() && !part.equals(winner)).map(part -> ", and so %s %s".formatted(
+                Count.form(part.nodes().size(), "does", "do"), Names.listed(part.nodes(), Prose.MOST))).collect(Collectors.joining());
+        List<String> others = course.plan().partitions().stream().filter(part -> !part.acts()).flatMap(part -> part.nodes().stream()).toList();
+        return first + rivals + (others.isEmpty() ? "." : "; %s %s no quorum.".formatted(Names.listed(others, Prose.MOST), Count.form(others.size(), "has", "have")));
+    }
+
+    private static String losing(Course course) {
+        if (course.plan().partitions().stream().anyMatch(PartitionOutcome::quorate)) {
+            return course.plan().partitions().stream().filter(PartitionOutcome::quorate).map(part -> "%s %s quorum (%s), but SBD does not accept that quorum."
+                    .formatted(Names.listed(part.nodes(), Prose.MOST), Count.form(part.nodes().size(), "has", "have"), part.reason().text()))
+                    .collect(Collectors.joining(" "));
+        }
+        return course.plan().partitions().isEmpty() ? "All cluster nodes are down."
+                : "%s: %s.".formatted(course.hadQuorum() ? "Quorum is lost" : "The cluster has no quorum", course.plan().partitions().stream().map(part -> "%s (%s)".formatted(Names.listed(part.nodes(), Prose.MOST), part.reason().text())).collect(Collectors.joining(" | ")));
+    }
+
+    private static TimelineStep step(Kind kind, When begin, When end, String label, String text, List<ElementId> elements, String origin) {
+        return new TimelineStep(kind, Lane.MEMBERSHIP, Ending.DONE, begin.typical(), end.typical(), end.bound(), label, text, elements, origin);
+    }
+}

@@ -1,0 +1,68 @@
+package org.quorate.simulate.whatif.timeline;
+
+import org.quorate.model.Primitive;
+import org.quorate.simulate.whatif.placement.Fate;
+
+/// What the cluster does to one instance so that it runs again.
+///
+/// @param awaits   what it waits for in its transition, apart from other actions
+/// @param typical  how long it takes in ms when all goes as it mostly does
+/// @param limit    how long it takes in ms at worst
+record RecoveryAction(Deed deed, Primitive primitive, Fate fate, Awaits awaits, long typical, long limit) {
+
+    enum Awaits {
+        /// A guest boots without any action of the DC.
+        NOTHING,
+        PLAN,
+        /// The fencing of remote and guest nodes only.
+        REMOTE_FENCING,
+        FENCING
+    }
+
+    /// In the order in which they happen to one instance.
+    enum Deed {
+        DEMOTE,
+        STOP,
+        /// it moves while it runs
+        MIGRATE,
+        START,
+        /// the guest that runs in a machine boots and is connected
+        BOOT,
+        PROMOTE;
+
+        /// Whether something ends by it.
+        boolean isEnd() {
+            return this == DEMOTE || this == STOP;
+        }
+    }
+
+    /// The node that comes with it, or the instance.
+    String name() {
+        return primitive.guestNode().orElse(fate.instance());
+    }
+
+    /// The node on which it is done.
+    String place() {
+        return (deed.isEnd() ? fate.from() : fate.to()).orElseThrow();
+    }
+
+    /// Whether an order constraint means it by a word.
+    boolean isCalled(String word) {
+        return switch (word) {
+            case "stop" -> deed == Deed.STOP || deed == Deed.MIGRATE;
+            case "demote" -> deed == Deed.DEMOTE;
+            case "promote" -> deed == Deed.PROMOTE;
+            default -> deed == Deed.START || deed == Deed.MIGRATE;
+        };
+    }
+
+    /// Whether nothing has to be done for it.
+    boolean isImplied() {
+        return typical == 0;
+    }
+
+    /// `:1` of a clone's instance; empty for what is no instance of a clone.
+    String number() {
+        return fate.instance().substring(fate.resource().length());
+    }
+}

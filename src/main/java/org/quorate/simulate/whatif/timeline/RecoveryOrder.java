@@ -1,0 +1,168 @@
+package org.quorate.simulate.whatif.timeline;
+
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.quorate.agents.AgentTrait;
+import org.quorate.analysis.Facts;
+import org.quorate.model.CibBoolean;
+import org.quorate.model.Clone;
+import org.quorate.model.Group;
+import org.quorate.model.NvSet;
+import org.quorate.model.OrderConstraint;
+import org.quorate.model.Resource;
+import org.quorate.simulate.whatif.timeline.RecoveryAction.Deed;
+
+/// When each action of a recovery begins: once all is over that comes before it. What is independent goes on at the same time.
+///
+/// Source: lib/pacemaker/pcmk_sched_ordering.c, pcmk_sched_group.c, pcmk_sched_clone.c, pcmk_sched_promotable.c (`internal_constraints`)
+final class RecoveryOrder {
+
+    private final Facts facts;
+    private final List<RecoveryAction> actions;
+    private final Map<String, List<RecoveryAction>> byResource;
+    private final IdentityHashMap<RecoveryAction, List<RecoveryAction>> before = new IdentityHashMap<>();
+    private final IdentityHashMap<RecoveryAction, When> begins = new IdentityHashMap<>();
+    private final IdentityHashMap<RecoveryAction, Boolean> unmeasured = new IdentityHashMap<>();
+
+    RecoveryOrder(Facts facts, List<RecoveryAction> actions) {
+        this.facts = facts;
+        this.actions = actions;
+        byResource = actions.stream().collect(Collectors.groupingBy(action -> action.fate().resource()));
+        actions.forEach(action -> before.put(action, new ArrayList<>()));
+        byResource.values().forEach(
+                own -> link(own, own, (first, then) -> first.number().equals(then.number()) && first.deed().compareTo(then.deed()) < 0));
+        facts.resources().all().forEach(this::addParts);
+        facts.startOrder().orders().forEach(this::addOrder);
+        addNodes();
+    }
+
+    List<RecoveryAction> actions() {
+        return actions;
+    }
+
+    /// Calculates when some actions begin. The other actions keep their times.
+    ///
+    /// @param earliest when an action can begin if it waits for no other action
+    void schedule(List<RecoveryAction> pending, Function<RecoveryAction, When> earliest) {
+        pending.forEach(begins::remove);
+        pending.forEach(action -> schedule(action, earliest));
+    }
+
+    private void schedule(RecoveryAction action, Function<RecoveryAction, When> earliest) {
+        if (!begins.containsKey(action)) {
+            // where the configuration has a circle, the action at which it closes does not wait
+            begins.put(action, earliest.apply(action));
+            List<RecoveryAction> firsts = before.getOrDefault(action, List.of());
+            firsts.forEach(first -> schedule(first, earliest));
+            begins.put(action, firsts.stream().map(this::end).reduce(begin(action), When::later));
+        }
+    }
+
+    When begin(RecoveryAction action) {
+        return Objects.requireNonNull(begins.get(action));
+    }
+
+    When end(RecoveryAction action) {
+        return begin(action).plus(action.typical(), action.limit());
+    }
+
+    /// Whether an action, or one that it waits for, starts or promotes a database without a typical time for that operation.
+    boolean awaitsUnmeasuredDatabase(RecoveryAction action) {
+        Boolean known = unmeasured.putIfAbsent(action, false);
+        if (known != null) {
+            return known;
+        }
+        boolean lacksTime = switch (action.deed()) {
+            case START -> action.primitive().times().start().isEmpty();
+            case PROMOTE -> action.primitive().times().promote().isEmpty();
+            case DEMOTE, STOP, MIGRATE, BOOT -> false;
+        };
+        boolean awaits = (lacksTime && facts.agent(action.primitive()).is(AgentTrait.DATABASE))
+                || before.getOrDefault(action, List.of()).stream().anyMatch(this::awaitsUnmeasuredDatabase);
+        unmeasured.put(action, awaits);
+        return awaits;
+    }
+
+    private void link(List<RecoveryAction> firsts, List<RecoveryAction> thens, BiPredicate<RecoveryAction, RecoveryAction> which) {
+        thens.forEach(then -> firsts.stream().filter(first -> first != then && which.test(first, then))
+                .forEach(before.getOrDefault(then, new ArrayList<>())::add));
+    }
+
+    private List<RecoveryAction> of(Resource resource) {
+        return facts.resources().primitives(resource).flatMap(part -> byResource.getOrDefault(part.name(), List.of()).stream()).toList();
+    }
+
+    /// Members start one after the other and stop the other way round. A group or clone stops before it starts, and starts before it is
+    /// promoted.
+    private void addParts(Resource resource) {
+        if (resource instanceof Clone clone) {
+            List<RecoveryAction> all = of(clone);
+            link(all, all, (first, then) -> first.deed().compareTo(then.deed()) < 0);
+        } else if (resource instanceof Group group) {
+            List<RecoveryAction> all = of(group);
+            boolean ordered = NvSet.text(group.metaAttributes(), "ordered").filter(CibBoolean::isFalse).isEmpty();
+            link(all, all,
+                    (first, then) -> first.number().equals(then.number())
+                            && (first.deed().isEnd() && first.deed().compareTo(then.deed()) < 0
+                                    || ordered && isAlike(first, then) && isEarlier(group, first, then) != first.deed().isEnd()));
+        }
+    }
+
+    private static boolean isAlike(RecoveryAction one, RecoveryAction other) {
+        return one.deed() == other.deed() || one.isCalled("start") && other.isCalled("start");
+    }
+
+    private static boolean isEarlier(Group group, RecoveryAction one, RecoveryAction other) {
+        return group.members().indexOf(one.fate().resource()) < group.members().indexOf(other.fate().resource());
+    }
+
+    private void addOrder(OrderConstraint order) {
+        Optional<Resource> first = facts.resources().find(order.first());
+        Optional<Resource> then = facts.resources().find(order.then());
+        if (first.isEmpty() || then.isEmpty()) {
+            return;
+        }
+        List<RecoveryAction> firsts = of(first.get());
+        List<RecoveryAction> thens = of(then.get());
+        String action = order.firstAction().orElse("start");
+        String thenAction = order.thenAction().orElse(action);
+        boolean paired = first.get() instanceof Clone && then.get() instanceof Clone clone
+                && clone.meta("interleave").filter(CibBoolean::isTrue).isPresent();
+        link(firsts, thens,
+                (one, other) -> one.isCalled(action) && other.isCalled(thenAction) && (!paired || one.place().equals(other.place())));
+        if (order.symmetrical().map(CibBoolean::isTrue).orElse(order.kind().filter("Serialize"::equalsIgnoreCase).isEmpty())) {
+            link(thens, firsts, (one, other) -> one.isCalled(opposite(thenAction)) && other.isCalled(opposite(action))
+                    && !(one.deed() == Deed.MIGRATE && other.deed() == Deed.MIGRATE)
+                    && (!paired || one.place().equals(other.place())));
+        }
+    }
+
+    private static String opposite(String action) {
+        return switch (action) {
+            case "stop" -> "start";
+            case "promote" -> "demote";
+            case "demote" -> "promote";
+            default -> "stop";
+        };
+    }
+
+    /// what runs on a remote or guest node starts once that is connected, and stops before its machine does
+    private void addNodes() {
+        Map<String, List<RecoveryAction>> byPlace = actions.stream().collect(Collectors.groupingBy(RecoveryAction::place));
+        for (RecoveryAction bringer : actions) {
+            List<RecoveryAction> inside = byPlace.getOrDefault(bringer.name(), List.of());
+            if (bringer.deed() == Deed.STOP) {
+                link(inside, List.of(bringer), (first, _) -> first.deed() == Deed.STOP);
+            } else if (bringer.deed() == Deed.BOOT || bringer.primitive().isRemoteConnection()) {
+                link(List.of(bringer), inside, (_, then) -> !then.deed().isEnd());
+            }
+        }
+    }
+}

@@ -1,0 +1,195 @@
+package org.quorate.simulate.whatif.timeline;
+
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Actions;
+import org.quorate.analysis.Durations;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.OperationTimes;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.whatif.event.Prose;
+import org.quorate.simulate.whatif.placement.Course;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.timeline.Lane.Subject;
+import org.quorate.simulate.whatif.timeline.RecoveryAction.Awaits;
+import org.quorate.simulate.whatif.timeline.RecoveryAction.Deed;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// What starts again, and where: connections, machines, their guests, services. What moves from a node that lives stops there first.
+///
+/// Source: Pacemaker Explained, "Resource Operations"; resource-agents' metadata. Typical times are experience
+final class RecoverySteps {
+
+    private static final long SECOND = Timeline.SECOND;
+
+    private final Facts facts;
+
+    RecoverySteps(Facts facts) {
+        this.facts = facts;
+    }
+
+    /// Whose steps follow each other: instances to which the same happens at the same times.
+    private record Row(Subject subject, List<Bar> bars) {
+    }
+
+    private record Bar(Deed deed, long begin, long end) {
+    }
+
+    /// Returns the actions with their order, before they are scheduled.
+    RecoveryOrder actions(Course course) {
+        return new RecoveryOrder(facts, course.fates().stream()
+                .flatMap(fate -> primitive(fate).stream().flatMap(primitive -> actions(primitive, fate, course))).toList());
+    }
+
+    List<TimelineStep> steps(RecoveryOrder order, Course course) {
+        List<TimelineStep> steps = new ArrayList<>();
+        Map<Fate, List<RecoveryAction>> byFate = new IdentityHashMap<>();
+        order.actions().forEach(action -> byFate.computeIfAbsent(action.fate(), _ -> new ArrayList<>()).add(action));
+        Map<Row, List<List<RecoveryAction>>> rows = course.fates().stream().filter(byFate::containsKey).map(byFate::get)
+                .collect(Collectors.groupingBy(own -> row(own, order), LinkedHashMap::new, Collectors.toList()));
+        rows.forEach((row, all) -> {
+            Lane lane = Lane.of(row.subject(), names(all.stream().map(List::getFirst).toList()));
+            for (int i = 0; i < row.bars().size(); i++) {
+                int number = i;
+                if (!all.getFirst().get(i).isImplied()) {
+                    steps.add(step(lane, all.stream().map(own -> own.get(number)).toList(), order));
+                }
+            }
+        });
+        return steps;
+    }
+
+    private Row row(List<RecoveryAction> own, RecoveryOrder order) {
+        return new Row(own.getFirst().deed() == Deed.MIGRATE ? Subject.MACHINES : subject(own.getFirst().primitive()),
+                own.stream().map(action -> new Bar(action.deed(), order.begin(action).typical(), order.end(action).typical())).toList());
+    }
+
+    private Subject subject(Primitive primitive) {
+        if (OperationTimes.isMachine(facts, primitive)) {
+            return primitive.guestNode().isPresent() ? Subject.GUESTS : Subject.MACHINES;
+        }
+        return primitive.isRemoteConnection() ? Subject.REMOTE_NODES : Subject.SERVICES;
+    }
+
+    /// what happens to an instance, in its order
+    private Stream<RecoveryAction> actions(Primitive primitive, Fate fate, Course course) {
+        boolean starts = fate.turn() == Turn.MOVED || fate.turn() == Turn.RESTARTED || fate.turn() == Turn.STARTED;
+        if (primitive.isRemoteConnection() && fate.turn() == Turn.RESTARTED && course.plan().situation().gone().contains(fate.instance())) {
+            return Stream.of(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.FENCING, OperationTimes.BOOT, 60 * SECOND));
+        }
+        if (primitive.isRemoteConnection()) {
+            return starts || fate.turn() == Turn.MIGRATED ? Stream.of(new RecoveryAction(Deed.START, primitive, fate, Awaits.REMOTE_FENCING, OperationTimes.of(facts, primitive, "start"), 60 * SECOND)) : Stream.empty();
+        }
+        List<RecoveryAction> actions = new ArrayList<>();
+        if (fate.role().before() && (!fate.role().after() || fate.turn() != Turn.KEPT) && fate.from().isPresent()) {
+            actions.add(course.isAlive(fate.from().get())
+                    ? new RecoveryAction(Deed.DEMOTE, primitive, fate, Awaits.PLAN, OperationTimes.of(facts, primitive, "demote"), limit(primitive, "demote"))
+                    : new RecoveryAction(Deed.DEMOTE, primitive, fate, Awaits.FENCING, 0, 0));
+        }
+        if (fate.turn() == Turn.MIGRATED) {
+            actions.add(new RecoveryAction(Deed.MIGRATE, primitive, fate, Awaits.PLAN, OperationTimes.of(facts, primitive, "migrate_to"),
+                    limit(primitive, "migrate_to") + limit(primitive, "migrate_from")));
+        }
+        if (starts && !primitive.isFenceDevice()) {
+            if (fate.turn() != Turn.STARTED && fate.from().isPresent()) {
+                actions.add(stop(primitive, fate, course));
+            }
+            actions.add(new RecoveryAction(Deed.START, primitive, fate, Awaits.FENCING, OperationTimes.of(facts, primitive, "start"),
+                    limit(primitive, "start")));
+            if (subject(primitive) == Subject.GUESTS) {
+                actions.add(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.NOTHING, OperationTimes.BOOT, primitive.meta("remote-connect-timeout").flatMap(Durations::millis).orElse(60 * SECOND)));
+            }
+        }
+        if (fate.isPromotedAnew()) {
+            actions.add(new RecoveryAction(Deed.PROMOTE, primitive, fate, Awaits.FENCING, OperationTimes.of(facts, primitive, "promote"), limit(primitive, "promote")));
+        }
+        return actions.stream();
+    }
+
+    /// the same that happens to several at the same time
+    private static TimelineStep step(Lane lane, List<RecoveryAction> all, RecoveryOrder order) {
+        RecoveryAction one = all.getFirst();
+        When begin = order.begin(one);
+        When end = all.stream().map(order::end).reduce(order.end(one), When::later);
+        Map<String, String> places = places(all);
+        String targets = Prose.targets(places);
+        Map<String, String> resources = new LinkedHashMap<>();
+        all.forEach(each -> resources.put(each.fate().instance(), each.place()));
+        String running = Prose.places(resources, "is running on", "are running on");
+        String typically = "typically " + Durations.seconds(one.typical());
+        String worst = Durations.seconds(limit(all));
+        if (one.primitive().isRemoteConnection() && one.deed() != Deed.BOOT) {
+            return step(Kind.CONNECTION, lane, begin, end, "connect from " + targets, "%s.".formatted(Prose.places(places, "is connected from", "are connected from")), all,
+                    typically + ", after any fencing of remote and guest nodes; %s at worst".formatted(worst));
+        }
+        return switch (one.deed()) {
+            case DEMOTE -> step(Kind.STOP, lane, begin, end, "demote on " + targets, "%s.".formatted(Prose.places(places, "is demoted on", "are demoted on")), all,
+                    "%s; demote timeout %s at worst".formatted(typically, worst));
+            case STOP -> step(Kind.STOP, lane, begin, end, "stop on " + targets, "%s.".formatted(Prose.places(places, "stops on", "stop on")), all,
+                    "%s%s; stop timeout %s at worst".formatted(typically,
+                            Actions.waitAtStop(one.primitive()) > 0 ? ", including the wait for NFSv4 leases (wait_for_leasetime_on_stop)" : "", worst));
+            case MIGRATE -> step(Kind.MACHINES, lane, begin, end, "migrate to " + targets,
+                    "%s.".formatted(Prose.places(places, "migrates live to", "migrate live to")), all,
+                    "%s; migrate_to and migrate_from timeouts %s at worst".formatted(typically, worst))
+                    .asMilestone(Prose.places(resources, "has migrated to", "have migrated to"));
+            case START -> step(lane.subject() == Subject.SERVICES ? Kind.SERVICES : Kind.MACHINES, lane, begin, end,
+                    (lane.subject() == Subject.SERVICES ? "start on " : Count.form(all.size(), "VM starts on ", "VMs start on ")) + targets,
+                    "%s.".formatted(running), all, "%s; start timeout %s at worst".formatted(typically, worst)).asMilestone(running);
+            case BOOT -> step(Kind.CONNECTION, lane, begin, end, "connect", "%s %s booted and reconnected to the cluster.".formatted(Names.listed(names(all), Prose.MOST),
+                    Count.form(names(all).size(), "has", "have")), all, "%s to boot; remote-connect-timeout %s at worst".formatted(typically, worst));
+            case PROMOTE -> step(Kind.SERVICES, lane, begin, end, "promote on " + targets, "%s.".formatted(Prose.places(places, "is promoted on", "are promoted on")), all,
+                    "%s; promote timeout %s at worst".formatted(typically, worst)).asMilestone(Prose.places(resources, "is promoted on", "are promoted on"));
+        };
+    }
+
+    /// What went with its node counts as stopped once that is fenced, and a machine that has crashed is off already. Others may have to stop before.
+    private RecoveryAction stop(Primitive primitive, Fate fate, Course course) {
+        boolean machine = OperationTimes.isMachine(facts, primitive);
+        boolean runs = !(machine && isFailed(fate.instance(), course)) && course.isAlive(fate.from().orElseThrow());
+        return runs ? new RecoveryAction(Deed.STOP, primitive, fate, Awaits.PLAN,
+                OperationTimes.of(facts, primitive, "stop"), limit(primitive, "stop"))
+                : new RecoveryAction(Deed.STOP, primitive, fate, Awaits.FENCING, 0, 0);
+    }
+
+    /// As the operation or the operation defaults say; Pacemaker's own 20 s where that hangs on a date.
+    private long limit(Primitive primitive, String action) {
+        return facts.actions().timeout(primitive, action).orElse(20 * SECOND);
+    }
+
+    private static boolean isFailed(String instance, Course course) {
+        return course.plan().situation().failing().contains(instance);
+    }
+
+    private static long limit(List<RecoveryAction> all) {
+        return all.stream().mapToLong(RecoveryAction::limit).max().orElse(0);
+    }
+
+    private Optional<Primitive> primitive(Fate fate) {
+        return facts.resources().find(fate.resource()).filter(Primitive.class::isInstance).map(Primitive.class::cast);
+    }
+
+    private static TimelineStep step(Kind kind, Lane lane, When begin, When end, String label, String text, List<RecoveryAction> about, String origin) {
+        return new TimelineStep(kind, lane, Ending.DONE, begin.typical(), end.typical(), end.bound(), label, text,
+                about.stream().map(each -> each.primitive().id()).distinct().toList(), origin);
+    }
+
+    private static List<String> names(List<RecoveryAction> all) {
+        return all.stream().map(RecoveryAction::name).distinct().toList();
+    }
+
+    private static Map<String, String> places(List<RecoveryAction> all) {
+        Map<String, String> places = new LinkedHashMap<>();
+        all.forEach(each -> places.put(each.name(), each.place()));
+        return places;
+    }
+}

@@ -1,0 +1,92 @@
+package org.quorate.simulate.whatif.timeline;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.model.ElementId;
+import org.quorate.model.Resource;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.EventWords;
+import org.quorate.simulate.whatif.event.Prose;
+import org.quorate.simulate.whatif.fencing.FencingOrder;
+import org.quorate.simulate.whatif.outage.FailedOperations;
+import org.quorate.simulate.whatif.placement.Course;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// When things happen: a typical time and the worst that the design's timeouts allow, phase after phase. Typical times of fencing and
+/// booting are experience, not configuration.
+public final class Timeline {
+
+    public static final long SECOND = 1000;
+
+    private final Facts facts;
+    private final EventWords words;
+
+    private Timeline(Facts facts, EventWords words) {
+        this.facts = facts;
+        this.words = words;
+    }
+
+    /// @param steps     in the order of the typical times
+    /// @param downtimes by instance
+    /// @param postponed see [Transitions.Result#postponed()]
+    public record Result(List<TimelineStep> steps, Map<String, Downtime> downtimes, boolean isPartial, Set<String> postponed) {
+    }
+
+    public static Result of(Facts facts, FencingOrder order, EventWords words, Course course, boolean isUnchanged, boolean isStorageUnknown) {
+        Phase noticing = new NoticingSteps(facts).after(When.EVENTS, course);
+        LateRemotes late = LateRemotes.of(facts, course);
+        Phase planning = new PlanningSteps(facts).after(noticing.end(), course, late);
+        RecoverySteps recovery = new RecoverySteps(facts);
+        RecoveryOrder actions = recovery.actions(course);
+        Transitions.Result transitions = new Transitions(facts, course, new FencingSteps(facts, order), actions, late).run(planning.end());
+        List<TimelineStep> following = Stream.of(noticing.steps(), planning.steps(), transitions.steps(), recovery.steps(actions, course)).flatMap(List::stream)
+                .sorted(Comparator.comparingLong(TimelineStep::typical)).toList();
+        String end = course.events().isEmpty() ? "No event has occurred yet." : end(course, following.isEmpty(),
+                isUnchanged, isStorageUnknown);
+        return new Result(Stream.concat(Stream.of(new Timeline(facts, words).event(course.events(), end)), following.stream()).toList(),
+                Downtimes.of(actions.actions(), actions, course), actions.actions().stream().anyMatch(actions::awaitsUnmeasuredDatabase),
+                transitions.postponed());
+    }
+
+    private static String end(Course course, boolean isAll, boolean isUnchanged, boolean isStorageUnknown) {
+        List<String> blocked = FailedOperations.blocked(course.before(), course.events());
+        if (!blocked.isEmpty()) {
+            return ". %s %s blocked until the failure is cleaned up (pcs resource cleanup %s).".formatted(
+                    Names.listed(blocked, Prose.MOST), Count.form(blocked.size(), "is", "are"),
+                    Assignment.resource(blocked.getFirst()));
+        }
+        return !isAll ? "." : isUnchanged ? ": the cluster was already in this state."
+                : isStorageUnknown ? ": the impact is unknown because some resources have no linked volume." : ": the cluster continues unchanged.";
+    }
+
+    private TimelineStep event(List<Event> events, String end) {
+        List<ElementId> elements = events.stream().flatMap(event -> switch (event) {
+            case Event.Fail(var part) -> Stream.of(part.element());
+            case Event.Crash(var part, var _) -> Stream.of(part.element());
+            case Event.Return(var part) -> Stream.of(part.element());
+            case Event.Shutdown(var node) -> Stream.of(node.element());
+            case Event.Standby(String node, boolean _) -> element(node);
+            case Event.Maintenance(String node, boolean _) -> element(node);
+            case Event.StartFails(String resource, String _) -> facts.resources().find(resource).map(Resource::id).stream();
+            case Event.StopFails(String resource) -> facts.resources().find(resource).map(Resource::id).stream();
+            case Event.Cut cut -> facts.resources().find(cut.resource()).map(Resource::id).stream();
+            case Event.Ticket _, Event.Split _, Event.Join _ -> Stream.empty();
+        }).toList();
+        String what = events.stream().map(words::phrase).collect(Collectors.joining(", "));
+        return new TimelineStep(Kind.EVENT, Lane.EVENTS, Ending.DONE, 0, 0, 0, what, what + end, elements, "");
+    }
+
+    private Stream<ElementId> element(String node) {
+        return facts.nodes().find(node).map(Node::element).stream();
+    }
+}
