@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AdvisedOperations;
@@ -16,9 +15,9 @@ import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentMetadata;
 import org.quorate.agents.Verb;
+import org.quorate.analysis.RuleEvaluator.Result;
 import org.quorate.model.AgentName;
 import org.quorate.model.CibBoolean;
-import org.quorate.model.CibRule;
 import org.quorate.model.Numbers;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
@@ -43,11 +42,6 @@ public final class Actions {
         onFail = NvSet.text(defaults.stream().filter(set -> set.rule().isEmpty()).toList(), "on-fail");
         this.defaults = defaults.stream().filter(set -> set.pair(TIMEOUT).isPresent())
                 .sorted(Comparator.comparingInt(set -> -set.score().map(text -> new Score(text).orZero()).orElse(0))).toList();
-    }
-
-    /// Whether a condition holds; what depends on the time cannot be known.
-    private enum Answer {
-        NO, UNKNOWN, YES
     }
 
     /// The time that an action which does not recur has, in milliseconds; empty: not known, since it hangs on a date or the like.
@@ -84,10 +78,11 @@ public final class Actions {
     }
 
     private Optional<Long> byDefault(AgentName agent, Operation action) {
+        RuleContext context = RuleContext.ofAgent(agent, new RuleContext.Action(action.name(), interval(action)));
         for (NvSet set : defaults) {
-            Answer answer = set.rule().map(rule -> holds(rule, agent, action)).orElse(Answer.YES);
-            if (answer != Answer.NO) {
-                return answer == Answer.YES ? set.pair(TIMEOUT).flatMap(Nv::text).map(Actions::millis) : Optional.empty();
+            Result applies = set.rule().map(rule -> new RuleEvaluator(null).evaluate(rule, context)).orElse(Result.TRUE);
+            if (applies != Result.FALSE) {
+                return applies == Result.TRUE ? set.pair(TIMEOUT).flatMap(Nv::text).map(Actions::millis) : Optional.empty();
             }
         }
         return Optional.of(DEFAULT_TIMEOUT);
@@ -95,32 +90,6 @@ public final class Actions {
 
     private static long millis(String text) {
         return Durations.millis(text).filter(millis -> millis > 0).orElse(DEFAULT_TIMEOUT);
-    }
-
-    private static Answer holds(CibRule rule, AgentName agent, Operation action) {
-        Stream<Answer> answers = rule.expressions().stream().map(expression -> holds(expression, agent, action));
-        boolean any = rule.booleanOp().filter(operator -> operator.equalsIgnoreCase("or")).isPresent();
-        return (any ? answers.max(Comparator.naturalOrder()) : answers.min(Comparator.naturalOrder())).orElse(Answer.NO);
-    }
-
-    private static Answer holds(CibRule.Expression expression, AgentName agent, Operation action) {
-        return switch (expression) {
-            case CibRule.NestedRule(CibRule nested) -> holds(nested, agent, action);
-            case CibRule.OperationExpression operation -> answer(operation.name().equals(action.name())
-                    && operation.interval().flatMap(Durations::millis).filter(millis -> millis != interval(action)).isEmpty());
-            case CibRule.ResourceExpression resource -> answer(matches(resource.agent(), agent));
-            case CibRule.DateExpression _, CibRule.NodeExpression _, CibRule.ForeignExpression _ -> Answer.UNKNOWN;
-        };
-    }
-
-    private static boolean matches(CibRule.AgentPattern pattern, AgentName agent) {
-        return pattern.standard().filter(Predicate.not(agent.standard()::equals)).isEmpty()
-                && pattern.provider().filter(provider -> !agent.provider().equals(Optional.of(provider))).isEmpty()
-                && pattern.type().filter(Predicate.not(agent.type()::equals)).isEmpty();
-    }
-
-    private static Answer answer(boolean known) {
-        return known ? Answer.YES : Answer.NO;
     }
 
     /// The monitors that recur while a resource runs, those that are switched off left out.

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// What a rule says of a node attribute: its value compared with another one, as text, number or version.
 ///
 /// Source: lib/pengine/rules.c (`accept_attr_expr`, `compare_attr_expr_vals`), lib/common/utils.c (`compare_version`)
-public final class AttributeComparison {
+final class AttributeComparison {
 
     /// as `strtoll` reads it: what follows the digits is ignored
     private static final Pattern INTEGER = Pattern.compile("\\s*([+-]?\\d{1,18})");
@@ -20,7 +20,7 @@ public final class AttributeComparison {
     /// @param left      null: the node has no such attribute
     /// @param right     null: there is nothing to compare with
     /// @param type      `string`, `integer`, `number`, `version`; null: what the operation and the values suggest
-    public static boolean holds(String operation, @Nullable String left, @Nullable String right, @Nullable String type) {
+    static boolean holds(String operation, @Nullable String left, @Nullable String right, @Nullable String type) {
         return switch (operation.toLowerCase(Locale.ROOT)) {
             case "defined" -> left != null;
             case "not_defined" -> left == null;

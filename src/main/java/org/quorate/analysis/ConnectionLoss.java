@@ -8,23 +8,17 @@ import java.util.stream.Collectors;
 import org.quorate.agents.AgentTrait;
 import org.quorate.model.CibRule;
 import org.quorate.model.LocationConstraint;
-import org.quorate.model.Score;
 
 /// What location constraints make of a node whose agents tell that it has lost its network.
 public final class ConnectionLoss {
 
     private final Facts facts;
-    private final RuleMatch connected;
-    private final RuleMatch lost;
+    private final Set<String> zero;
 
     public ConnectionLoss(Facts facts) {
         this.facts = facts;
-        Set<String> zero = facts.primitives(AgentTrait.CONNECTIVITY)
+        zero = facts.primitives(AgentTrait.CONNECTIVITY)
                 .flatMap(each -> facts.agent(each).attributes().keySet().stream()).collect(Collectors.toSet());
-        ToldAttributes told = facts.toldAttributes();
-        connected = new RuleMatch(facts.nodes(), told, facts.topology().cluster());
-        lost = new RuleMatch(facts.nodes(), name -> zero.contains(name) ? Optional.of("0") : told.byAgent(name),
-                facts.topology().cluster());
     }
 
     /// By how much a constraint changes the score of a node then, at most; empty: not known.
@@ -35,12 +29,14 @@ public final class ConnectionLoss {
             return Optional.empty();
         }
         return facts.nodes().all().stream()
-                .map(node -> rules.stream().mapToLong(rule -> Math.abs(score(connected, rule, node) - score(lost, rule, node))).sum())
+                .map(node -> rules.stream().mapToLong(rule -> change(rule, node)).sum())
                 .max(Comparator.naturalOrder());
     }
 
-    private static int score(RuleMatch match, CibRule rule, Node node) {
-        return !match.matches(rule, node) ? 0 : rule.score().or(() -> rule.scoreAttribute().flatMap(name -> match.attribute(node, name)))
-                .map(text -> new Score(text).orZero()).orElse(0);
+    private long change(CibRule rule, Node node) {
+        RuleEvaluator rules = new RuleEvaluator(null);
+        RuleContext connected = RuleContext.ofNode(name -> facts.preferences().attribute(node, name));
+        RuleContext lost = RuleContext.ofNode(name -> zero.contains(name) ? "0" : facts.preferences().attribute(node, name));
+        return Math.abs(rules.score(rule, connected).orElse(0) - rules.score(rule, lost).orElse(0));
     }
 }

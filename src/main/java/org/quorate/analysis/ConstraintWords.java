@@ -4,20 +4,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.model.CibRule;
+import org.quorate.model.Cluster;
+import org.quorate.model.ClusterElement;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.ColocationSetConstraint;
 import org.quorate.model.Constraint;
+import org.quorate.model.ElementId;
 import org.quorate.model.Foreign;
 import org.quorate.model.LocationConstraint;
+import org.quorate.model.NvSet;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.OrderSetConstraint;
 import org.quorate.model.Score;
 import org.quorate.model.TicketConstraint;
 import org.quorate.model.Topology;
 
-/// Finds words of constraints that Pacemaker's schema refuses.
+/// Finds words of constraints and rules that Pacemaker's schema refuses.
 ///
-/// Source: Pacemaker 2.1.5 and 3.0.2 xml/constraints-*.rng, score.rng
+/// Source: Pacemaker 2.1.5 and 3.0.2 xml/constraints-*.rng, rule-*.rng, score.rng
 public final class ConstraintWords {
 
     private static final List<String> SCORES = List.of("a whole number", "INFINITY", "-INFINITY");
@@ -26,6 +31,9 @@ public final class ConstraintWords {
     private static final List<String> ACTIONS = List.of("start", "promote", "demote", "stop");
     private static final List<String> KINDS = List.of("Mandatory", "Optional", "Serialize");
     private static final List<String> LOSSES = List.of("stop", "demote", "fence", "freeze");
+    private static final List<String> COMPARISONS = List.of("eq", "ne", "lt", "lte", "gt", "gte", "defined", "not_defined");
+    private static final List<String> TIME_UNITS = List.of("years", "months", "weeks", "hours", "minutes", "seconds", "monthdays",
+            "weekdays", "yeardays", "yearsdays", "weekyears", "moon");
     private static final String OF_COLOCATIONS = "score-attribute(-mangle)?|influence|node-attribute|(with-)?rsc(-role|-instance)?";
     private static final String OF_ORDERS = "symmetrical|require-all|kind|(first|then)(-action|-instance)?";
 
@@ -37,7 +45,38 @@ public final class ConstraintWords {
     static List<Unread> unread(Topology topology) {
         ConstraintWords words = new ConstraintWords();
         topology.all(Constraint.class).forEach(words::look);
+        Cluster cluster = topology.cluster();
+        Stream.of(cluster.properties(), cluster.resourceDefaults(), cluster.operationDefaults())
+                .forEach(sets -> words.rulesOfSets(List.of(), "the cluster", sets));
+        topology.all(ClusterElement.class)
+                .forEach(owner -> Effective.sets(owner).forEach(sets -> words.rulesOfSets(List.of(owner.id()), owner.name(), sets)));
         return words.unread;
+    }
+
+    private void rulesOfSets(List<ElementId> subject, String owner, List<NvSet> sets) {
+        sets.forEach(set -> set.rule().ifPresent(rule -> rule(subject, owner, rule)));
+    }
+
+    private void rule(List<ElementId> subject, String owner, CibRule rule) {
+        List<Choice> choices = new ArrayList<>();
+        rule.withNested().forEach(each -> choices.add(new Choice("boolean-op", each.booleanOp(), List.of("and", "or"))));
+        rule.all(CibRule.NodeExpression.class).forEach(test -> {
+            choices.add(new Choice("operation", Optional.of(test.operation()), COMPARISONS));
+            choices.add(new Choice("type", test.type(), List.of("string", "integer", "number", "version")));
+            choices.add(new Choice("value-source", test.valueSource(), List.of("literal", "param", "meta")));
+        });
+        rule.dates().forEach(date -> {
+            choices.add(new Choice("date", Optional.of(date.operation()), List.of("lt", "gt", "in_range", "date_spec")));
+            date.spec().ifPresent(spec -> spec.parts().keySet()
+                    .forEach(unit -> choices.add(new Choice("date_spec", Optional.of(unit), TIME_UNITS))));
+        });
+        for (Choice choice : choices) {
+            choice.value().filter(value -> !choice.allowed().contains(value)).ifPresent(value -> unread.add(PacemakerWords
+                    .unread(subject, "a rule of " + owner, choice.option(), value, PacemakerWords.expected(value, choice.allowed()))));
+        }
+    }
+
+    private record Choice(String option, Optional<String> value, List<String> allowed) {
     }
 
     /// The names of its attributes that no schema takes in a constraint of its kind.
@@ -63,6 +102,11 @@ public final class ConstraintWords {
                 word(location, "discovery", location.discovery(), DISCOVERIES);
                 if (location.place() instanceof LocationConstraint.OnNode(String _, Score score)) {
                     score(location, Optional.of(score));
+                }
+                for (CibRule rule : location.rules()) {
+                    word(location, "role", rule.role(), ROLES);
+                    score(location, rule.score().map(Score::new));
+                    rule(List.of(location.id()), location.name(), rule);
                 }
             }
             case ColocationConstraint colocation -> {

@@ -20,7 +20,7 @@ public final class DependentNodes {
     public static List<Node> missing(Facts facts, Resource dependent, Resource primary, boolean promoted) {
         Resource outermost = facts.resources().outermost(primary);
         List<Node> places = facts.colocations().places(outermost, facts.locations()).stream()
-                .filter(node -> !promoted || facts.preferences().allowsPromotion(outermost, node)).toList();
+                .filter(node -> !promoted || facts.locations().allowsPromotion(outermost, node)).toList();
         List<Node> missing = places.stream().filter(node -> !facts.locations().allows(dependent, node)).toList();
         boolean hasChoice = !promoted && (outermost instanceof Clone || outermost instanceof Bundle);
         return hasChoice && missing.size() < places.size() ? List.of() : missing;

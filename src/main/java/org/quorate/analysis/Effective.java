@@ -74,8 +74,8 @@ final class Effective {
             case Primitive primitive -> primitive.template().isPresent() || primitive.operationSet().reference().isPresent()
                     || sets(primitive).anyMatch(Effective::anyRefers) || primitive.operations().stream()
                             .anyMatch(operation -> anyRefers(operation.attributes()) || anyRefers(operation.meta()));
-            case LocationConstraint location -> location.place() instanceof LocationConstraint.ByRules(List<CibRule> all)
-                    && all.stream().anyMatch(rule -> rule.reference().isPresent()) || setsRefer(location.resourceSets());
+            case LocationConstraint location -> location.rules().stream().flatMap(CibRule::withNested)
+                    .anyMatch(rule -> rule.reference().isPresent()) || setsRefer(location.resourceSets());
             case Constraint constraint -> setsRefer(constraint.resourceSets());
             default -> sets(element).anyMatch(Effective::anyRefers);
         };
@@ -100,7 +100,7 @@ final class Effective {
     }
 
     /// all sets of pairs of an element, without those of its operations
-    private static Stream<List<NvSet>> sets(ClusterElement element) {
+    static Stream<List<NvSet>> sets(ClusterElement element) {
         return switch (element) {
             case Primitive primitive -> Stream.of(primitive.instanceAttributes(), primitive.metaAttributes(), primitive.utilization());
             case Template template -> Stream.of(template.instanceAttributes(), template.metaAttributes(), template.utilization());
@@ -149,7 +149,7 @@ final class Effective {
     }
 
     private void index(CibRule rule) {
-        rule.id().ifPresent(id -> rules.putIfAbsent(id, rule));
+        rule.withNested().forEach(each -> each.id().ifPresent(id -> rules.putIfAbsent(id, each)));
     }
 
     private Element resolved(Element element) {
@@ -236,6 +236,14 @@ final class Effective {
     }
 
     private CibRule rule(CibRule rule) {
-        return rule.reference().map(rules::get).orElse(rule);
+        return rule(rule, List.of());
+    }
+
+    /// A reference to an enclosing rule stays a reference.
+    private CibRule rule(CibRule written, List<CibRule> enclosing) {
+        CibRule rule = written.reference().map(rules::get).filter(each -> !enclosing.contains(each)).orElse(written);
+        List<CibRule> path = Stream.concat(enclosing.stream(), Stream.of(rule)).toList();
+        return rule.withExpressions(rule.expressions().stream()
+                .map(each -> each instanceof CibRule.NestedRule(CibRule nested) ? new CibRule.NestedRule(rule(nested, path)) : each).toList());
     }
 }

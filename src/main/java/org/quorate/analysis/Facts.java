@@ -77,8 +77,8 @@ public final class Facts {
         remotes = new Lazy<>(() -> Remote.of(topology, nodes()));
         votes = new Lazy<>(() -> Votes.of(topology, sbd().breaksTies()));
         preferences = new Lazy<>(() -> Preferences.of(this));
-        locations = new Lazy<>(() -> Locations.of(topology, resources(), preferences()));
         fencing = new Lazy<>(() -> Fencing.of(topology, software, agents, nodes(), sbd(), origins()));
+        locations = new Lazy<>(() -> new Locations(resources(), preferences()));
         fencePaths = new Lazy<>(() -> new FencePaths(topology, fencing(), fenceTimeouts(), locations()));
         guests = new Lazy<>(() -> new Guests(remotes(), resources(), locations()));
         fenceDelays = new Lazy<>(() -> new FenceDelays(topology, version(), fencing(), nodes(), votes()));

@@ -8,17 +8,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.model.LocationConstraint;
-import org.quorate.model.NamePattern;
 import org.quorate.model.Resource;
+import org.quorate.model.ResourcePattern;
 import org.quorate.model.Topology;
 
 /// Location constraints by the resources that they speak of, so that nobody goes through all of them for each resource.
-/// What is said of the promoted role is left out: it does not keep a resource from starting.
 final class LocationIndex {
 
     private final Resources resources;
     private final Map<String, List<Entry>> byName = new HashMap<>();
-    private final List<Entry> byPattern = new ArrayList<>();
+    private final Map<Entry, ResourcePattern> byPattern = new HashMap<>();
     /// those of them that fit a name
     private final Map<String, List<Entry>> matched = new ConcurrentHashMap<>();
 
@@ -34,9 +33,7 @@ final class LocationIndex {
         LocationIndex index = new LocationIndex(resources);
         List<LocationConstraint> all = topology.all(LocationConstraint.class).toList();
         for (int place = 0; place < all.size(); place++) {
-            if (all.get(place).role().filter(Actions::isPromoted).isEmpty()) {
-                index.add(new Entry(place, all.get(place)));
-            }
+            index.add(new Entry(place, all.get(place)));
         }
         return index;
     }
@@ -46,7 +43,7 @@ final class LocationIndex {
             case LocationConstraint.Named _, LocationConstraint.Sets _ -> entry.constraint().resources().stream().map(resources::meant)
                     .flatMap(Collection::stream).distinct()
                     .forEach(name -> byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(entry));
-            case LocationConstraint.Pattern _ -> byPattern.add(entry);
+            case LocationConstraint.Pattern(String regex) -> byPattern.put(entry, new ResourcePattern(regex));
         }
     }
 
@@ -56,15 +53,11 @@ final class LocationIndex {
         for (Resource part : parts) {
             byName.getOrDefault(part.name(), List.of()).forEach(entry -> found.put(entry.place(), entry.constraint()));
             if (!byPattern.isEmpty() && resources.parent(part.name()).isEmpty()) {
-                matched.computeIfAbsent(part.name(), name -> byPattern.stream().filter(entry -> finds(entry.constraint(), name)).toList())
+                matched.computeIfAbsent(part.name(), name -> byPattern.entrySet().stream().filter(each -> each.getValue().matches(name))
+                        .map(Map.Entry::getKey).toList())
                         .forEach(entry -> found.put(entry.place(), entry.constraint()));
             }
         }
         return List.copyOf(found.values());
-    }
-
-    private static boolean finds(LocationConstraint constraint, String name) {
-        return constraint.subject() instanceof LocationConstraint.Pattern(String regex)
-                && (regex.startsWith("!") ? !NamePattern.finds(regex.substring(1), name) : NamePattern.finds(regex, name));
     }
 }

@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import org.quorate.model.CibBoolean;
+import org.quorate.model.Clone;
+import org.quorate.model.Group;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Resource;
-import org.quorate.model.Topology;
+import org.quorate.model.Score;
 
 /// Where resources may run, by location constraints and by the kind of node alone: no load, no colocation, no state.
 ///
@@ -20,22 +21,16 @@ public final class Locations {
 
     private final Resources resources;
     private final Preferences preferences;
-    private final boolean symmetric;
     private final ConcurrentMap<String, NodeScores> tables = new ConcurrentHashMap<>();
 
-    private Locations(Topology topology, Resources resources, Preferences preferences) {
+    Locations(Resources resources, Preferences preferences) {
         this.resources = resources;
         this.preferences = preferences;
-        symmetric = topology.cluster().property("symmetric-cluster").map(value -> !CibBoolean.isFalse(value)).orElse(true);
-    }
-
-    static Locations of(Topology topology, Resources resources, Preferences preferences) {
-        return new Locations(topology, resources, preferences);
     }
 
     /// Whether resources may run anywhere unless told otherwise (`symmetric-cluster`, true by default).
     public boolean isSymmetric() {
-        return symmetric;
+        return preferences.isSymmetric();
     }
 
     /// The constraints that bear on where a resource (or the group or clone around it) runs, in document order. One on what is cloned
@@ -49,7 +44,13 @@ public final class Locations {
 
     /// The constraints that give a resource a negative score on a node.
     public List<LocationConstraint> bans(Resource resource, Node node) {
-        return of(resource).stream().filter(each -> preferences.points(each).getOrDefault(node.name(), 0) < 0).toList();
+        return parts(resources.outermost(resource)).stream().flatMap(part -> preferences.scoringAtMost(-1, part, node, false))
+                .distinct().toList();
+    }
+
+    /// Whether no constraint on the promoted role bans an outermost resource from a node.
+    boolean allowsPromotion(Resource outermost, Node node) {
+        return parts(outermost).stream().flatMap(part -> preferences.scoringAtMost(-Score.LIMIT, part, node, true)).findAny().isEmpty();
     }
 
     /// Whether Pacemaker looks for a resource on all nodes, also on those where it may not run; a constraint with `resource-discovery`
@@ -60,6 +61,9 @@ public final class Locations {
 
     private List<Resource> parts(Resource outermost) {
         List<Resource> parts = new ArrayList<>(List.of(outermost));
+        if (outermost instanceof Clone clone) {
+            resources.find(clone.child()).filter(Group.class::isInstance).ifPresent(parts::add);
+        }
         resources.primitives(outermost).filter(primitive -> !primitive.equals(outermost)).forEach(parts::add);
         return parts;
     }

@@ -27,6 +27,14 @@ public record Node(String name, Kind kind, ElementId element, Optional<ElementId
         public String term() {
             return term;
         }
+
+        String attribute() {
+            return switch (this) {
+                case CLUSTER -> "cluster";
+                case REMOTE -> "remote";
+                case GUEST -> "container";
+            };
+        }
     }
 
     public boolean isClusterNode() {
@@ -35,10 +43,6 @@ public record Node(String name, Kind kind, ElementId element, Optional<ElementId
 
     /// What rules know as `#kind`.
     public String kindAttribute() {
-        return switch (kind) {
-            case CLUSTER -> "cluster";
-            case REMOTE -> "remote";
-            case GUEST -> "container";
-        };
+        return kind.attribute();
     }
 }

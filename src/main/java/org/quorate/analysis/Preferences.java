@@ -1,17 +1,25 @@
 package org.quorate.analysis;
 
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.CibRule;
+import org.quorate.model.Cluster;
+import org.quorate.model.ElementId;
 import org.quorate.model.LocationConstraint;
+import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.model.ResourcePattern;
+import org.quorate.model.ResourceSet;
 import org.quorate.model.Score;
 
 /// The scores that location constraints and the kinds of nodes give to a resource, before colocations: what
@@ -20,21 +28,21 @@ import org.quorate.model.Score;
 public final class Preferences {
 
     private final Facts facts;
-    private final RuleMatch rules;
+    private final RuleEvaluator rules = new RuleEvaluator(Instant.now());
+    private final Map<ElementId, String> ids;
     private final LocationIndex constraints;
     /// of what no constraint speaks of, and of what never runs on remote and guest nodes besides
     private final NodeScores everywhere;
     private final NodeScores onClusterNodes;
     private final int[] remote;
     /// many resources have the same rules, such as that which keeps virtual machines on cluster nodes
-    private final Map<List<CibRule>, Map<String, Integer>> byRules = new ConcurrentHashMap<>();
+    private final Map<CibRule, Map<String, Integer>> byRule = new ConcurrentHashMap<>();
 
     private Preferences(Facts facts) {
         this.facts = facts;
-        rules = new RuleMatch(facts.nodes(), facts.toldAttributes(), facts.topology().cluster());
+        ids = NodeIds.of(facts.topology());
         constraints = LocationIndex.of(facts.topology(), facts.resources());
-        boolean symmetric = facts.topology().cluster().property("symmetric-cluster").map(value -> !CibBoolean.isFalse(value)).orElse(true);
-        everywhere = NodeScores.of(facts.nodes(), symmetric);
+        everywhere = NodeScores.of(facts.nodes(), isSymmetric());
         remote = everywhere.places(this::isRemote);
         onClusterNodes = everywhere.copy();
         onClusterNodes.ruleOut(remote);
@@ -42,6 +50,10 @@ public final class Preferences {
 
     static Preferences of(Facts facts) {
         return new Preferences(facts);
+    }
+
+    boolean isSymmetric() {
+        return facts.topology().cluster().property("symmetric-cluster").filter(CibBoolean::isFalse).isEmpty();
     }
 
     private boolean isRemote(String node) {
@@ -58,9 +70,10 @@ public final class Preferences {
         Set<String> exclusive = new HashSet<>();
         boolean anyExclusive = false;
         for (LocationConstraint location : locations) {
-            Map<String, Integer> points = points(location);
+            Map<String, Integer> points = points(location, resource, false);
             points.forEach(scores::add);
-            if (location.discovery().equals(Optional.of("exclusive"))) {
+            boolean isIgnored = location.place() instanceof LocationConstraint.OnNode on && points.isEmpty() && node(on.node()).isEmpty();
+            if (!isIgnored && location.discovery().equals(Optional.of("exclusive"))) {
                 anyExclusive = true;
                 exclusive.addAll(points.keySet());
             }
@@ -82,42 +95,67 @@ public final class Preferences {
         return primitive.isFenceDevice() || primitive.isRemoteConnection() || primitive.guestNode().isPresent();
     }
 
-    /// Whether no constraint on the promoted role bans an outermost resource from a node.
-    boolean allowsPromotion(Resource resource, Node node) {
-        return facts.topology().all(LocationConstraint.class)
-                .filter(location -> location.resources().stream().anyMatch(name -> facts.resources().isIn(name, resource)))
-                .noneMatch(location -> location.role().filter(Actions::isPromoted).isPresent()
-                        && points(location).getOrDefault(node.name(), 0) <= -Score.LIMIT
-                        || location.place() instanceof LocationConstraint.ByRules(List<CibRule> all) && all.stream()
-                                .anyMatch(rule -> rule.role().filter(Actions::isPromoted).isPresent() && rules.matches(rule, node)
-                                        && score(rule, node) <= -Score.LIMIT));
+    /// The constraints that give a resource, or its promoted role, at most this score on a node.
+    Stream<LocationConstraint> scoringAtMost(int score, Resource resource, Node node, boolean promoted) {
+        return constraints.on(List.of(resource)).stream()
+                .filter(location -> points(location, resource, promoted).getOrDefault(node.name(), 0) <= score);
     }
 
     /// The constraints that bear on where any of these starts, in document order.
     List<LocationConstraint> constraints(List<Resource> parts) {
-        return constraints.on(parts);
+        return constraints.on(parts).stream()
+                .filter(location -> !location.rules().isEmpty() || location.role().filter(Actions::isPromoted).isEmpty()).toList();
     }
 
-    Map<String, Integer> points(LocationConstraint location) {
-        return switch (location.place()) {
-            case LocationConstraint.OnNode(String name, Score score) -> facts.nodes().all().stream()
-                    .filter(node -> node.name().equalsIgnoreCase(name)).findFirst()
-                    .map(node -> Map.of(node.name(), score.orZero())).orElse(Map.of());
-            case LocationConstraint.ByRules(List<CibRule> all) -> byRules.computeIfAbsent(all, this::points);
-        };
+    /// Pacemaker takes the role of a rule from the rule alone, not from its constraint or resource set.
+    private Map<String, Integer> points(LocationConstraint location, Resource resource, boolean promoted) {
+        if (location.place() instanceof LocationConstraint.OnNode(String name, Score score)) {
+            Optional<ResourceSet> set = location.resourceSets().stream().filter(each -> each.resources().stream()
+                    .anyMatch(member -> facts.resources().meant(member).contains(resource.name()))).findFirst();
+            int points = set.flatMap(each -> each.option("score")).map(Score::new).orElse(score).orZero();
+            return node(name).filter(_ -> applies(set.flatMap(each -> each.option("role")).or(location::role), promoted))
+                    .map(node -> Map.of(node.name(), points)).orElse(Map.of());
+        }
+        return location.rules().stream().filter(rule -> applies(rule.role(), promoted))
+                .map(rule -> RuleEvaluator.dependsOnResource(rule) ? points(rule, location, resource)
+                        : byRule.computeIfAbsent(rule, _ -> points(rule, location, resource)))
+                .reduce(Preferences::sum).orElse(Map.of());
     }
 
-    private Map<String, Integer> points(List<CibRule> all) {
-        Map<String, Integer> points = new LinkedHashMap<>();
-        // what is said of the promoted role does not keep a resource from starting
-        all.stream().filter(rule -> rule.role().filter(Actions::isPromoted).isEmpty()).forEach(rule -> facts.nodes().all().stream().filter(node -> rules.matches(rule, node))
-                .forEach(node -> points.merge(node.name(), score(rule, node), Score::add)));
+    private Map<String, Integer> points(CibRule rule, LocationConstraint location, Resource resource) {
+        ResourcePattern pattern = location.subject() instanceof LocationConstraint.Pattern(String regex) ? new ResourcePattern(regex) : null;
+        Map<String, Integer> points = new HashMap<>();
+        for (Node node : facts.nodes().all()) {
+            RuleContext context = RuleContext.ofLocation(
+                    name -> attribute(node, pattern == null ? name : pattern.expand(name, resource.name())),
+                    name -> NvSet.text(resource.instanceAttributes(), name).orElse(null),
+                    name -> facts.resources().inherited(resource, name, facts.topology().cluster().resourceDefaults()).orElse(null));
+            rules.score(rule, context).ifPresent(score -> points.put(node.name(), score));
+        }
         return points;
     }
 
-    /// a node that matches but lacks the attribute of `score-attribute` is closed
-    private int score(CibRule rule, Node node) {
-        return rule.scoreAttribute().map(name -> rules.attribute(node, name).map(value -> new Score(value).orZero()).orElse(-Score.LIMIT))
-                .orElseGet(() -> rule.score().map(text -> new Score(text).orZero()).orElse(0));
+    private Optional<Node> node(String name) {
+        return facts.nodes().find(name).or(() -> facts.nodes().all().stream()
+                .filter(node -> node.name().equalsIgnoreCase(name) || name.equals(ids.get(node.element()))).findFirst());
+    }
+
+    private static Map<String, Integer> sum(Map<String, Integer> first, Map<String, Integer> second) {
+        Map<String, Integer> sum = new HashMap<>(first);
+        second.forEach((node, score) -> sum.merge(node, score, Score::add));
+        return sum;
+    }
+
+    private static boolean applies(Optional<String> role, boolean promoted) {
+        return role.filter(Actions::isPromoted).isPresent() == promoted && role.filter("Stopped"::equalsIgnoreCase).isEmpty();
+    }
+
+    /// The value of a node attribute in a healthy cluster. As in predictions, the first node is the DC.
+    @Nullable String attribute(Node node, String attribute) {
+        Cluster cluster = facts.topology().cluster();
+        BuiltInAttributes builtIn = new BuiltInAttributes(node.name(), ids.getOrDefault(node.element(), node.name()), node.kind(),
+                node.equals(facts.nodes().all().getFirst()), cluster.name());
+        return builtIn.value(attribute,
+                name -> facts.nodes().attribute(node.name(), name).or(() -> facts.toldAttributes().byAgent(name)).orElse(null));
     }
 }

@@ -42,15 +42,6 @@ public final class ToldAttributes {
 
     /// Which attributes the rules of a constraint ask for.
     public static Stream<String> asked(LocationConstraint location) {
-        return location.place() instanceof LocationConstraint.ByRules(List<CibRule> rules) ? rules.stream().flatMap(ToldAttributes::asked)
-                : Stream.empty();
-    }
-
-    private static Stream<String> asked(CibRule rule) {
-        return Stream.concat(rule.scoreAttribute().stream(), rule.expressions().stream().flatMap(expression -> switch (expression) {
-            case CibRule.NestedRule(CibRule nested) -> asked(nested);
-            case CibRule.NodeExpression comparison -> Stream.of(comparison.attribute());
-            default -> Stream.empty();
-        }));
+        return location.rules().stream().flatMap(CibRule::attributes);
     }
 }

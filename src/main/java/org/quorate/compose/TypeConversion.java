@@ -21,13 +21,13 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Foreign;
 import org.quorate.model.LocationConstraint;
-import org.quorate.model.NamePattern;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.model.ResourcePattern;
 import org.quorate.model.Tag;
 import org.quorate.model.TicketConstraint;
 import org.quorate.model.edit.Changes;
@@ -149,7 +149,7 @@ final class TypeConversion {
     }
 
     private static boolean matches(String regex, String name) {
-        return regex.startsWith("!") ? !NamePattern.finds(regex.substring(1), name) : NamePattern.finds(regex, name);
+        return new ResourcePattern(regex).matches(name);
     }
 
     /// Operations that are shared by `id-ref` belong to another resource and stay as they are.

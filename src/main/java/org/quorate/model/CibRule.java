@@ -88,11 +88,27 @@ public record CibRule(Optional<String> id, Optional<String> reference, Optional<
 
     /// Its comparisons with the present time, those of rules within it among them.
     public Stream<DateExpression> dates() {
-        return expressions.stream().flatMap(expression -> switch (expression) {
-            case NestedRule(CibRule nested) -> nested.dates();
-            case DateExpression date -> Stream.of(date);
-            default -> Stream.empty();
-        });
+        return all(DateExpression.class);
+    }
+
+    /// Its expressions of one type, including those of nested rules.
+    public <E extends Expression> Stream<E> all(Class<E> type) {
+        return withNested().flatMap(rule -> rule.expressions.stream()).filter(type::isInstance).map(type::cast);
+    }
+
+    /// This rule and all rules within it.
+    public Stream<CibRule> withNested() {
+        return Stream.concat(Stream.of(this),
+                expressions.stream().flatMap(each -> each instanceof NestedRule(CibRule nested) ? nested.withNested() : Stream.empty()));
+    }
+
+    /// The node attributes that it reads.
+    public Stream<String> attributes() {
+        return Stream.concat(scoreAttribute.stream(), all(NodeExpression.class).map(NodeExpression::attribute));
+    }
+
+    public boolean isOr() {
+        return "or".equalsIgnoreCase(booleanOp.orElse(""));
     }
 
     public CibRule withExpressions(List<Expression> newExpressions) {

@@ -45,6 +45,11 @@ public record LocationConstraint(ElementId id, String name, Subject subject, Opt
         }
     }
 
+    /// Empty if the constraint names a node.
+    public List<CibRule> rules() {
+        return place instanceof ByRules(List<CibRule> rules) ? rules : List.of();
+    }
+
     public LocationConstraint withSubject(Subject newSubject) {
         return new LocationConstraint(id, name, newSubject, role, place, discovery, foreign);
     }

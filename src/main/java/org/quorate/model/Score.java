@@ -47,8 +47,9 @@ public record Score(String text) {
         return Math.clamp((long) a + b, -LIMIT, LIMIT);
     }
 
-    /// The value, or 0 where Pacemaker would take it for 0.
+    /// The value as Pacemaker reads it: text after a number is ignored, `red` is -INFINITY, and other words are 0.
     public int orZero() {
-        return value().orElse(0);
+        return value().or(() -> new Score(text.replaceFirst("(?s)(?<=\\d)\\D.*", "")).number())
+                .orElse(text.equalsIgnoreCase("red") ? -LIMIT : 0);
     }
 }

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.PacemakerVersion;
+import org.quorate.analysis.RuleContext;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.CibBoolean;
 
@@ -32,7 +33,7 @@ record ClusterOptions(Map<String, String> values, NoQuorumPolicy noQuorumPolicy,
     static ClusterOptions of(CibTree cib, NameValues sets) {
         Map<String, String> values = new HashMap<>();
         cib.section("crm_config").ifPresent(section ->
-                sets.addTo(values, section, "cluster_property_set", "cib-bootstrap-options", false, RuleEvaluation.About.NOTHING));
+                sets.addTo(values, section, "cluster_property_set", "cib-bootstrap-options", false, RuleContext.EMPTY));
         boolean fencing = isTrue(values, true, "stonith-enabled", "stonith_enabled", "fencing-enabled");
         boolean device = cib.in("resources").stream().flatMap(XmlElement::all).anyMatch(ClusterOptions::isDevice)
                 || isTrue(values, false, "have-watchdog");

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.analysis.RuleContext;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.CibBoolean;
 
@@ -34,8 +35,8 @@ final class FailureHandling {
     Response response(Found found, Operation operation) {
         Item item = found.item;
         Map<String, String> meta = new HashMap<>();
-        RuleEvaluation.About about = new RuleEvaluation.About(null, Map::of, Map.of(), item.xml,
-                new RuleEvaluation.Operation(operation.task(), operation.interval()));
+        RuleContext about = RuleContext.ofAgent(RuleElements.agent(item.xml),
+                new RuleContext.Action(operation.task(), operation.interval()));
         cib.section("op_defaults").ifPresent(defaults -> sets.addTo(meta, defaults, "meta_attributes", null, false, about));
         Optional<XmlElement> entry = entry(item, operation);
         entry.ifPresent(op -> {

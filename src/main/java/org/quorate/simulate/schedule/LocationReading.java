@@ -3,13 +3,14 @@ package org.quorate.simulate.schedule;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
 import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.RuleContext;
+import org.quorate.analysis.RuleEvaluator;
 import org.quorate.cib.XmlElement;
-import org.quorate.model.NamePattern;
+import org.quorate.model.CibRule;
+import org.quorate.model.ResourcePattern;
 
 /// Location constraints: whom they concern and which nodes they name.
 ///
@@ -20,14 +21,14 @@ final class LocationReading {
     private final List<SchedulerNode> nodes;
     private final List<Item> top;
     private final References references;
-    private final RuleEvaluation rules;
+    private final RuleEvaluator rules;
     private final NodeAttributes attributes;
     private final NameValues sets;
     private final List<Location> locations = new ArrayList<>();
     /// the nodes of rules that say the same for every resource
-    private final Map<XmlElement, int[]> matches = new IdentityHashMap<>();
+    private final Map<CibRule, int[]> matches = new HashMap<>();
 
-    LocationReading(CibTree cib, List<SchedulerNode> nodes, List<Item> top, References references, RuleEvaluation rules, NameValues sets,
+    LocationReading(CibTree cib, List<SchedulerNode> nodes, List<Item> top, References references, RuleEvaluator rules, NameValues sets,
                     NodeAttributes attributes) {
         this.cib = cib;
         this.nodes = nodes;
@@ -68,24 +69,12 @@ final class LocationReading {
         } else if (name != null) {
             constrain(constraint, references.item(name), null, null, null);
         }
-        String pattern = CibTree.text(constraint, "rsc-pattern");
-        if (pattern != null) {
-            matching(constraint, pattern);
-        }
+        constraint.attribute("rsc-pattern").map(ResourcePattern::new).ifPresent(pattern -> top.stream()
+                .filter(item -> pattern.matches(item.id)).forEach(item -> constrain(constraint, item, null, null, pattern)));
     }
 
-    private void matching(XmlElement constraint, String pattern) {
-        boolean inverted = pattern.startsWith("!");
-        // the scheduler ignores a constraint with an invalid pattern, too
-        NamePattern.of(inverted ? pattern.substring(1) : pattern).ifPresent(regex -> top.forEach(item -> {
-            MatchResult match = regex.find(item.id).orElse(null);
-            if ((match != null) != inverted) {
-                constrain(constraint, item, null, null, match);
-            }
-        }));
-    }
-
-    private void constrain(XmlElement constraint, Item item, @Nullable String role, @Nullable String setScore, @Nullable MatchResult matcher) {
+    private void constrain(XmlElement constraint, Item item, @Nullable String role, @Nullable String setScore,
+                           @Nullable ResourcePattern pattern) {
         String node = CibTree.text(constraint, "node");
         String score = setScore == null ? CibTree.text(constraint, "score") : setScore;
         Location.Discovery discovery = Location.Discovery.of(constraint.attribute("resource-discovery").orElse(""));
@@ -102,57 +91,34 @@ final class LocationReading {
             }
             return;
         }
-        CibTree.children(constraint, "rule").forEach(rule -> byRule(id, rule, item, discovery, matcher));
+        CibTree.children(constraint, "rule").forEach(rule -> byRule(id, RuleElements.read(rule, cib), item, discovery, pattern));
     }
 
-    private void byRule(String id, XmlElement written, Item item, Location.Discovery discovery, @Nullable MatchResult matcher) {
-        XmlElement rule = cib.resolved(written);
-        String role = rule == null ? null : CibTree.text(rule, "role");
-        if (rule == null || role != null && Role.of(role) == Role.UNKNOWN) {
+    private void byRule(String id, CibRule rule, Item item, Location.Discovery discovery, @Nullable ResourcePattern pattern) {
+        String role = rule.role().orElse(null);
+        if (rule.reference().isPresent() || role != null && Role.of(role) == Role.UNKNOWN) {
             return;
         }
-        boolean same = rule.all().noneMatch(each -> each.attribute("value-source").isPresent()
-                || matcher != null && each.attributes().values().stream().anyMatch(text -> text.contains("%")));
-        int[] scores = same ? matches.computeIfAbsent(rule, each -> scores(each, item, null)) : scores(rule, item, matcher);
+        int[] scores = RuleEvaluator.dependsOnResource(rule) ? scores(rule, item, pattern)
+                : matches.computeIfAbsent(rule, _ -> scores(rule, item, pattern));
         add(new Location(id, item, limit(role), discovery, scores));
     }
 
-    private int[] scores(XmlElement rule, Item item, @Nullable MatchResult matcher) {
-        String fixed = CibTree.text(rule, "score");
-        String byAttribute = fixed != null ? null : expanded(CibTree.text(rule, "score-attribute"), matcher);
-        boolean any = "or".equalsIgnoreCase(CibTree.text(rule, "boolean-op"));
+    private int[] scores(CibRule rule, Item item, @Nullable ResourcePattern pattern) {
         int[] scores = none();
         for (SchedulerNode node : nodes) {
-            if (rules.holds(rule, new RuleEvaluation.About(name -> attributes.value(node.index(), expanded(name, matcher)),
-                    () -> parameters(item, node), item.meta, null, null))) {
-                int score = byAttribute != null ? ofAttribute(node, byAttribute) : Scores.of(fixed);
-                scores[node.index()] = any ? Scores.add(node.score(), score) : score;
-            }
+            RuleContext.Values values = name -> attributes.value(node.index(), pattern == null ? name : pattern.expand(name, item.id));
+            rules.score(rule, RuleContext.ofLocation(values, name -> parameters(item, node).get(name), item.meta::get))
+                    .ifPresent(score -> scores[node.index()] = rule.isOr() ? Scores.add(node.score(), score) : score);
         }
         return scores;
-    }
-
-    private int ofAttribute(SchedulerNode node, String attribute) {
-        String value = attributes.value(node.index(), attribute);
-        return value == null ? -Scores.INFINITY : Scores.of(value);
     }
 
     private Map<String, String> parameters(Item item, SchedulerNode node) {
         Map<String, String> parameters = new HashMap<>();
         sets.addTo(parameters, item.xml, "instance_attributes", null, false,
-                new RuleEvaluation.About(name -> attributes.value(node.index(), name), Map::of, Map.of(), null, null));
+                RuleContext.ofNode(name -> attributes.value(node.index(), name)));
         return parameters;
-    }
-
-    private static @Nullable String expanded(@Nullable String text, @Nullable MatchResult matcher) {
-        if (text == null || matcher == null || !text.contains("%")) {
-            return text;
-        }
-        String result = text;
-        for (int group = 0; group <= matcher.groupCount(); group++) {
-            result = result.replace("%" + group, String.valueOf(matcher.group(group)));
-        }
-        return result;
     }
 
     private static Role limit(@Nullable String role) {

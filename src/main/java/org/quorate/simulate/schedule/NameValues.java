@@ -5,7 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.RuleContext;
+import org.quorate.analysis.RuleEvaluator;
 import org.quorate.cib.XmlElement;
+import org.quorate.model.CibRule;
 
 /// Sets of name/value pairs: which apply, and which of two values counts.
 ///
@@ -13,9 +16,9 @@ import org.quorate.cib.XmlElement;
 final class NameValues {
 
     private final CibTree cib;
-    private final RuleEvaluation rules;
+    private final RuleEvaluator rules;
 
-    NameValues(CibTree cib, RuleEvaluation rules) {
+    NameValues(CibTree cib, RuleEvaluator rules) {
         this.cib = cib;
         this.rules = rules;
     }
@@ -24,7 +27,7 @@ final class NameValues {
     ///
     /// @param first     the id of the set that goes before all others; null: there is none
     /// @param overwrite whether a later value replaces an earlier one
-    void addTo(Map<String, String> values, XmlElement owner, String kind, @Nullable String first, boolean overwrite, RuleEvaluation.About about) {
+    void addTo(Map<String, String> values, XmlElement owner, String kind, @Nullable String first, boolean overwrite, RuleContext about) {
         List<XmlElement> sets = new ArrayList<>(1);
         for (XmlElement child : owner.children()) {
             XmlElement set = child.name().equals(kind) ? cib.resolved(child) : null;
@@ -37,7 +40,8 @@ final class NameValues {
                     .thenComparing(set -> -Scores.of(CibTree.text(set, "score"))));
         }
         for (XmlElement set : sets) {
-            if (rules.allApply(set, about)) {
+            List<CibRule> conditions = CibTree.children(set, "rule").map(rule -> RuleElements.read(rule, cib)).toList();
+            if (conditions.isEmpty() || conditions.stream().anyMatch(rule -> rules.holds(rule, about))) {
                 add(values, set, overwrite);
             }
         }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.BuiltInAttributes;
 
 /// The values of nodes' attributes, with those that Pacemaker makes itself.
 ///
@@ -30,41 +31,10 @@ final class NodeAttributes {
 
     @Nullable String value(int node, @Nullable String name) {
         SchedulerNode of = nodes.get(node);
-        if (name == null) {
+        if (name == null || !known[node] && name.startsWith("#") && !name.equals("#kind")) {
             return null;
         }
-        if (name.startsWith("#")) {
-            if (name.equals("#kind")) {
-                return switch (of.kind()) {
-                    case CLUSTER -> "cluster";
-                    case REMOTE -> "remote";
-                    case GUEST -> "container";
-                };
-            }
-            if (!known[node]) {
-                return null;
-            }
-            switch (name) {
-                case "#uname" -> {
-                    return of.name();
-                }
-                case "#id" -> {
-                    return of.id();
-                }
-                case "#is_dc" -> {
-                    return String.valueOf(of.id().equals(dc));
-                }
-                case "#cluster-name" -> {
-                    return cluster;
-                }
-                case "#site-name" -> {
-                    String site = own(node, "site-name");
-                    return site == null ? cluster : site;
-                }
-                default -> { }
-            }
-        }
-        return own(node, name);
+        return new BuiltInAttributes(of.name(), of.id(), of.kind(), of.id().equals(dc), cluster).value(name, each -> own(node, each));
     }
 
     private @Nullable String own(int node, String name) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.RuleContext;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.Numbers;
 
@@ -90,9 +91,9 @@ final class NodeReading {
         String id = node.attribute("id").orElse("");
         String name = node.attribute("uname").orElse(id);
         Map<String, String> attributes = new HashMap<>();
-        sets.addTo(attributes, node, "instance_attributes", null, false, RuleEvaluation.About.NOTHING);
+        sets.addTo(attributes, node, "instance_attributes", null, false, RuleContext.EMPTY);
         Map<String, String> utilization = new HashMap<>();
-        sets.addTo(utilization, node, "utilization", null, false, RuleEvaluation.About.NOTHING);
+        sets.addTo(utilization, node, "utilization", null, false, RuleContext.EMPTY);
         Map<String, Integer> capacity = new HashMap<>();
         utilization.forEach((what, amount) -> capacity.put(what, Numbers.leading(amount)));
         String type = node.attribute("type").orElse("member").toLowerCase(java.util.Locale.ROOT);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.agents.AgentDescriptions;
+import org.quorate.analysis.RuleEvaluator;
 import org.quorate.cib.XmlElement;
 
 /// Reads a [SchedulingProblem] from a CIB.
@@ -70,7 +71,7 @@ final class ProblemReading {
         this.agents = agents;
         this.cib = cib;
         now = cib.time();
-        RuleEvaluation rules = new RuleEvaluation(cib, now);
+        RuleEvaluator rules = new RuleEvaluator(now);
         NameValues sets = new NameValues(cib, rules);
         options = ClusterOptions.of(cib, sets);
         NodeReading nodeReading = new NodeReading(cib, sets);

@@ -16,6 +16,7 @@ import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.PromotionScores;
+import org.quorate.analysis.RuleContext;
 import org.quorate.cib.SecretPlaceholder;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.AgentName;
@@ -141,7 +142,7 @@ final class ResourceReading {
 
     private Map<String, String> meta(XmlElement xml, @Nullable Item parent) {
         Map<String, String> meta = new HashMap<>(xml.attributes());
-        RuleEvaluation.About about = RuleEvaluation.About.agent(xml);
+        RuleContext about = RuleContext.ofAgent(RuleElements.agent(xml), null);
         sets.addTo(meta, xml, "meta_attributes", null, false, about);
         for (Item outer = parent; outer != null; outer = outer.parent) {
             sets.addTo(meta, outer.xml, "meta_attributes", null, false, about);
@@ -172,7 +173,7 @@ final class ResourceReading {
     private void agent(Item item) {
         Supplier<Map<String, String>> parameters = () -> {
             Map<String, String> values = new HashMap<>();
-            sets.addTo(values, item.xml, "instance_attributes", null, false, RuleEvaluation.About.NOTHING);
+            sets.addTo(values, item.xml, "instance_attributes", null, false, RuleContext.EMPTY);
             return values;
         };
         Function<String, Optional<String>> parameter = name -> Optional.ofNullable(parameters.get().get(name));
@@ -189,7 +190,7 @@ final class ResourceReading {
 
     private void needs(Item item) {
         Map<String, String> values = new HashMap<>();
-        sets.addTo(values, item.xml, "utilization", null, false, RuleEvaluation.About.NOTHING);
+        sets.addTo(values, item.xml, "utilization", null, false, RuleContext.EMPTY);
         int[] needs = new int[amounts.size()];
         values.forEach((name, amount) -> needs[amounts.indexOf(name)] = Numbers.leading(amount));
         if (!values.isEmpty()) {

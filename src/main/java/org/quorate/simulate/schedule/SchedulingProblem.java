@@ -17,6 +17,7 @@ import org.quorate.agents.AgentDescriptions;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.NodeIds;
 import org.quorate.analysis.PacemakerVersion;
+import org.quorate.analysis.RuleEvaluator;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.outline.CibOutline;
 import org.quorate.model.Cluster;
@@ -126,13 +127,16 @@ public final class SchedulingProblem {
     }
 
     /// A DC with sbd on its node tells the scheduler that nodes have watchdogs, which are as good as a fence device. Devices that are
-    /// not known are taken as working in the same way.
+    /// not known are taken as working in the same way. The DC also sets `cluster-name`.
     ///
     /// Source: daemons/controld/controld_schedulerd.c (`force_local_option`), lib/pengine/unpack.c (`unpack_config`)
     private static Topology running(Facts facts, Topology topology) {
         Cluster cluster = topology.cluster();
-        return cluster.sbd().isEmpty() && facts.fencing().isKnown() ? topology
-                : topology.withCluster(cluster.withProperties(NvSet.with(cluster.properties(), "have-watchdog", Optional.of(Value.of("true")))));
+        List<NvSet> properties = NvSet.with(cluster.properties(), "cluster-name", Optional.of(Value.of(cluster.name())));
+        if (cluster.sbd().isPresent() || !facts.fencing().isKnown()) {
+            properties = NvSet.with(properties, "have-watchdog", Optional.of(Value.of("true")));
+        }
+        return topology.withCluster(cluster.withProperties(properties));
     }
 
     /// The problem of a CIB whose `<status>`, if it has one, is left aside.
@@ -268,7 +272,7 @@ public final class SchedulingProblem {
     /// @param interval in ms
     public FailureResponse response(String instance, String task, long interval) {
         CibTree cib = new CibTree(cib());
-        FailureHandling handling = new FailureHandling(cib, new NameValues(cib, new RuleEvaluation(cib, now)), options);
+        FailureHandling handling = new FailureHandling(cib, new NameValues(cib, new RuleEvaluator(now)), options);
         Operation operation = Operation.of(new XmlElement("lrm_rsc_op", Map.of("operation", task, "rc-code", "1", "interval", String.valueOf(interval)), List.of()));
         return item(instance).map(item -> FailureResponse.of(handling.response(new Found(item), operation).onFail())).orElse(FailureResponse.IGNORED);
     }

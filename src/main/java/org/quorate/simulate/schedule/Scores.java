@@ -1,6 +1,5 @@
 package org.quorate.simulate.schedule;
 
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.quorate.model.Score;
 
@@ -24,23 +23,7 @@ final class Scores {
 
     /// A score as written; what is none counts 0.
     static int of(@Nullable String text) {
-        if (text == null) {
-            return 0;
-        }
-        return switch (text.toLowerCase(Locale.ROOT)) {
-            case "red" -> -INFINITY;
-            case "yellow", "green" -> 0;
-            default -> new Score(leadingNumber(text)).orZero();
-        };
-    }
-
-    /// a number may be followed by anything, as `strtoll` reads it
-    private static String leadingNumber(String text) {
-        int end = 0;
-        while (end < text.length() && (Character.isDigit(text.charAt(end)) || end == 0 && "+-".indexOf(text.charAt(0)) >= 0)) {
-            end++;
-        }
-        return end > 0 && Character.isDigit(text.charAt(end - 1)) ? text.substring(0, end) : text;
+        return text == null ? 0 : new Score(text).orZero();
     }
 
     /// A dependent's score as far as a colocation passes it on: single precision, rounded away from zero, never lost.

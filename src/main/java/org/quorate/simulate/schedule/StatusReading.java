@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.quorate.agents.AgentDescriptions;
+import org.quorate.analysis.RuleContext;
+import org.quorate.analysis.RuleEvaluator;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Numbers;
@@ -30,7 +32,7 @@ public final class StatusReading {
         problem = ProblemReading.of(root, past, agents);
         known = new KnownStatus(problem, CibBoolean.isTrue(root.attribute("have-quorum").orElse("0")), past.transientOnes());
         nodeStates = new NodeStateReading(known);
-        handling = new FailureHandling(cib, new NameValues(cib, new RuleEvaluation(cib, problem.now)), problem.options);
+        handling = new FailureHandling(cib, new NameValues(cib, new RuleEvaluator(problem.now)), problem.options);
         owners = new HistoryOwner(known);
     }
 
@@ -69,13 +71,13 @@ public final class StatusReading {
         Map<String, Map<String, String>> transientOnes = new HashMap<>();
         Map<String, Integer> recorded = new HashMap<>();
         Set<String> seen = new HashSet<>();
-        NameValues sets = new NameValues(new CibTree(cib), new RuleEvaluation(new CibTree(cib), new CibTree(cib).time()));
+        NameValues sets = new NameValues(new CibTree(cib), new RuleEvaluator(new CibTree(cib).time()));
         for (XmlElement state : CibTree.children(cib, "status").flatMap(status -> CibTree.children(status, "node_state")).toList()) {
             String name = state.attribute("uname").orElse("");
             seen.add(name);
             Map<String, String> values = new HashMap<>();
             CibTree.children(state, "transient_attributes")
-                    .forEach(owner -> sets.addTo(values, owner, "instance_attributes", null, true, RuleEvaluation.About.NOTHING));
+                    .forEach(owner -> sets.addTo(values, owner, "instance_attributes", null, true, RuleContext.EMPTY));
             transientOnes.put(name, values);
             state.all().filter(each -> each.name().equals("lrm_resource")).forEach(each -> each.attribute("id")
                     .ifPresent(id -> recorded.merge(HistoryOwner.stripped(id), 1, Integer::sum)));

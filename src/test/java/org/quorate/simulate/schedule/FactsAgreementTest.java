@@ -15,69 +15,97 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
 import org.quorate.analysis.NodeIds;
 import org.quorate.analysis.NodeScores;
+import org.quorate.analysis.RuleContext;
+import org.quorate.analysis.RuleEvaluator;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.outline.CibOutline;
 import org.quorate.model.AgentName;
 import org.quorate.model.CibRule;
 import org.quorate.model.Foreign;
+import org.quorate.model.Info;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Operations;
 import org.quorate.model.Primitive;
+import org.quorate.model.ResourceSet;
+import org.quorate.model.Score;
 import org.quorate.model.Template;
 import org.quorate.model.Topology;
 
 /// Rules and templates are read twice: by the facts from the design, and by the scheduler from the CIB. Both understand them alike.
 class FactsAgreementTest {
 
-    private static final List<String> ATTRIBUTES = List.of("#uname", "#kind", "#cluster-name", "#site-name", "text", "size", "version");
+    private static final List<String> ATTRIBUTES =
+            List.of("#uname", "#id", "#is_dc", "%1", "#kind", "#cluster-name", "#site-name", "text", "size", "version");
     private static final List<String> OPERATIONS = List.of("eq", "ne", "lt", "lte", "gt", "gte", "defined", "not_defined");
     private static final List<String> VALUES =
-            List.of("node1", "Node2", "rem", "cluster", "remote", "test", "b", "B", "2", "10", "1.5", "1.10", "1.10.0");
+            List.of("node1", "Node2", "rem", "cluster", "remote", "test", "true", "b", "B", "2", "10", "1.5", "1.10", "1.10.0");
     private static final List<Optional<String>> TYPES =
             List.of(Optional.empty(), Optional.of("string"), Optional.of("integer"), Optional.of("number"),
                     Optional.of("version"));
 
     @Test
-    void rulesHoldForTheSameNodes() {
+    void locationConstraintsGiveTheSameScores() {
         Random random = new Random(1);
-        for (int i = 0; i < 300; i++) {
-            CibRule rule = rule(random, 2);
-            Designs designs = Designs.cluster().nodes(3).remote("rem").entry("rem").resource("a").property("cluster-name", "test")
-                    .with(new LocationConstraint(Designs.id("constraint.l"), "l", new LocationConstraint.Named("a"), Optional.empty(),
-                            new LocationConstraint.ByRules(List.of(rule)), Optional.empty(), Foreign.NONE));
+        for (int i = 0; i < 1000; i++) {
+            Designs designs = Designs.cluster().named("test").nodes(3).remote("rem").entry("rem").resource("a-size")
+                    .param("a-size", "b", "2").meta("a-size", "b", "10").property("symmetric-cluster", "" + random.nextBoolean())
+                    .with(location("first", random)).with(location("second", random));
             for (String node : List.of("node1", "node2")) {
                 for (String name : List.of("text", "size", "version")) {
                     designs = random.nextInt(3) == 0 ? designs : designs.attribute(node, name, any(random, VALUES));
                 }
             }
             Facts facts = designs.facts();
-            NodeScores scores = facts.preferences().scores(facts.resources().find("a").orElseThrow());
-            SchedulingProblem problem = SchedulingProblem.of(cib(designs));
-            int[] matched = problem.item("a").orElseThrow().locations.getFirst().scores();
-            assertThat(facts.nodes().all().stream().map(Node::name).filter(node -> scores.on(node).orElseThrow() != 0)).as("%s", rule)
-                    .containsExactlyInAnyOrderElementsOf(problem.nodes.stream().filter(node -> matched[node.index()] != Scores.ABSENT)
-                            .map(SchedulerNode::name).toList());
+            NodeScores scores = facts.preferences().scores(facts.resources().find("a-size").orElseThrow());
+            SchedulingProblem problem = SchedulingProblem.of(facts, Info.EMPTY);
+            Table table = problem.initialIn(ClusterState.fresh(problem))[problem.item("a-size").orElseThrow().index];
+
+            for (SchedulerNode node : problem.nodes) {
+                assertThat(scores.on(node.name()).orElse(Scores.ABSENT)).as("design %d, %s", i, node.name())
+                        .isEqualTo(table.at(node.index()));
+            }
         }
+    }
+
+    private static LocationConstraint location(String name, Random random) {
+        LocationConstraint.Subject subject = switch (random.nextInt(3)) {
+            case 0 -> new LocationConstraint.Named("a-size");
+            case 1 -> new LocationConstraint.Pattern(any(random, List.of("a-(.*)", "!^a", "!rem", "!(")));
+            default -> new LocationConstraint.Sets(List.of(ResourceSet.of(List.of("a-size"),
+                    any(random, List.of(Map.of(), Map.of("role", "Promoted"), Map.of("role", "Started"), Map.of("score", "7"))))));
+        };
+        LocationConstraint.Place place = random.nextInt(3) > 0 ? new LocationConstraint.ByRules(List.of(rule(random, 2)))
+                : new LocationConstraint.OnNode(any(random, VALUES), new Score(any(random, List.of("5", "-INFINITY"))));
+        return new LocationConstraint(Designs.id("constraint." + name), name, subject, sometimes(random, "Promoted", "Stopped", "Started"),
+                place, sometimes(random, "exclusive", "never"), Foreign.NONE);
+    }
+
+    private static Optional<String> sometimes(Random random, String... values) {
+        return random.nextInt(4) == 0 ? Optional.of(any(random, List.of(values))) : Optional.empty();
     }
 
     private static CibRule rule(Random random, int depth) {
         List<CibRule.Expression> expressions = IntStream.rangeClosed(0, random.nextInt(3)).<CibRule.Expression>mapToObj(_ ->
                 depth > 0 && random.nextInt(4) == 0 ? new CibRule.NestedRule(rule(random, depth - 1)) : comparison(random)).toList();
-        return new CibRule(Optional.empty(), Optional.of("10"), Optional.empty(),
-                any(random, List.of(Optional.empty(), Optional.of("and"), Optional.of("or"))),
-                Optional.empty(), expressions);
+        Optional<String> attribute = sometimes(random, "size", "%1");
+        return new CibRule(Optional.empty(), Optional.of("10").filter(_ -> attribute.isEmpty()), attribute, sometimes(random, "and", "or"),
+                sometimes(random, "Promoted", "Unpromoted"), expressions);
     }
 
     private static CibRule.Expression comparison(Random random) {
+        if (random.nextInt(6) == 0) {
+            return new CibRule.DateExpression(Optional.empty(), "lt", Optional.empty(),
+                    Optional.of(any(random, List.of("2001-01-01", "2999-01-01"))), Optional.empty(), Optional.empty());
+        }
         String operation = any(random, OPERATIONS);
         return new CibRule.NodeExpression(Optional.empty(), any(random, ATTRIBUTES), operation,
-                operation.endsWith("defined") ? Optional.empty() : Optional.of(any(random, VALUES)), any(random, TYPES), Optional.empty());
+                operation.endsWith("defined") ? Optional.empty() : Optional.of(any(random, VALUES)), any(random, TYPES),
+                sometimes(random, "param", "meta"));
     }
 
     @Test
@@ -131,11 +159,11 @@ class FactsAgreementTest {
     private static List<Object> read(CibTree cib) {
         XmlElement written = cib.in("resources").stream().filter(element -> element.name().equals("primitive")).findFirst().orElseThrow();
         XmlElement expanded = new Templates(cib).expanded(written);
-        NameValues sets = new NameValues(cib, new RuleEvaluation(cib, Instant.EPOCH));
+        NameValues sets = new NameValues(cib, new RuleEvaluator(Instant.EPOCH));
         List<Object> read = new ArrayList<>(List.of(expanded.attribute("type").orElseThrow()));
         for (String kind : List.of("instance_attributes", "meta_attributes", "utilization")) {
             Map<String, String> values = new TreeMap<>();
-            sets.addTo(values, expanded, kind, null, false, RuleEvaluation.About.NOTHING);
+            sets.addTo(values, expanded, kind, null, false, RuleContext.EMPTY);
             read.add(values);
         }
         read.add(CibTree.children(expanded, "operations").flatMap(operations -> operations.children().stream()).map(operation -> {

@@ -1,4 +1,4 @@
-package org.quorate.simulate.schedule;
+package org.quorate.analysis;
 
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.quorate.cib.XmlElement;
+import org.quorate.model.CibRule;
 import org.quorate.model.Numbers;
 
 /// Rules on dates, judged in UTC.
@@ -28,41 +28,41 @@ final class DateExpressions {
         this.now = now.atZone(ZoneOffset.UTC);
     }
 
-    boolean holds(XmlElement expression) {
-        ZonedDateTime start = time(CibTree.text(expression, "start"));
-        ZonedDateTime end = time(CibTree.text(expression, "end"));
-        Optional<XmlElement> duration = CibTree.children(expression, "duration").findFirst();
+    boolean holds(CibRule.DateExpression expression) {
+        ZonedDateTime start = time(expression.start().orElse(null));
+        ZonedDateTime end = time(expression.end().orElse(null));
+        Optional<CibRule.TimeParts> duration = expression.duration();
         if (start != null && end == null && duration.isPresent()) {
             end = after(start, duration.get());
         }
-        return switch (expression.attribute("operation").orElse("in_range").toLowerCase(java.util.Locale.ROOT)) {
+        return switch (expression.operation().toLowerCase(java.util.Locale.ROOT)) {
             case "in_range" -> (start != null || end != null) && (start == null || !now.isBefore(start)) && (end == null || !now.isAfter(end));
             case "gt" -> start != null && now.isAfter(start);
             case "lt" -> end != null && now.isBefore(end);
-            case "date_spec" -> CibTree.children(expression, "date_spec").findFirst().filter(this::isWithin).isPresent();
+            case "date_spec" -> expression.spec().filter(this::isWithin).isPresent();
             default -> false;
         };
     }
 
-    private static ZonedDateTime after(ZonedDateTime start, XmlElement duration) {
+    private static ZonedDateTime after(ZonedDateTime start, CibRule.TimeParts duration) {
         return start.plusYears(number(duration, "years")).plusMonths(number(duration, "months")).plusWeeks(number(duration, "weeks"))
                 .plusDays(number(duration, "days")).plusHours(number(duration, "hours")).plusMinutes(number(duration, "minutes"))
                 .plusSeconds(number(duration, "seconds"));
     }
 
-    private static int number(XmlElement duration, String unit) {
-        return Numbers.integer(CibTree.text(duration, unit)).orElse(0);
+    private static int number(CibRule.TimeParts duration, String unit) {
+        return Numbers.integer(duration.parts().get(unit)).orElse(0);
     }
 
-    private boolean isWithin(XmlElement spec) {
+    private boolean isWithin(CibRule.TimeParts spec) {
         return isIn(spec, "years", now.getYear()) && isIn(spec, "months", now.getMonthValue()) && isIn(spec, "monthdays", now.getDayOfMonth())
                 && isIn(spec, "hours", now.getHour()) && isIn(spec, "minutes", now.getMinute()) && isIn(spec, "seconds", now.getSecond())
                 && isIn(spec, "yeardays", now.getDayOfYear()) && isIn(spec, "weekyears", now.get(IsoFields.WEEK_BASED_YEAR))
                 && isIn(spec, "weeks", now.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR)) && isIn(spec, "weekdays", now.get(ChronoField.DAY_OF_WEEK));
     }
 
-    private static boolean isIn(XmlElement spec, String unit, int value) {
-        String range = CibTree.text(spec, unit);
+    private static boolean isIn(CibRule.TimeParts spec, String unit, int value) {
+        String range = spec.parts().get(unit);
         if (range == null) {
             return true;
         }
