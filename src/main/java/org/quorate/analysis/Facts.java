@@ -326,6 +326,11 @@ public final class Facts {
         return platform.get();
     }
 
+    /// The same as [#keep(Class, Object, Supplier)] for a type with one value.
+    public <T> T keep(Class<T> type, Supplier<T> computation) {
+        return keep(type, type, computation);
+    }
+
     /// What somebody else works out of the facts, computed when first asked for and then kept.
     ///
     /// @param variant tells several values of a type from each other

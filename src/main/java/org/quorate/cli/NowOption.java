@@ -3,7 +3,6 @@ package org.quorate.cli;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.ClusterPart;
-import org.quorate.model.Info;
 import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.placement.Engine;
@@ -21,7 +20,7 @@ final class NowOption {
     }
 
     /// @throws Refusal if the files do not say how the cluster stands, or which nodes it has
-    WhatIf of(Facts facts, Info info, Engine engine, DesignFiles.Named design) throws Refusal, UnusableFileException {
+    WhatIf of(Facts facts, Engine engine, DesignFiles.Named design) throws Refusal, UnusableFileException {
         if (facts.nodes().clusterNodes().isEmpty() && facts.topology().cluster().unknown().contains(ClusterPart.NODES)) {
             throw new Refusal("A prediction needs nodes, but " + design.name() + " lists none. Add corosync.conf, or a line such as "
                     + "'pcs cluster setup NAME node1 node2' or, for crmsh, 'node node1'.");
@@ -30,9 +29,9 @@ final class NowOption {
             throw new Refusal("A prediction needs nodes, but " + design.name() + " has no node list. Add the CIB.");
         }
         if (!now) {
-            return WhatIf.of(facts, info, engine);
+            return WhatIf.of(facts, engine);
         }
-        return WhatIf.now(facts, info, engine, LiveClusterState.of(facts, info, design.status().orElseThrow(
+        return WhatIf.now(facts, engine, LiveClusterState.of(facts, design.status().orElseThrow(
                 () -> new Refusal(
                         "--now needs the cluster status, but " + design.name() + " has none. Use the output of 'cibadmin --query'."))));
     }

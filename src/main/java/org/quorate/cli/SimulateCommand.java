@@ -126,7 +126,7 @@ final class SimulateCommand implements Callable<Integer> {
         CompletableFuture<List<Finding>> doubts = Caveats.seek(checker, design, told);
         Scenario wanted = played.orElseGet(this::improvised);
         Facts facts = LooseDisks.in(told, wanted.steps().stream().flatMap(List::stream).toList());
-        WhatIf whatIf = beginning.of(facts, design.info(), engine(), named);
+        WhatIf whatIf = beginning.of(facts, engine(), named);
         if (rolling && whatIf.refusal().isEmpty()) {
             RollingUpdate update = RollingUpdate.of(facts, whatIf);
             RollingReport report = new RollingReport(update, Caveats.of(doubts, whatIf, List.of()));

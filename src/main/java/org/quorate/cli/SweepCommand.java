@@ -79,14 +79,14 @@ final class SweepCommand implements Callable<Integer> {
         Facts facts = Facts.of(design.topology());
         Optional<GuestSize> size = guestSize.in(facts);
         CompletableFuture<List<Finding>> doubts = Caveats.seek(checker, design, facts);
-        WhatIf whatIf = beginning.of(facts, design.info(), Engine.BUILT_IN, named);
+        WhatIf whatIf = beginning.of(facts, Engine.BUILT_IN, named);
         SweepResult result;
         try (ProgressLine progress = new ProgressLine(streams, "simulating failures")) {
             result = Sweep.of(facts, whatIf, all).run(order, progress::show, () -> Thread.currentThread().isInterrupted());
         }
-        SweepReport report = new SweepReport(facts, design.info(), whatIf, Caveats.of(doubts, whatIf, List.of()),
+        SweepReport report = new SweepReport(facts, whatIf, Caveats.of(doubts, whatIf, List.of()),
                 returns && whatIf.refusal().isEmpty() ? NodeReturn.ofAll(facts, whatIf) : List.of(),
-                size.filter(_ -> whatIf.refusal().isEmpty()).map(each -> Headroom.of(facts, design.info(), each)));
+                size.filter(_ -> whatIf.refusal().isEmpty()).map(each -> Headroom.of(facts, each)));
         if (format == Format.json) {
             report.json(result, streams.out());
         } else {

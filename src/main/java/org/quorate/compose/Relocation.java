@@ -151,7 +151,7 @@ public final class Relocation {
     }
 
     private Optional<Node> runsOn(Resource resource) {
-        Placement placement = Placement.onceFenced(draft.facts(), draft.design().info());
+        Placement placement = Placement.onceFenced(draft.facts());
         return draft.facts().resources().primitives(resource).findFirst().flatMap(first -> placement.node(first.name())).flatMap(draft.facts().nodes()::find);
     }
 

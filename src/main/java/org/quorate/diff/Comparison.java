@@ -91,7 +91,7 @@ public final class Comparison {
         Verdicts now = judge(aligned.after(), Scope.everything(List.of()));
         List<Failures.Pair> pairs = Outcomes.of(old.failures(), now.failures())
                 .telling(changes.stream().flatMap(change -> change.element().stream()).collect(Collectors.toSet()));
-        return new Judged(aligned, old, now, List.copyOf(new ResourceMoves(old.facts(), now.facts()).all(after.info())), pairs,
+        return new Judged(aligned, old, now, List.copyOf(new ResourceMoves(old.facts(), now.facts()).all()), pairs,
                 Verdicts.between(old, now, Scope.everything(pairs)), Hazards.of(before, after, changes, old.facts(), now.facts()));
     }
 
@@ -156,7 +156,7 @@ public final class Comparison {
     /// Whether a consequence names what a node that cannot be fenced blocks, going by a fresh start of the earlier design.
     public boolean guessesWhatIsBlocked() {
         return consequences().stream().anyMatch(Consequence::wasUnfenced)
-                && judged.flatMap(both -> Status.start(both.old().facts(), before.info())).isEmpty();
+                && judged.flatMap(both -> Status.start(both.old().facts())).isEmpty();
     }
 
     /// Every single failure, tried on both.

@@ -44,7 +44,7 @@ final class Failures {
     }
 
     private Failures(Design design, Facts facts) {
-        WhatIf whatIf = WhatIf.of(facts, design.info(), Engine.BUILT_IN);
+        WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
         nodes = facts.nodes();
         whatIf.running().placement().forEach((instance, node) -> facts.resources().find(Assignment.resource(instance))
                 .ifPresent(each -> places.computeIfAbsent(facts.resources().outermost(each).name(), _ -> new HashSet<>()).add(node)));

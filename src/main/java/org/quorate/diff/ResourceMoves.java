@@ -16,7 +16,6 @@ import org.quorate.cib.XmlElement;
 import org.quorate.diff.ResourceMove.Kind;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.model.ClusterNode;
-import org.quorate.model.Info;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -53,16 +52,16 @@ final class ResourceMoves {
         private final Set<String> promoted = new TreeSet<>();
     }
 
-    List<ResourceMove> all(Info info) {
-        Optional<Startup> reported = reported(info);
-        Startup started = reported.orElseGet(() -> FreshStart.of(before, info).startup());
+    List<ResourceMove> all() {
+        Optional<Startup> reported = reported();
+        Startup started = reported.orElseGet(() -> FreshStart.of(before).startup());
         Map<String, Places> from = places(started.state());
         Optional<Startup> cleared = ChangeScript.beforeThePush(before.topology(), after.topology())
-                .map(topology -> SchedulingProblem.of(Facts.of(topology), info))
+                .map(topology -> SchedulingProblem.of(Facts.of(topology)))
                 .map(problem -> reported.isPresent() ? Startup.asReported(started.given(problem)) : started.changedTo(problem));
         Map<String, Places> meanwhile = cleared.map(rest -> places(rest.state())).orElse(from);
         Set<String> changed = changed();
-        ClusterState pushed = cleared.orElse(started).given(FreshStart.of(after, info).problem()).restarting(changed);
+        ClusterState pushed = cleared.orElse(started).given(FreshStart.of(after).problem()).restarting(changed);
         Assignment first = Scheduler.assign(pushed.problem(), pushed);
         Map<String, Places> to = places(reported.isPresent() ? Startup.asReported(pushed).state() : pushed.settled());
         Map<String, String> restarts = restarts(pushed.problem(), first, changed);
@@ -75,12 +74,12 @@ final class ResourceMoves {
     }
 
     /// The cluster with the scores and attributes that its agents have really set; empty if the usual ones must be assumed.
-    private Optional<Startup> reported(Info info) {
+    private Optional<Startup> reported() {
         if (before.observed().orElse(null) instanceof Status(XmlElement cib)) {
-            return Optional.of(LiveClusterState.asReported(before, info, cib).start());
+            return Optional.of(LiveClusterState.asReported(before, cib).start());
         }
         return permanentScores(after).containsAll(permanentScores(before)) ? Optional.empty()
-                : Optional.of(Startup.asReported(ClusterState.fresh(FreshStart.of(before, info).problem())));
+                : Optional.of(Startup.asReported(ClusterState.fresh(FreshStart.of(before).problem())));
     }
 
     private static Set<List<Object>> permanentScores(Facts facts) {

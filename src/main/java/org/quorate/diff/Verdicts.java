@@ -90,7 +90,7 @@ final class Verdicts {
     }
 
     Failures failures() {
-        return facts.keep(Failures.class, design.info(), () -> Failures.of(design, facts));
+        return facts.keep(Failures.class, () -> Failures.of(design, facts));
     }
 
     /// The errors, a sentence each.

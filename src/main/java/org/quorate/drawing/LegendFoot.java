@@ -47,7 +47,7 @@ public final class LegendFoot {
         LegendFoot foot = new LegendFoot(list);
         String revision = design.info().revision();
         foot.heading(design.title().isBlank() ? "Design" : design.title(), (revision.isBlank() ? "" : "revision " + revision + ", ")
-                + Status.beginning(scene.facts(), design.info()).map("as designed, with %s"::formatted)
+                + Status.beginning(scene.facts()).map("as designed, with %s"::formatted)
                         .orElse(design.topology().cluster().validateWith().isPresent()
                                 ? "as designed, after a fresh start; the running cluster may differ" : "as designed"));
         foot.write(legend);

@@ -57,7 +57,7 @@ public final class Scene {
     /// The same of a cluster that may have been seen running.
     public static Scene of(Design design, Optional<Observed> seen) {
         Facts facts = Facts.of(design.topology(), seen);
-        return of(design, facts, Placement.estimate(facts, design.info()));
+        return of(design, facts, Placement.estimate(facts));
     }
 
     /// The same with resources where they are said to be.

@@ -102,7 +102,7 @@ public record Draft(List<Scenario> scenarios, List<String> gone) {
 
     private static Map<String, Failure> failures(Design design) {
         Facts facts = Facts.of(design.topology());
-        WhatIf whatIf = WhatIf.of(facts, design.info(), Engine.BUILT_IN);
+        WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
         Function<Failure, String> name =
                 failure -> failure.failed().stream().map((Part part) -> whatIf.words().of(part)).collect(Collectors.joining(" "));
         return Sweep.of(facts, whatIf, false).run(1, (_, _) -> {}, () -> false).failures().stream()

@@ -153,8 +153,8 @@ public final class Judge {
                         "the rule reports nothing").of(rule,
                                 Optional.empty())));
         lesson.goals().have().forEach((kind, wanted) -> goals.add(goal(kind, wanted, kind.in(design.topology()))));
-        lesson.goals().least().forEach((time, seconds) -> goals.add(goal(time, seconds, time.millis(facts, design.info()))));
-        WhatIf whatIf = WhatIf.of(facts, design.info(), Engine.BUILT_IN);
+        lesson.goals().least().forEach((time, seconds) -> goals.add(goal(time, seconds, time.millis(facts))));
+        WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
         lesson.scenarios().forEach(scenario -> goals.addAll(played(scenario, whatIf, known)));
         List<Equipment> plugged = start.topology().all(Equipment.class).filter(Judge::isPlugged).toList();
         if (!plugged.isEmpty()) {

@@ -64,7 +64,7 @@ public record Lesson(String title, int minutes, String learn, Optional<Start> st
     /// @throws UnclearEventException if the design does not have what the scenario speaks of
     public Prediction played(Step.Ask question, Design design) throws UnclearEventException {
         Facts facts = Facts.of(design.topology());
-        WhatIf whatIf = WhatIf.of(facts, design.info(), Engine.BUILT_IN);
+        WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
         return new Prediction(facts, ScenarioRun.of(whatIf, scenario(question.play()).orElseThrow()).outcomes().getLast());
     }
 

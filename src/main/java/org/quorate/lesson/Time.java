@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
-import org.quorate.model.Info;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.Placement;
 
@@ -38,15 +37,15 @@ public enum Time {
         return subject;
     }
 
-    long millis(Facts facts, Info info) {
+    long millis(Facts facts) {
         return switch (this) {
             case TOKEN_TIMEOUT -> facts.totem().token();
-            case HEAD_START -> headStart(facts, info);
+            case HEAD_START -> headStart(facts);
         };
     }
 
-    private static long headStart(Facts facts, Info info) {
-        Map<String, Optional<String>> placed = Placement.estimate(facts, info).nodes();
+    private static long headStart(Facts facts) {
+        Map<String, Optional<String>> placed = Placement.estimate(facts).nodes();
         Set<String> devices = facts.topology().fenceDevices().map(Primitive::name).collect(Collectors.toSet());
         List<String> nodes = facts.nodes().clusterNodes().stream().map(Node::name).toList();
         long kept = nodes.stream().max(Comparator.comparingLong(node -> placed.entrySet().stream()

@@ -46,7 +46,7 @@ record Applying(Comparison comparison, List<String> sources, List<Finding> refut
                 " To preview the actions on the running cluster, run the script from ",
                 Html.of("code", "quorate export DESIGN --format pcs"), " with ",
                 Html.of("code", "--plan"), " on a cluster node."));
-        List<String> alone = Placement.estimate(Facts.of(comparison.before().topology()), comparison.before().info()).unmanaged();
+        List<String> alone = Placement.estimate(Facts.of(comparison.before().topology())).unmanaged();
         if (!alone.isEmpty()) {
             lines.add(Html.of("li", ("As found, the cluster does not manage %s. The files do not show the state of unmanaged resources, "
                     + "so this report assumes that they are stopped. Check the cluster status before you push the CIB.")

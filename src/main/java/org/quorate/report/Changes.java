@@ -133,7 +133,7 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
     private Optional<String> idle() {
         Design before = comparison.before();
         List<String> names = !isOfCluster() ? List.of()
-                : Placement.estimate(Facts.of(before.topology()), before.info()).idle().stream().map(Idle::resource).toList();
+                : Placement.estimate(Facts.of(before.topology())).idle().stream().map(Idle::resource).toList();
         return names.isEmpty() ? Optional.empty()
                 : Optional.of("As found, the cluster does not start %s, even without a failure.".formatted(Ranges.of(names)));
     }

@@ -37,7 +37,7 @@ final class ErrorEffectsSection {
         if (refusal.isPresent()) {
             table.row("The cluster starts", "No node can start: " + refusal.get() + ".");
         } else {
-            List<String> alone = Placement.estimate(review.facts(), review.design().info()).unmanaged();
+            List<String> alone = Placement.estimate(review.facts()).unmanaged();
             boolean isInMaintenance =
                     review.design().topology().cluster().property("maintenance-mode").filter(CibBoolean::isTrue).isPresent();
             String follows = review.idle().stream()

@@ -312,7 +312,7 @@ final class FrontPage {
         }
         if (!review.services().isEmpty()) {
             section.add(Html.of("p",
-                    Status.beginning(review.facts(), review.design().info())
+                    Status.beginning(review.facts())
                             .map("The predictions start with %s, as the diagram shows."::formatted)
                             .orElse("The predictions start with services placed as after a fresh cluster start, as the diagram shows."
                                     + (review.isOfCluster() ? " The running cluster may place them on other nodes." : ""))));

@@ -24,7 +24,6 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.Group;
-import org.quorate.model.Info;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Cause;
@@ -84,7 +83,7 @@ public record Review(
     public static Review of(Design design, String text, Optional<Observed> status, Checker checker) {
         Facts facts = Facts.of(checker.described(design).topology(), status);
         CheckResult result = checker.check(design, facts);
-        WhatIf whatIf = WhatIf.of(facts, design.info(), Engine.BUILT_IN);
+        WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
         return new Review(
                 design,
                 hash(text),
@@ -96,7 +95,7 @@ public record Review(
                 Sweep.of(facts, whatIf, false).run(1, (_, _) -> {}, () -> false),
                 QuorumTable.of(facts),
                 Optional.empty(),
-                isRefused(facts, result) ? Optional.empty() : seen(facts, design.info()),
+                isRefused(facts, result) ? Optional.empty() : seen(facts),
                 List.of());
     }
 
@@ -130,15 +129,14 @@ public record Review(
         boolean isReleased = earlier.topology().all(LocationConstraint.class)
                 .anyMatch(each -> design.topology().named(LocationConstraint.class, each.name()).isEmpty());
         return Optional.of(Facts.of(earlier.topology())).filter(each -> isReleased && nodeNames(each).equals(nodeNames(facts)))
-                .map(each -> WhatIf.changed(each, ChangeScript.beforeThePush(each.topology(), facts.topology()).map(Facts::of), facts,
-                        design.info()))
-                .filter(each -> !elsewhere(facts, design.info(), each).isEmpty());
+                .map(each -> WhatIf.changed(each, ChangeScript.beforeThePush(each.topology(), facts.topology()).map(Facts::of), facts))
+                .filter(each -> !elsewhere(facts, each).isEmpty());
     }
 
     /// A status that the predictions do not begin with is still better than any guess at where the services run.
-    private static Optional<WhatIf> seen(Facts facts, Info info) {
-        return Status.present(facts, info).filter(_ -> Status.start(facts, info).isEmpty())
-                .map(present -> WhatIf.now(facts, info, Engine.BUILT_IN, present)).filter(now -> !elsewhere(facts, info, now).isEmpty());
+    private static Optional<WhatIf> seen(Facts facts) {
+        return Status.present(facts).filter(_ -> Status.start(facts).isEmpty())
+                .map(present -> WhatIf.now(facts, Engine.BUILT_IN, present)).filter(now -> !elsewhere(facts, now).isEmpty());
     }
 
     private static Set<String> nodeNames(Facts facts) {
@@ -148,14 +146,14 @@ public record Review(
     /// `web on node1 and db on node2`: what stands elsewhere than a fresh start puts it
     Optional<String> leftElsewhere() {
         return stayed.map(left -> Names.listed(
-                elsewhere(facts, design.info(), left).entrySet().stream()
+                elsewhere(facts, left).entrySet().stream()
                         .map(each -> Ranges.of(List.copyOf(each.getValue())) + " on " + each.getKey()).toList(),
                 4));
     }
 
     /// by node, the services, groups and virtual machines that a fresh start puts on another one
-    private static Map<String, Set<String>> elsewhere(Facts facts, Info info, WhatIf begun) {
-        Placement fresh = Placement.estimate(facts, info);
+    private static Map<String, Set<String>> elsewhere(Facts facts, WhatIf begun) {
+        Placement fresh = Placement.estimate(facts);
         Map<String, Set<String>> byNode = new TreeMap<>();
         facts.topology().all(Primitive.class).filter(each -> !each.isFenceDevice() && !each.isRemoteConnection()).map(Primitive::name)
                 .forEach(name -> Optional.ofNullable(begun.running().placement().get(name))

@@ -46,7 +46,7 @@ final class Risks {
         this.review = review;
         this.recoveries = recoveries;
         words = new FailureWords(review);
-        pinged = review.isRefused() ? List.of() : Pinged.of(review.facts(), review.design().info());
+        pinged = review.isRefused() ? List.of() : Pinged.of(review.facts());
     }
 
     /// Failures that come to the same.
@@ -136,8 +136,7 @@ final class Risks {
         Topology topology = review.design().topology();
         WhatIf concurrent = WhatIf.of(Facts.of(topology.withCluster(topology.cluster().withProperties(
                 NvSet.with(topology.cluster().properties(), "concurrent-fencing", Optional.of(Value.of("true"))))),
-                review.facts().observed()),
-                review.design().info(), Engine.BUILT_IN);
+                review.facts().observed()), Engine.BUILT_IN);
         return SingleFailure.of(concurrent, failure.part()).downtime()
                 .filter(time -> time.seconds() < failure.downtime().map(Downtime::seconds).orElse(0L))
                 .map(time -> "Pacemaker fences the nodes one at a time. With concurrent-fencing=true, failover takes about %d s%s."

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.model.Info;
 import org.quorate.simulate.sizing.FailoverLoad;
 import org.quorate.simulate.sizing.Sizing;
 import org.quorate.simulate.sizing.SizingText;
@@ -17,9 +16,8 @@ final class SizingSection {
 
     static List<Html> of(Review review) {
         Facts facts = review.facts();
-        Info info = review.design().info();
-        Sizing sizing = Sizing.of(facts, info);
-        SizingText text = new SizingText(sizing, FailoverLoad.of(facts, FailoverLoad.simulation(facts, info)));
+        Sizing sizing = Sizing.of(facts);
+        SizingText text = new SizingText(sizing, FailoverLoad.of(facts, FailoverLoad.simulation(facts)));
         List<Html> parts = new ArrayList<>(List.of(Html.of("h2", "Sizing"), Html.of("p", String.join(" ", text.sentences()))));
         sizing.load().map(Sizing.Load::connections).filter(connections -> !connections.all().isEmpty()).ifPresent(connections -> {
             Table table = new Table().column(SizingText.COLUMNS.getFirst(), 24);

@@ -22,7 +22,7 @@ public interface Rule {
     /// What is wrong, in document order.
     Stream<Problem> check(Facts facts);
 
-    /// The same for a design that may say which Pacemaker it is for; most rules hold for every version.
+    /// Part of the released rule API. For the Pacemaker version, use [Facts#version()].
     default Stream<Problem> check(Facts facts, Info info) {
         return check(facts);
     }

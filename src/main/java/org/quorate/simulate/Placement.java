@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Cluster;
-import org.quorate.model.Info;
 import org.quorate.model.NvSet;
 import org.quorate.model.Value;
 import org.quorate.simulate.schedule.Assignment;
@@ -41,13 +40,8 @@ public record Placement(Map<String, Optional<String>> nodes, List<Idle> idle, Se
     }
 
     public static Placement estimate(Facts facts) {
-        return estimate(facts, Info.EMPTY);
-    }
-
-    /// @param info says which Pacemaker the design is for
-    public static Placement estimate(Facts facts, Info info) {
-        Placement fresh = fresh(facts, info);
-        return Status.start(facts, info).map(seen -> facts.keep(Placement.class, List.of("as seen", info.pacemaker()), () -> {
+        Placement fresh = fresh(facts);
+        return Status.start(facts).map(seen -> facts.keep(Placement.class, "as seen", () -> {
             Placement there = of(seen.problem(), seen.start().assignment());
             Map<String, Optional<String>> nodes = new LinkedHashMap<>(fresh.nodes);
             nodes.replaceAll((instance, _) -> there.node(instance));
@@ -56,23 +50,23 @@ public record Placement(Map<String, Optional<String>> nodes, List<Idle> idle, Se
     }
 
     /// The same, whatever a [Status] says.
-    static Placement fresh(Facts facts, Info info) {
-        return facts.keep(Placement.class, info.pacemaker(), () -> {
-            FreshStart start = FreshStart.of(facts, info);
+    static Placement fresh(Facts facts) {
+        return facts.keep(Placement.class, () -> {
+            FreshStart start = FreshStart.of(facts);
             return of(start.problem(), start.startup().assignment());
         });
     }
 
     /// Returns the placement of the imported status after its pending actions, even if the cluster is not healthy.
-    public static Optional<Placement> imported(Facts facts, Info info) {
-        return Status.present(facts, info).map(live -> Status.start(facts, info).isPresent() ? estimate(facts, info)
-                : facts.keep(Placement.class, List.of("imported", info.pacemaker()), () -> of(live.problem(), live.start().assignment())));
+    public static Optional<Placement> imported(Facts facts) {
+        return Status.present(facts).map(live -> Status.start(facts).isPresent() ? estimate(facts)
+                : facts.keep(Placement.class, "imported", () -> of(live.problem(), live.start().assignment())));
     }
 
     /// Where everything will run once something can fence. Until then Pacemaker starts nothing, and fencing is drawn last as a rule.
-    public static Placement onceFenced(Facts facts, Info info) {
-        Placement now = estimate(facts, info);
-        return now.waitsForFencing() ? estimate(withFencing(facts), info) : now;
+    public static Placement onceFenced(Facts facts) {
+        Placement now = estimate(facts);
+        return now.waitsForFencing() ? estimate(withFencing(facts)) : now;
     }
 
     /// Returns the facts of the same cluster with a watchdog, which lets Pacemaker start resources without a fence device.

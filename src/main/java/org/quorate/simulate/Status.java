@@ -7,7 +7,6 @@ import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Observed;
 import org.quorate.cib.XmlElement;
-import org.quorate.model.Info;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.text.Names;
@@ -27,25 +26,25 @@ public record Status(XmlElement cib) implements Observed {
 
     /// The cluster as it was seen, once it has the configuration of the facts. Empty where nothing was seen, or where a node is away,
     /// something has failed, or other things run than after a fresh start: that passes, and says nothing of the design.
-    public static Optional<LiveClusterState> start(Facts facts, Info info) {
+    public static Optional<LiveClusterState> start(Facts facts) {
         if (!(facts.observed().orElse(null) instanceof Status(XmlElement cib))) {
             return Optional.empty();
         }
-        return facts.keep(Start.class, info.pacemaker(),
-                () -> new Start(hasTrouble(cib) ? Optional.empty() : present(facts, info).filter(seen -> isWhole(seen, facts, info))))
+        return facts.keep(Start.class,
+                () -> new Start(hasTrouble(cib) ? Optional.empty() : present(facts).filter(seen -> isWhole(seen, facts))))
                 .present();
     }
 
     /// The cluster as it was seen, in whatever health, once it has the configuration of the facts.
-    public static Optional<LiveClusterState> present(Facts facts, Info info) {
+    public static Optional<LiveClusterState> present(Facts facts) {
         return facts.observed().orElse(null) instanceof Status(XmlElement cib)
-                ? Optional.of(facts.keep(LiveClusterState.class, info.pacemaker(), () -> LiveClusterState.of(facts, info, cib)))
+                ? Optional.of(facts.keep(LiveClusterState.class, () -> LiveClusterState.of(facts, cib)))
                 : Optional.empty();
     }
 
     /// `the services where the CIB's status has them`, but for those that are new or have to move; empty: see [#start].
-    public static Optional<String> beginning(Facts facts, Info info) {
-        return start(facts, info).map(seen -> {
+    public static Optional<String> beginning(Facts facts) {
+        return start(facts).map(seen -> {
             List<String> estimated = facts.topology().all(Primitive.class)
                     .filter(each -> !each.isFenceDevice() && !each.isRemoteConnection()).map(Primitive::name)
                     .filter(seen.placedAnew()::contains).toList();
@@ -54,9 +53,9 @@ public record Status(XmlElement cib) implements Observed {
         });
     }
 
-    private static boolean isWhole(LiveClusterState seen, Facts facts, Info info) {
+    private static boolean isWhole(LiveClusterState seen, Facts facts) {
         return seen.off().isEmpty()
-                && running(Placement.of(seen.problem(), seen.start().assignment())).equals(running(Placement.fresh(facts, info)));
+                && running(Placement.of(seen.problem(), seen.start().assignment())).equals(running(Placement.fresh(facts)));
     }
 
     private static Set<String> running(Placement placement) {

@@ -245,7 +245,7 @@ class TwoRoomsTest {
 
     private static void assertPlacement(Design design, String opaqueVm) {
         Facts facts = Facts.of(design.topology());
-        Placement placement = Placement.estimate(facts, design.info());
+        Placement placement = Placement.estimate(facts);
 
         assertThat(placement.unplaced()).isEmpty();
         assertThat(allowed(facts, "pgsql1")).containsExactly("guest1", "guest2");

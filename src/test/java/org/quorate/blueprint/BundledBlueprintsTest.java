@@ -108,7 +108,7 @@ class BundledBlueprintsTest {
         List<String> faults = new ArrayList<>();
         CHECKER.check(design).findings().stream().filter(finding -> finding.severity() != Severity.INFO)
                 .forEach(finding -> faults.add(finding.rule() + " " + finding.subjects() + " " + finding.message()));
-        WhatIf whatIf = WhatIf.of(Facts.of(design.topology()), design.info(), Engine.BUILT_IN);
+        WhatIf whatIf = WhatIf.of(Facts.of(design.topology()), Engine.BUILT_IN);
         for (Scenario scenario : design.scenarios()) {
             ScenarioRun.of(whatIf, scenario).checks().stream().filter(check -> !check.isMet())
                     .forEach(check -> faults.add(scenario.name() + ": " + check));

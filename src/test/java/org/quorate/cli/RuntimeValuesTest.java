@@ -104,7 +104,7 @@ class RuntimeValuesTest {
     void predictionsSeeAnAnnouncedMaintenance() throws UnusableFileException {
         Design design = Importer.read(List.of(new NamedText("cib.xml", RuntimeCases.azure("-1000000"))), false).design();
 
-        assertThat(Placement.estimate(Facts.of(design.topology()), design.info()).node("web")).contains("n2");
+        assertThat(Placement.estimate(Facts.of(design.topology())).node("web")).contains("n2");
     }
 
     @Test
@@ -116,7 +116,7 @@ class RuntimeValuesTest {
     private static boolean promotesNfs2(String name, String cib) throws IOException, UnusableFileException {
         Design design = DesignFile.read(Path.of(path(name))).design();
         Facts facts = Facts.of(design.topology(), Status.of(Importer.status(List.of(new NamedText("cib.xml", cib)))));
-        return Status.present(facts, design.info()).orElseThrow().start().state().isPromoted("drbd:0", "nfs2");
+        return Status.present(facts).orElseThrow().start().state().isPromoted("drbd:0", "nfs2");
     }
 
     @Test

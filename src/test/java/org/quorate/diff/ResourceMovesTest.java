@@ -25,7 +25,6 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.model.Design;
-import org.quorate.model.Info;
 
 /// What the cluster does with a new configuration, as Pacemaker's own scheduler plans it.
 class ResourceMovesTest {
@@ -37,7 +36,7 @@ class ResourceMovesTest {
     private Path folder;
 
     private static List<ResourceMove> moves(Design before, Design after) {
-        return new ResourceMoves(Facts.of(before.topology()), Facts.of(after.topology())).all(Info.EMPTY);
+        return new ResourceMoves(Facts.of(before.topology()), Facts.of(after.topology())).all();
     }
 
     @Test

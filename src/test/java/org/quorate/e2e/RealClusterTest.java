@@ -41,7 +41,6 @@ import org.quorate.simulate.sizing.FailoverLoad;
 import org.quorate.simulate.sweep.SingleFailure;
 import org.quorate.simulate.whatif.WhatIf;
 
-
 /// A design becomes a cluster: one run of its script makes it from fresh hosts and lets remote and guest nodes join, what runs is what was
 /// predicted, a second run has nothing to do, what was changed by hand is planned and not overwritten unseen, and a node that fails is
 /// fenced and its guest recovered.
@@ -122,9 +121,9 @@ class RealClusterTest {
 
             assertHandMadeChangesArePlanned(cluster);
             Facts before = imported(design, cluster);
-            assertConnections(Connections.of(before, design.info()), cluster);
+            assertConnections(Connections.of(before), cluster);
             assertFencedAndRecovered(cluster);
-            WhatIf whatIf = FailoverLoad.simulation(before, design.info());
+            WhatIf whatIf = FailoverLoad.simulation(before);
             assertConnections(Connections.in(before, SingleFailure.of(whatIf, Part.of(Designs.id("node2"))).outcome().after()), cluster);
         }
     }

@@ -66,7 +66,7 @@ record OfferedChange(String source, String label, List<ElementId> subjects, Edit
     }
 
     private static List<OfferedChange> suggestions(Design design, Facts facts) {
-        WhatIf whatIf = WhatIf.of(facts, design.info(), Engine.BUILT_IN);
+        WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
         Set<Class<?>> kinds = new HashSet<>();
         List<OfferedChange> changes = new ArrayList<>();
         for (Part part : Sweep.of(facts, whatIf, false).candidates().reversed()) {

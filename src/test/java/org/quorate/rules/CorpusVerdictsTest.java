@@ -129,7 +129,7 @@ class CorpusVerdictsTest {
     }
 
     private Stream<Problem> find(Design design, Facts facts, String id) {
-        return rules.checks().stream().filter(rule -> rule.id().equals(id)).flatMap(rule -> rule.check(facts, design.info()));
+        return rules.checks().stream().filter(rule -> rule.id().equals(id)).flatMap(rule -> rule.check(facts));
     }
 
     private void count(String what) {

@@ -68,7 +68,7 @@ final class RemedyLaw {
             facts = Facts.of(design.topology());
             findings = CHECKER.check(design, facts).findings();
             facts.fencingMatrix().rows().forEach(row -> ways.put(row.node().element(), row));
-            Sweep.of(facts, WhatIf.of(facts, design.info(), Engine.BUILT_IN), false).run(1, (_, _) -> {}, () -> false)
+            Sweep.of(facts, WhatIf.of(facts, Engine.BUILT_IN), false).run(1, (_, _) -> {}, () -> false)
                     .failures().forEach(failure -> failures.put(failure.failed().getFirst(), failure));
             design.topology().all(Primitive.class).forEach(primitive -> ids.put(primitive.name(), primitive.id()));
         }

@@ -69,7 +69,7 @@ public final class RuleVerdict {
 
     private List<Problem> problems(Design judged) {
         Facts facts = Facts.of(judged.topology());
-        return rule.missing(facts).isPresent() ? List.of() : rule.check(facts, judged.info()).toList();
+        return rule.missing(facts).isPresent() ? List.of() : rule.check(facts).toList();
     }
 
     /// These problems, in this order, and no others.

@@ -12,7 +12,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
-import org.quorate.model.Info;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.placement.Engine;
 
@@ -30,7 +29,7 @@ class StatusStartTest {
         Facts facts = seen(UnaryOperator.identity());
 
         assertThat(Placement.estimate(facts).node("web")).contains("n3");
-        assertThat(WhatIf.of(facts, Info.EMPTY, Engine.BUILT_IN).running().placement()).containsEntry("web", "n3");
+        assertThat(WhatIf.of(facts, Engine.BUILT_IN).running().placement()).containsEntry("web", "n3");
         assertThat(Placement.estimate(Facts.of(facts.topology())).node("web")).contains("n2");
     }
 
@@ -45,23 +44,22 @@ class StatusStartTest {
     @Test
     void troubleOfTheMomentIsNoBeginning() throws IOException, UnusableFileException {
         String up = "uname=\"n1\" in_ccm=\"true\" crmd=\"online\" join=\"member\" expected=\"member\"";
-        assertThat(Status.start(seen(cib -> cib.replace(up, "uname='n1' in_ccm='false' crmd='offline' join='down' expected='down'")),
-                Info.EMPTY)).isEmpty();
+        assertThat(Status.start(seen(cib -> cib.replace(up, "uname='n1' in_ccm='false' crmd='offline' join='down' expected='down'")))).isEmpty();
         assertThat(Status.start(seen(cib -> cib.replace("<lrm id=\"3\">", """
                 <transient_attributes id="3"><instance_attributes id="s3">
                 <nvpair id="f" name="fail-count-web#monitor_10000" value="1"/></instance_attributes></transient_attributes><lrm id="3">
-                """)), Info.EMPTY)).isEmpty();
+                """)))).isEmpty();
     }
 
     @Test
     void whatTheStatusDoesNotPlaceIsNamed() throws IOException, UnusableFileException {
         String seen = "services placed as in the CIB status";
-        assertThat(Status.beginning(seen(UnaryOperator.identity()), Info.EMPTY)).contains(seen);
+        assertThat(Status.beginning(seen(UnaryOperator.identity()))).contains(seen);
         assertThat(Status.beginning(seen(cib -> cib.replace("</resources>",
-                "<primitive id='mail' class='ocf' provider='pacemaker' type='Dummy'/></resources>")), Info.EMPTY))
+                "<primitive id='mail' class='ocf' provider='pacemaker' type='Dummy'/></resources>"))))
                 .contains(seen + " (estimated for mail)");
         assertThat(Status.beginning(seen(cib -> cib.replace("<constraints/>",
-                "<constraints><rsc_location id='no' rsc='web' node='n3' score='-INFINITY'/></constraints>")), Info.EMPTY))
+                "<constraints><rsc_location id='no' rsc='web' node='n3' score='-INFINITY'/></constraints>"))))
                 .contains(seen + " (estimated for web)");
     }
 
@@ -71,6 +69,6 @@ class StatusStartTest {
                 "<clone id='webs'><meta_attributes id='m'><nvpair id='n' name='clone-max' value='1'/></meta_attributes><primitive id='web'")
                 .replace("</primitive>", "</primitive></clone>"));
 
-        assertThat(Status.beginning(facts, Info.EMPTY)).contains("services placed as in the CIB status");
+        assertThat(Status.beginning(facts)).contains("services placed as in the CIB status");
     }
 }

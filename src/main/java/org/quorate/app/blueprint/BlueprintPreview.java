@@ -50,7 +50,7 @@ record BlueprintPreview(DisplayList cluster, DisplayList services, String comman
         (adding ? check.beyond(checker.check(before)) : check).findings().stream().filter(finding -> finding.severity() != Severity.INFO)
                 .forEach(finding -> lines.add(Line.of(finding.severity(), finding.message())));
         result.changes().forEach(change -> lines.add(Line.of(Severity.WARNING, change)));
-        WhatIf whatIf = WhatIf.of(facts, after.info(), Engine.BUILT_IN);
+        WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
         after.scenarios().stream().skip(before.scenarios().size()).forEach(scenario -> lines.add(verdict(whatIf, scenario)));
         request.combination().examples(request.entered(), adding)
                 .forEach(parameter -> lines.add(Line.of(Severity.WARNING, "Enter the " + parameter.label() + " before you export.")));

@@ -101,7 +101,7 @@ public final class ClusterModel extends DiagramModel<ClusterDiagram> {
         ClusterChoices chosen = choices;
         Optional<Snapshot> step = probe().flatMap(Probe::step);
         layout.run(
-                () -> new ClusterDiagram(step.map(Snapshot::facts).orElse(meaning.facts()), meaning.design().info(), found, chosen, step),
+                () -> new ClusterDiagram(step.map(Snapshot::facts).orElse(meaning.facts()), found, chosen, step),
                 next -> {
                     diagram = Optional.of(next);
                     arrived();

@@ -5,7 +5,6 @@ import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.app.document.Meaning;
 import org.quorate.model.Element;
-import org.quorate.model.Info;
 import org.quorate.model.Primitive;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
@@ -53,15 +52,14 @@ public record WhyQuestion(String resource, Meaning meaning, Optional<Outcome> ou
     /// Runs the scheduler.
     Reply ask() {
         Facts facts = meaning.facts();
-        Info info = meaning.design().info();
         if (outcome.isPresent()) {
             return new Reply(Explainer.after(facts, outcome.get()).explain(resource), false, false);
         }
-        Optional<Explainer> imported = Explainer.imported(facts, info);
+        Optional<Explainer> imported = Explainer.imported(facts);
         if (imported.isPresent()) {
             return new Reply(imported.get().explain(resource), false, true);
         }
-        boolean waits = Placement.estimate(facts, info).waitsForFencing();
-        return new Reply(Explainer.of(waits ? Placement.withFencing(facts) : facts, info).explain(resource), waits, false);
+        boolean waits = Placement.estimate(facts).waitsForFencing();
+        return new Reply(Explainer.of(waits ? Placement.withFencing(facts) : facts).explain(resource), waits, false);
     }
 }

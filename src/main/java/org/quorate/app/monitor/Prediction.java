@@ -19,7 +19,7 @@ public record Prediction(Object about, String moment, Supplier<List<CrmMon.Line>
     public static Prediction of(DesignSession session) {
         Meaning meaning = session.meaning();
         return new Prediction(meaning, "when this design is running with no failures", () -> {
-            SchedulingProblem problem = SchedulingProblem.of(meaning.facts(), meaning.design().info());
+            SchedulingProblem problem = SchedulingProblem.of(meaning.facts());
             return CrmMon.of(problem, CrmMon.present(ClusterState.settled(problem)));
         });
     }

@@ -39,8 +39,8 @@ public final class ServicesModel extends DiagramModel<ServicesDiagram> {
         }
 
         ServicesDiagram diagram(RowCache cache) {
-            return new ServicesDiagram(meaning.facts(), meaning.design().info(),
-                    Placement.imported(meaning.facts(), meaning.design().info()), findings, options, cache);
+            return new ServicesDiagram(meaning.facts(),
+                    Placement.imported(meaning.facts()), findings, options, cache);
         }
 
         Input with(ServiceOptions other) {

@@ -21,7 +21,7 @@ record Figures(Sizing sizing, List<String> members, int up, Optional<Tally> tall
 
     static Figures of(Meaning meaning, Optional<Snapshot> step) {
         Facts facts = meaning.facts();
-        Sizing sizing = Sizing.of(facts, meaning.design().info());
+        Sizing sizing = Sizing.of(facts);
         Optional<Tally> tally = Tally.of(step.map(Snapshot::votes).orElseGet(() -> VoteState.running(VoteRules.of(facts)))).stream()
                 .max(Comparator.comparing((Tally each) -> each.votes().quorate()).thenComparingInt(each -> each.votes().votes()));
         return new Figures(step.map(Connections::at).map(sizing::with).orElse(sizing),

@@ -120,7 +120,7 @@ public final class StackPanel implements Panel {
         Meaning meaning = session.meaning();
         if (scroll.getScene() != null && meaning != placed) {
             placed = meaning;
-            placing.run(() -> Placement.estimate(meaning.facts(), meaning.design().info()), answer -> {
+            placing.run(() -> Placement.estimate(meaning.facts()), answer -> {
                 placement = answer;
                 show();
             });

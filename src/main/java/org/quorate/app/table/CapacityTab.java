@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
 import org.quorate.app.canvas.state.Probe;
 import org.quorate.app.task.Newest;
-import org.quorate.model.Info;
 import org.quorate.simulate.headroom.GuestSize;
 import org.quorate.simulate.headroom.Headroom;
 import org.quorate.simulate.headroom.Headroom.Row;
@@ -26,10 +25,10 @@ final class CapacityTab implements TableTab {
 
     static final String ID = "capacity";
 
-    private record Question(Facts facts, Info info, List<List<Event>> scenario) {
+    private record Question(Facts facts, List<List<Event>> scenario) {
 
         boolean hasSameDesign(Question other) {
-            return facts.equals(other.facts) && info.equals(other.info);
+            return facts.equals(other.facts);
         }
     }
 
@@ -101,7 +100,7 @@ final class CapacityTab implements TableTab {
             wanted = null;
             return;
         }
-        Question question = new Question(context.session().facts(), context.session().design().info(), scenario);
+        Question question = new Question(context.session().facts(), scenario);
         if (question.equals(wanted)) {
             return;
         }
@@ -119,7 +118,7 @@ final class CapacityTab implements TableTab {
     }
 
     private Answer calculate(Question question, GuestSize size, Optional<Headroom> known) {
-        HeadroomSearch search = new HeadroomSearch(question.facts(), question.info(), size, () -> !question.equals(wanted));
+        HeadroomSearch search = new HeadroomSearch(question.facts(), size, () -> !question.equals(wanted));
         Headroom headroom = known.orElseGet(search::all);
         List<Row> rows = new ArrayList<>(headroom.rows());
         if (!rows.isEmpty() && !question.scenario().isEmpty()) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.util.List;
 import org.quorate.analysis.Facts;
-import org.quorate.model.Info;
 import org.quorate.simulate.schedule.StartProbes;
 import org.quorate.simulate.sizing.CibSize;
 import org.quorate.simulate.sizing.Connection;
@@ -17,8 +16,8 @@ import org.quorate.simulate.whatif.WhatIf;
 /// Prints the sizing figures for the cluster state with which a sweep begins.
 record SizingReport(Sizing sizing, FailoverLoad failover) {
 
-    static SizingReport of(Facts facts, Info info, WhatIf whatIf) {
-        return new SizingReport(Sizing.of(facts, info).with(Connections.in(facts, whatIf.running())), FailoverLoad.of(facts, whatIf));
+    static SizingReport of(Facts facts, WhatIf whatIf) {
+        return new SizingReport(Sizing.of(facts).with(Connections.in(facts, whatIf.running())), FailoverLoad.of(facts, whatIf));
     }
 
     List<String> lines() {

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
-import org.quorate.model.Info;
 import org.quorate.simulate.headroom.Headroom;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Pinged;
@@ -34,15 +33,15 @@ public final class SweepReport {
     private final Optional<HeadroomReport> headroom;
 
     /// @param returns empty if they were not tried
-    public SweepReport(Facts facts, Info info, WhatIf whatIf, Caveats caveats, List<NodeReturn> returns, Optional<Headroom> headroom) {
+    public SweepReport(Facts facts, WhatIf whatIf, Caveats caveats, List<NodeReturn> returns, Optional<Headroom> headroom) {
         this.headroom = headroom.map(HeadroomReport::new);
         this.returns = returns;
-        pinged = Pinged.of(facts, info);
+        pinged = Pinged.of(facts);
         this.whatIf = whatIf;
         this.caveats = caveats;
         this.facts = facts;
         words = whatIf.words();
-        sizing = SizingReport.of(facts, info, whatIf);
+        sizing = SizingReport.of(facts, whatIf);
         quorum = new QuorumReport(facts);
         fencing = new FencingReport(facts.fencingMatrix());
     }

@@ -144,7 +144,7 @@ final class SweepText {
                 warnings.add("Failover misses the goal of %d s after the failure of: %s.".formatted(goal, some(slow)));
             }
         });
-        List<String> idle = Placement.estimate(facts, whatIf.info()).idle().stream().map(each -> each.resource()).toList();
+        List<String> idle = Placement.estimate(facts).idle().stream().map(each -> each.resource()).toList();
         if (!idle.isEmpty()) {
             warnings.add("Stopped even without a failure, and therefore not counted: %s.".formatted(some(idle)));
         }

@@ -42,7 +42,7 @@ final class CoverageCheck {
         this.result = result;
         this.facts = facts;
         topology = facts.topology();
-        whatIf = WhatIf.of(facts, result.design().info(), Engine.BUILT_IN);
+        whatIf = WhatIf.of(facts, Engine.BUILT_IN);
     }
 
     Cell cell(Node node, Failure failure) {

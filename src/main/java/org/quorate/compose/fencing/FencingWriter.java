@@ -57,7 +57,7 @@ final class FencingWriter {
         List<Node> reordered = written.stream().filter(this::needsOtherLevels).toList();
         List<Node> watched = reordered.stream().filter(node -> used(node).containsKey(FencingMethod.WATCHDOG)).toList();
         if (!watched.isEmpty()) {
-            SbdSetup.listInWatchdogDevice(existing.facts(), setup.design().info(), draft, watched);
+            SbdSetup.listInWatchdogDevice(existing.facts(), draft, watched);
         }
         LevelAppender appender = new LevelAppender(existing.facts(), draft);
         for (Node node : reordered) {

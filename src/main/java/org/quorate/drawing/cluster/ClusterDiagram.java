@@ -25,7 +25,6 @@ import org.quorate.layout.cluster.ShownNode;
 import org.quorate.layout.cluster.ShownNodes;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
-import org.quorate.model.Info;
 import org.quorate.simulate.sizing.Connections;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.playback.FencingProgress;
@@ -47,12 +46,12 @@ public final class ClusterDiagram implements LaidOut {
     private final Rect bounds;
 
     /// @param step the what-if step; empty for normal operation
-    public ClusterDiagram(Facts facts, Info info, List<Finding> findings, ClusterChoices choices, Optional<Snapshot> step) {
+    public ClusterDiagram(Facts facts, List<Finding> findings, ClusterChoices choices, Optional<Snapshot> step) {
         this.facts = facts;
         this.choices = choices;
         this.step = step;
-        source = step.isPresent() ? Connections.Source.WHAT_IF : Connections.of(facts, info).source();
-        List<ShownNode> nodes = step.map(ShownNodes::at).orElseGet(() -> ShownNodes.of(facts, info, findings));
+        source = step.isPresent() ? Connections.Source.WHAT_IF : Connections.of(facts).source();
+        List<ShownNode> nodes = step.map(ShownNodes::at).orElseGet(() -> ShownNodes.of(facts, findings));
         Optional<Outage> outage = step.map(now -> now.facts().faultTree().outage(now.outcome().after().failed()));
         List<CorosyncLink> corosync = CorosyncLink.of(facts, outage);
         layout = ClusterLayout.of(ClusterOutline.of(facts, nodes, choices), corosync.size(), boxWidth(facts, nodes));

@@ -26,7 +26,6 @@ import org.quorate.layout.services.Vertex;
 import org.quorate.model.Clone;
 import org.quorate.model.ElementId;
 import org.quorate.model.Group;
-import org.quorate.model.Info;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.Placement;
@@ -89,15 +88,15 @@ public final class ServicesDiagram implements LaidOut {
         }
     }
 
-    public ServicesDiagram(Facts facts, Info info, List<Finding> found, ServiceOptions options, RowCache cache) {
-        this(facts, info, Optional.empty(), found, options, cache);
+    public ServicesDiagram(Facts facts, List<Finding> found, ServiceOptions options, RowCache cache) {
+        this(facts, Optional.empty(), found, options, cache);
     }
 
     /// @param imported replaces the predicted placement
-    public ServicesDiagram(Facts facts, Info info, Optional<Placement> imported, List<Finding> found, ServiceOptions options,
+    public ServicesDiagram(Facts facts, Optional<Placement> imported, List<Finding> found, ServiceOptions options,
             RowCache cache) {
         this.facts = facts;
-        placement = imported.orElseGet(() -> Placement.onceFenced(facts, info));
+        placement = imported.orElseGet(() -> Placement.onceFenced(facts));
         isImported = imported.isPresent();
         outline = ServiceOutline.of(facts, placement, found, options);
         Sizes sizes = new Sizes(facts, outline, RootCauses.of(facts, placement));
@@ -119,7 +118,7 @@ public final class ServicesDiagram implements LaidOut {
         labels = new HashMap<>();
         layout.routes().stream().filter(route -> !route.edge().labels().isEmpty())
                 .forEach(route -> labels.put(route.edge(), places.place(route)));
-        notes = Placement.estimate(facts, info).waitsForFencing() ? List.of("Nothing starts until fencing is set up") : List.of();
+        notes = Placement.estimate(facts).waitsForFencing() ? List.of("Nothing starts until fencing is set up") : List.of();
     }
 
     private ServicesDiagram(ServicesDiagram normal, Snapshot step) {

@@ -28,7 +28,7 @@ public final class BandPages {
     private int pictures;
 
     public BandPages(Design design, Facts facts, List<Finding> findings) {
-        diagram = new ClusterDiagram(facts, design.info(), findings, ClusterChoices.INITIAL, Optional.empty());
+        diagram = new ClusterDiagram(facts, findings, ClusterChoices.INITIAL, Optional.empty());
         drawing = new ClusterDrawing(diagram, Set.of());
     }
 

@@ -28,7 +28,7 @@ public record ClusterPicture(ClusterChoices choices, List<Finding> findings, Opt
     @Override
     public Drawn draw(Design design, Facts facts, ExportOptions options) {
         ClusterDrawing drawing =
-                new ClusterDrawing(new ClusterDiagram(facts, design.info(), findings.isEmpty() ? options.look().marks() : findings,
+                new ClusterDrawing(new ClusterDiagram(facts, findings.isEmpty() ? options.look().marks() : findings,
                         options.select().isEmpty() ? choices : choices.withRevealed(options.select()), step), Set.of());
         return new Drawn(options.look().legend() ? drawing.withLegend(design.title()) : drawing.list(),
                 "Links, connections and fencing of " + Count.of(facts.nodes().all().size(), "node"));

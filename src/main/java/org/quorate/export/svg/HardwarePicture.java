@@ -33,7 +33,7 @@ public record HardwarePicture(Optional<Snapshot> step) implements ViewPicture {
 
     @Override
     public Drawn draw(Design design, Facts facts, ExportOptions options) {
-        Scene normal = Scene.of(design, facts, Placement.estimate(facts, design.info()));
+        Scene normal = Scene.of(design, facts, Placement.estimate(facts));
         Scene scene = step.map(normal::at).orElse(normal).marking(options.look().marks());
         Drawing drawing = step
                 .map(now -> new Drawing(scene, new BundledFonts(),

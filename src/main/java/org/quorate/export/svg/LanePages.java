@@ -43,7 +43,7 @@ public final class LanePages {
     private int pictures;
 
     public LanePages(Design design, Facts facts) {
-        diagram = new ServicesDiagram(facts, design.info(), List.of(), ServiceOptions.WHOLE, new RowCache());
+        diagram = new ServicesDiagram(facts, List.of(), ServiceOptions.WHOLE, new RowCache());
         drawing = new ServicesDrawing(diagram, Set.of(), ServicesDrawing.Use.PICTURE);
         list = drawing.list();
     }

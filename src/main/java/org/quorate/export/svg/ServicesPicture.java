@@ -32,7 +32,7 @@ public record ServicesPicture(ServiceOptions choices, List<Finding> findings, Op
         ServiceOptions shown = options.select().isEmpty() ? choices
                 : choices.showing(ServiceOptions.Show.RELATED, Set.copyOf(options.select())).withLanes(false);
         ServicesDiagram diagram =
-                new ServicesDiagram(facts, design.info(), findings.isEmpty() ? options.look().marks() : findings, shown, new RowCache());
+                new ServicesDiagram(facts, findings.isEmpty() ? options.look().marks() : findings, shown, new RowCache());
         ServicesDrawing drawing = new ServicesDrawing(step.map(diagram::at).orElse(diagram), Set.of(), ServicesDrawing.Use.PICTURE);
         return new Drawn(options.look().legend() ? drawing.withLegend(drawing.list(), design.title()) : drawing.list(),
                 "Dependencies of "

@@ -13,7 +13,6 @@ import org.quorate.lab.LabState;
 import org.quorate.lab.Observation;
 import org.quorate.model.Bundle;
 import org.quorate.model.Design;
-import org.quorate.model.Info;
 import org.quorate.model.Primitive;
 import org.quorate.model.TargetVersions;
 import org.quorate.simulate.schedule.LiveClusterState;
@@ -37,19 +36,19 @@ public final class LabComparison {
     private List<StepComparison.ResourceRow> earlier = List.of();
 
     /// @param cib the lab's CIB. If Pacemaker has chosen other nodes at the start, later predictions begin with its placement
-    LabComparison(Facts facts, Info info, LabState started, Optional<XmlElement> cib) {
+    LabComparison(Facts facts, LabState started, Optional<XmlElement> cib) {
         this.facts = facts;
-        WhatIf fresh = WhatIf.of(facts, info, Engine.BUILT_IN);
+        WhatIf fresh = WhatIf.of(facts, Engine.BUILT_IN);
         start = compare(fresh.next(fresh.running(), List.of()), started);
         whatIf = cib.filter(_ -> start.resources().stream().anyMatch(row -> row.agreement() != Agreement.SAME))
-                .map(live -> WhatIf.now(facts, info, Engine.BUILT_IN, LiveClusterState.of(facts, info, live))).orElse(fresh);
+                .map(live -> WhatIf.now(facts, Engine.BUILT_IN, LiveClusterState.of(facts, live))).orElse(fresh);
         condition = whatIf.running();
     }
 
     /// Begins with a lab that has just started, and predicts for the Pacemaker release that it runs.
     public static LabComparison of(LabPlan plan, Lab lab) throws IOException {
         Design installed = plan.design().withTarget(new TargetVersions(Optional.of(lab.pacemaker()), Optional.empty()));
-        return new LabComparison(Facts.of(installed.topology()), installed.info(), lab.state(), Optional.of(lab.cib()));
+        return new LabComparison(Facts.of(installed.topology()), lab.state(), Optional.of(lab.cib()));
     }
 
     /// Returns the comparison before any event.

@@ -14,7 +14,6 @@ import org.quorate.analysis.Outage;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
-import org.quorate.model.Info;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.sizing.Connection;
 import org.quorate.simulate.sizing.Connections;
@@ -47,12 +46,12 @@ public final class ShownNodes {
     }
 
     /// Returns the members, then the other nodes, in normal operation or as the imported status specifies.
-    public static List<ShownNode> of(Facts facts, Info info, List<Finding> findings) {
+    public static List<ShownNode> of(Facts facts, List<Finding> findings) {
         Map<ElementId, List<Finding>> found = new HashMap<>();
         findings.stream().filter(finding -> finding.severity() != Severity.INFO)
                 .forEach(finding -> finding.subjects().forEach(id -> found.computeIfAbsent(id, _ -> new ArrayList<>()).add(finding)));
         Map<String, NodeActivity> imported = new HashMap<>();
-        Status.present(facts, info).ifPresent(live -> {
+        Status.present(facts).ifPresent(live -> {
             live.standby().forEach(name -> imported.put(name, NodeActivity.STANDBY));
             live.maintenance().forEach(name -> imported.put(name, NodeActivity.MAINTENANCE));
             live.off().forEach(name -> imported.put(name, NodeActivity.DOWN));
@@ -62,7 +61,7 @@ public final class ShownNodes {
                 Stream.concat(Stream.of(node.element()), node.machine().stream()).flatMap(id -> found.getOrDefault(id, List.of()).stream())
                         .toList());
         return Stream.concat(facts.nodes().clusterNodes().stream().map(node -> shown.apply(node, Optional.empty())),
-                Connections.of(facts, info).all().stream().map(each -> shown.apply(node(facts, each), each.holder()))).toList();
+                Connections.of(facts).all().stream().map(each -> shown.apply(node(facts, each), each.holder()))).toList();
     }
 
     /// Returns the nodes at a what-if step. A node whose connection has moved is listed twice: as an outline, and at its new place.

@@ -5,7 +5,6 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
-import org.quorate.model.Info;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
@@ -27,22 +26,17 @@ final class Cap08PlacedFirst implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return check(facts, Info.EMPTY);
-    }
-
-    @Override
-    public Stream<Problem> check(Facts facts, Info info) {
         if (!facts.capacity().isHeeded() || facts.resources().all().anyMatch(resource -> Capacity.priority(resource) != 0)) {
             return Stream.empty();
         }
-        List<Resource> homeless = Placement.estimate(facts, info).idle().stream().filter(idle -> idle.reason() == Reason.CAPACITY)
+        List<Resource> homeless = Placement.estimate(facts).idle().stream().filter(idle -> idle.reason() == Reason.CAPACITY)
                 .flatMap(idle -> facts.resources().find(idle.resource()).stream()).map(facts.resources()::outermost).distinct().toList();
         if (homeless.isEmpty()) {
             return Stream.empty();
         }
         List<String> names = homeless.stream().map(Resource::name).toList();
         Edit first = homeless.stream().map(resource -> Remedy.setMeta(resource, "priority", "1")).reduce(Edit::then).orElseThrow();
-        return roomFor(facts, info, first)
+        return roomFor(facts, first)
                 ? Stream.of(Problem.of("%s %s stopped for lack of capacity, but would fit if %s placed first."
                         .formatted(Names.listed(names, 3),
                                 Count.form(names.size(), "stays", "stay"), Count.form(names.size(), "it were", "they were")),
@@ -52,8 +46,8 @@ final class Cap08PlacedFirst implements Rule {
                 : Stream.empty();
     }
 
-    private static boolean roomFor(Facts facts, Info info, Edit first) {
+    private static boolean roomFor(Facts facts, Edit first) {
         Design design = first.apply(Design.of(facts.topology()));
-        return Placement.estimate(Facts.of(design.topology()), info).idle().stream().map(Idle::reason).noneMatch(Reason.CAPACITY::equals);
+        return Placement.estimate(Facts.of(design.topology())).idle().stream().map(Idle::reason).noneMatch(Reason.CAPACITY::equals);
     }
 }

@@ -15,7 +15,6 @@ import org.quorate.analysis.Node;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
-import org.quorate.model.Info;
 import org.quorate.model.VirtualMachine;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
@@ -41,7 +40,7 @@ final class Cap11HostIsOvercommitted implements Rule {
     /// A virtual machine without a size does not count as empty.
     @Override
     public Optional<String> missing(Facts facts) {
-        List<String> unsized = carried(facts, Info.EMPTY).entrySet().stream().filter(each -> each.getKey().memory().isPresent())
+        List<String> unsized = carried(facts).entrySet().stream().filter(each -> each.getKey().memory().isPresent())
                 .flatMap(each -> each.getValue().stream()).filter(vm -> vm.memory().isEmpty()).map(Element::name).sorted().toList();
         return unsized.isEmpty() || check(facts).findAny().isPresent() ? Optional.empty()
                 : facts.capacity().unsizedText().or(() -> Optional.of("The memory of %s is unknown.".formatted(Names.listed(unsized, 3))));
@@ -49,16 +48,11 @@ final class Cap11HostIsOvercommitted implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return check(facts, Info.EMPTY);
-    }
-
-    @Override
-    public Stream<Problem> check(Facts facts, Info info) {
-        Map<Host, List<VirtualMachine>> carried = carried(facts, info);
+        Map<Host, List<VirtualMachine>> carried = carried(facts);
         return facts.topology().all(Host.class).flatMap(host -> problem(host, carried.getOrDefault(host, List.of())).stream());
     }
 
-    private static Map<Host, List<VirtualMachine>> carried(Facts facts, Info info) {
+    private static Map<Host, List<VirtualMachine>> carried(Facts facts) {
         Map<Host, List<VirtualMachine>> carried = new HashMap<>();
         if (facts.topology().all(Host.class).allMatch(host -> host.memory().isEmpty())) {
             return carried;
@@ -68,7 +62,7 @@ final class Cap11HostIsOvercommitted implements Rule {
         Set<ElementId> managed = new HashSet<>();
         facts.capacity().vms().forEach(resource -> facts.topology().find(resource.machine(), VirtualMachine.class)
                 .filter(vm -> managed.add(vm.id())).ifPresent(vm -> add
-                        .accept(Placement.estimate(facts, info).node(resource.name()).flatMap(facts.nodes()::find).flatMap(Node::machine),
+                        .accept(Placement.estimate(facts).node(resource.name()).flatMap(facts.nodes()::find).flatMap(Node::machine),
                                 vm)));
         facts.topology().all(VirtualMachine.class).filter(vm -> !managed.contains(vm.id())).forEach(vm -> add.accept(vm.host(), vm));
         return carried;

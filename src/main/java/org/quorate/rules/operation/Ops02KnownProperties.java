@@ -10,7 +10,6 @@ import org.quorate.agents.Parameter;
 import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Trait;
-import org.quorate.model.Info;
 import org.quorate.model.Nv;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
@@ -46,15 +45,10 @@ final class Ops02KnownProperties implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return check(facts, Info.EMPTY);
-    }
-
-    @Override
-    public Stream<Problem> check(Facts facts, Info info) {
         RuntimeWriters writers = new RuntimeWriters(facts.topology());
         return facts.topology().cluster().properties().stream().flatMap(set -> set.pairs().stream())
                 .filter(pair -> !writers.writesProperty(pair.name()))
-                .filter(pair -> !KEPT_BY_AGENTS.matcher(pair.name()).matches()).flatMap(pair -> problem(pair, info.pacemaker()).stream());
+                .filter(pair -> !KEPT_BY_AGENTS.matcher(pair.name()).matches()).flatMap(pair -> problem(pair, facts.topology().target().pacemaker()).stream());
     }
 
     private static Optional<Problem> problem(Nv pair, Optional<String> release) {

@@ -5,7 +5,6 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Trait;
-import org.quorate.model.Info;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
@@ -29,12 +28,7 @@ final class Ops06PendingNodes implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return check(facts, Info.EMPTY);
-    }
-
-    @Override
-    public Stream<Problem> check(Facts facts, Info info) {
-        boolean known = info.pacemaker().filter(version -> version.startsWith("3.")).isPresent()
+        boolean known = facts.topology().target().pacemaker().filter(version -> version.startsWith("3.")).isPresent()
                 || facts.topology().cluster().cibAttributes().getOrDefault("crm_feature_set", "").matches(FEATURE_SETS);
         boolean limited = facts.topology().cluster().property(PROPERTY).flatMap(Durations::millis).filter(millis -> millis > 0).isPresent();
         return !known || limited || facts.nodes().clusterNodes().size() < 2 || !facts.fencing().isEnabled() ? Stream.empty()

@@ -99,7 +99,7 @@ final class Ops11KnownWords implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts, Design design, Rules known) {
-        return Stream.concat(check(facts, design.info()), settings(design.settings(), known.ids()));
+        return Stream.concat(check(facts), settings(design.settings(), known.ids()));
     }
 
     /// A waiver or severity for a rule that there is not has no effect.

@@ -5,7 +5,6 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Severity;
-import org.quorate.model.Info;
 import org.quorate.model.Numbers;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
@@ -31,11 +30,6 @@ final class Ops16IpcLimit implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return check(facts, Info.EMPTY);
-    }
-
-    @Override
-    public Stream<Problem> check(Facts facts, Info info) {
         Optional<String> written = facts.topology().cluster().property(PROPERTY);
         if (facts.version().isAtLeast(OBSOLETE_SINCE)) {
             return written.stream().map(_ -> Problem.of("%s is deprecated since Pacemaker %s.".formatted(PROPERTY, OBSOLETE_SINCE))

@@ -5,7 +5,6 @@ import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;
-import org.quorate.model.Info;
 import org.quorate.model.Numbers;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
@@ -20,11 +19,6 @@ final class Res07SeveralInstancesPerNode implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return check(facts, Info.EMPTY);
-    }
-
-    @Override
-    public Stream<Problem> check(Facts facts, Info info) {
         boolean isUniqueByDefault = facts.version().isAtLeast("3");
         return facts.topology().all(Clone.class)
                 .filter(clone -> !isUniqueByDefault || clone.meta("globally-unique").isPresent())

@@ -3,7 +3,6 @@ package org.quorate.rules.resources;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Probes;
-import org.quorate.model.Info;
 import org.quorate.model.Resource;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
@@ -26,20 +25,15 @@ final class Res16ProbeLoad implements Rule {
         return RequiredInputs.CIB.andNodes();
     }
 
-    @Override
-    public Stream<Problem> check(Facts facts) {
-        return check(facts, Info.EMPTY);
-    }
-
     /// The rough count decides whether the exact one, which needs the scheduler, is worth computing.
     @Override
-    public Stream<Problem> check(Facts facts, Info info) {
+    public Stream<Problem> check(Facts facts) {
         Probes probes = facts.probes();
         long remotes = facts.nodes().all().stream().filter(node -> !node.isClusterNode()).count();
         if (probes.count() <= MANY_PROBES || remotes <= MANY_REMOTES || probes.everywhere().isEmpty()) {
             return Stream.empty();
         }
-        long count = Sizing.probes(facts, info).total();
+        long count = Sizing.probes(facts).total();
         return count <= MANY_PROBES ? Stream.empty() : Stream.of(Problem.of("The first cluster start requires %d probes, because %s probed on every node."
                 .formatted(count, Count.of(probes.everywhere().size(), "resource is", "resources are")),
                         probes.everywhere().stream().map(Resource::id).toList())

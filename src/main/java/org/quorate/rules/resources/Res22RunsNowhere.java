@@ -15,7 +15,6 @@ import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Constraint;
 import org.quorate.model.Element;
-import org.quorate.model.Info;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
@@ -63,12 +62,7 @@ final class Res22RunsNowhere implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return check(facts, Info.EMPTY);
-    }
-
-    @Override
-    public Stream<Problem> check(Facts facts, Info info) {
-        Placement placement = Placement.estimate(facts, info);
+        Placement placement = Placement.estimate(facts);
         RootCauses causes = RootCauses.of(facts, placement);
         Map<Resource, Idle> idle = new LinkedHashMap<>();
         placement.idle().stream()

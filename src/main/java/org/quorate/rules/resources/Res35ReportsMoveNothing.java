@@ -12,7 +12,6 @@ import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Element;
 import org.quorate.model.Group;
-import org.quorate.model.Info;
 import org.quorate.model.NvSet;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
@@ -36,11 +35,6 @@ final class Res35ReportsMoveNothing implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return check(facts, Info.EMPTY);
-    }
-
-    @Override
-    public Stream<Problem> check(Facts facts, Info info) {
         // `critical` came with Pacemaker 2.1
         boolean mendable = !facts.version().isBefore("2.1");
         return Stream.of(facts.topology().all(Group.class).flatMap(group -> inGroup(facts, group)),

@@ -11,7 +11,6 @@ import org.quorate.analysis.ToldAttributes;
 import org.quorate.model.Clone;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Info;
 import org.quorate.model.LocationConstraint;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
@@ -33,16 +32,11 @@ final class Res63AnotherCanBePromoted implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return check(facts, Info.EMPTY);
-    }
-
-    @Override
-    public Stream<Problem> check(Facts facts, Info info) {
         Map<List<String>, ClusterState> rested = new HashMap<>();
         List<LocationConstraint> ofRole =
                 facts.topology().all(LocationConstraint.class).filter(Res63AnotherCanBePromoted::isOfPromoted).toList();
         return facts.topology().all(Clone.class).filter(Clone::isPromotable).flatMap(clone -> held(clone)
-                .or(() -> banned(facts, info, clone, ofRole, rested)).stream());
+                .or(() -> banned(facts, clone, ofRole, rested)).stream());
     }
 
     private static Optional<Problem> held(Clone clone) {
@@ -52,13 +46,13 @@ final class Res63AnotherCanBePromoted implements Rule {
     }
 
     /// @param rested the cluster at rest, by the nodes that it lacks
-    private static Optional<Problem> banned(Facts facts, Info info, Clone clone, List<LocationConstraint> ofRole,
+    private static Optional<Problem> banned(Facts facts, Clone clone, List<LocationConstraint> ofRole,
             Map<List<String>, ClusterState> rested) {
         List<LocationConstraint> bans = ofRole.stream().filter(each -> each.resources().contains(clone.name())).toList();
         if (bans.isEmpty() || clone.promotedMax() != 1 || bans.stream().anyMatch(ban -> isOfOthers(facts, ban))) {
             return Optional.empty();
         }
-        ClusterState whole = rested.computeIfAbsent(List.of(), _ -> ClusterState.settled(SchedulingProblem.of(facts, info)));
+        ClusterState whole = rested.computeIfAbsent(List.of(), _ -> ClusterState.settled(SchedulingProblem.of(facts)));
         List<Placed> before = running(whole, clone);
         List<String> first = before.stream().filter(placed -> placed.role() == Role.PROMOTED).flatMap(placed -> placed.runsOn().stream())
                 .distinct().toList();

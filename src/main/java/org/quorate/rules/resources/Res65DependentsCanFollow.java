@@ -15,7 +15,6 @@ import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Design;
 import org.quorate.model.Group;
-import org.quorate.model.Info;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
@@ -37,17 +36,12 @@ final class Res65DependentsCanFollow implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return check(facts, Info.EMPTY);
-    }
-
-    @Override
-    public Stream<Problem> check(Facts facts, Info info) {
         return facts.resources().topLevel().filter(each -> each instanceof Primitive || each instanceof Group)
                 .flatMap(dependent -> facts.colocations().bonds(dependent).stream().filter(Colocations.Bond::together)
-                        .flatMap(bond -> problem(facts, info, dependent, bond).stream()).limit(1));
+                        .flatMap(bond -> problem(facts, dependent, bond).stream()).limit(1));
     }
 
-    private static Optional<Problem> problem(Facts facts, Info info, Resource dependent, Colocations.Bond bond) {
+    private static Optional<Problem> problem(Facts facts, Resource dependent, Colocations.Bond bond) {
         Resource primary = bond.with();
         boolean isPromoted = bond.constraint().withRole().filter(Actions::isPromoted).isPresent();
         List<Node> usable = facts.locations().allowed(dependent);
@@ -56,10 +50,10 @@ final class Res65DependentsCanFollow implements Rule {
         boolean isMoot = usable.containsAll(facts.nodes().clusterNodes())
                 || (!isPromoted && usable.size() == 1 && usable.getFirst().kind() != Node.Kind.GUEST);
         if (beyond.isEmpty() || isMoot || (!isPromoted && (primary instanceof Clone || primary instanceof Bundle))
-                || !runs(facts, Placement.estimate(facts, info), dependent, false)) {
+                || !runs(facts, Placement.estimate(facts), dependent, false)) {
             return Optional.empty();
         }
-        Placement after = Placement.estimate(withBans(facts, primary, usable), info);
+        Placement after = Placement.estimate(withBans(facts, primary, usable));
         if (!runs(facts, after, primary, isPromoted) || runs(facts, after, dependent, false)) {
             return Optional.empty();
         }

@@ -15,7 +15,6 @@ import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Element;
 import org.quorate.model.Group;
-import org.quorate.model.Info;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.Placement;
@@ -63,16 +62,16 @@ public final class Explainer {
     }
 
     /// Explains the normal placement, with the scores of the running cluster.
-    public static Explainer of(Facts facts, Info info) {
-        var observed = Status.start(facts, info).map(LiveClusterState::start);
-        ClusterState state = observed.orElseGet(() -> FreshStart.of(facts, info).startup()).state();
-        Placement placement = Placement.estimate(facts, info);
+    public static Explainer of(Facts facts) {
+        var observed = Status.start(facts).map(LiveClusterState::start);
+        ClusterState state = observed.orElseGet(() -> FreshStart.of(facts).startup()).state();
+        Placement placement = Placement.estimate(facts);
         return new Explainer(facts, state, state, placement.nodes(), RootCauses.of(facts, placement), observed.isEmpty());
     }
 
     /// Explains [Placement#imported].
-    public static Optional<Explainer> imported(Facts facts, Info info) {
-        return Status.present(facts, info).map(live -> live.start().state()).flatMap(state -> Placement.imported(facts, info)
+    public static Optional<Explainer> imported(Facts facts) {
+        return Status.present(facts).map(live -> live.start().state()).flatMap(state -> Placement.imported(facts)
                 .map(placement -> new Explainer(facts, state, state, placement.nodes(), RootCauses.of(facts, placement), false)));
     }
 

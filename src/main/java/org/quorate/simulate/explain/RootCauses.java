@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Resources;
-import org.quorate.model.Info;
 import org.quorate.model.Resource;
 import org.quorate.simulate.Idle;
 import org.quorate.simulate.Placement;
@@ -50,8 +49,8 @@ public final class RootCauses {
     }
 
     /// Returns those of the normal placement.
-    public static RootCauses of(Facts facts, Info info) {
-        return of(facts, Placement.estimate(facts, info));
+    public static RootCauses of(Facts facts) {
+        return of(facts, Placement.estimate(facts));
     }
 
     public static RootCauses of(Facts facts, Placement placement) {

@@ -12,7 +12,6 @@ import org.quorate.analysis.Platform;
 import org.quorate.fencing.DeviceDelays;
 import org.quorate.fencing.FencingDraft;
 import org.quorate.model.Design;
-import org.quorate.model.Info;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
 
@@ -23,13 +22,11 @@ public final class FenceRace {
     private static final String RANDOM_DELAY = "15s";
 
     private final Facts facts;
-    private final Info info;
     private final List<Node> pair;
 
     /// @param facts of a design with two cluster nodes
-    public FenceRace(Facts facts, Info info) {
+    public FenceRace(Facts facts) {
         this.facts = facts;
-        this.info = info;
         pair = facts.nodes().clusterNodes();
     }
 
@@ -38,7 +35,7 @@ public final class FenceRace {
         if (!facts.fenceDelays().isRace() || Facts.of(before.topology()).fenceDelays().isRace()) {
             return after;
         }
-        FenceRace race = new FenceRace(facts, after.info());
+        FenceRace race = new FenceRace(facts);
         return (race.canChooseWinner() ? race.wonBy(race.pair.getFirst()) : race.randomDelay()).apply(after);
     }
 

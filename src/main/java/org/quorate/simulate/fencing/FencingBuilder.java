@@ -84,7 +84,7 @@ public final class FencingBuilder {
                     .ifPresent(host -> draft.put(host.withWatchdog(Optional.of(SbdSetup.watchdogDevice(design)))));
             levels.addMethod(node, List.of(Fencing.WATCHDOG));
         }
-        SbdSetup.listInWatchdogDevice(facts, design.info(), draft, List.copyOf(nodes));
+        SbdSetup.listInWatchdogDevice(facts, draft, List.copyOf(nodes));
         return this;
     }
 

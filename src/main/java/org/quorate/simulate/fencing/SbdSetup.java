@@ -18,7 +18,6 @@ import org.quorate.fencing.FenceTargets;
 import org.quorate.fencing.FencingDraft;
 import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.Design;
-import org.quorate.model.Info;
 import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 import org.quorate.model.Sbd;
@@ -91,7 +90,7 @@ public final class SbdSetup {
 
     /// Adds nodes to the watchdog device. A new device also lists the nodes that the watchdog fenced without it, and no others:
     /// Pacemaker would assume an unlisted remote node fenced even if sbd does not run there.
-    public static void listInWatchdogDevice(Facts facts, Info info, FencingDraft draft, List<Node> nodes) {
+    public static void listInWatchdogDevice(Facts facts, FencingDraft draft, List<Node> nodes) {
         Optional<FenceDevice> present = facts.fencing().device(Fencing.WATCHDOG);
         Set<String> names = new LinkedHashSet<>();
         present.ifPresent(device -> names.addAll(device.targets()));

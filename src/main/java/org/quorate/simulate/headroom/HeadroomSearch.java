@@ -13,7 +13,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
-import org.quorate.model.Info;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.headroom.Headroom.Accuracy;
@@ -30,7 +29,6 @@ public final class HeadroomSearch {
     private static final int MOST_NODES = 300;
 
     private final Facts facts;
-    private final Info info;
     private final GuestSize size;
     private final BooleanSupplier cancelled;
     private final Hosting hosting;
@@ -39,12 +37,11 @@ public final class HeadroomSearch {
     private record Bound(long room, Occupancy worst) {}
 
     /// @param cancelled ends the search with a [CancellationException]
-    public HeadroomSearch(Facts design, Info info, GuestSize size, BooleanSupplier cancelled) {
-        facts = Placement.estimate(design, info).waitsForFencing() ? Placement.withFencing(design) : design;
-        this.info = info;
+    public HeadroomSearch(Facts design, GuestSize size, BooleanSupplier cancelled) {
+        facts = Placement.estimate(design).waitsForFencing() ? Placement.withFencing(design) : design;
         this.size = size;
         this.cancelled = cancelled;
-        hosting = new Hosting(facts, Placement.estimate(facts, info), size);
+        hosting = new Hosting(facts, Placement.estimate(facts), size);
         extra = new ExtraGuests(facts, hosting);
     }
 
@@ -83,7 +80,7 @@ public final class HeadroomSearch {
 
     private WhatIf trial(int count) {
         stopIfCancelled();
-        return WhatIf.of(Facts.withoutFixes(extra.with(count), facts.observed()), info, Engine.BUILT_IN);
+        return WhatIf.of(Facts.withoutFixes(extra.with(count), facts.observed()), Engine.BUILT_IN);
     }
 
     private void stopIfCancelled() {

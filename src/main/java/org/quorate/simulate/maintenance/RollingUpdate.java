@@ -110,7 +110,7 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
         return Stream.of(
                 facts.topology().cluster().validateWith()
                         .map(_ -> "This plan assumes that the cluster has exactly this configuration. Apply pending changes first."),
-                Optional.of(Placement.estimate(facts, whatIf.info()).unmanaged()).filter(names -> !names.isEmpty())
+                Optional.of(Placement.estimate(facts).unmanaged()).filter(names -> !names.isEmpty())
                         .map(names -> "Stop or move unmanaged resources manually: %s.".formatted(Ranges.of(names))))
                 .flatMap(Optional::stream).toList();
     }

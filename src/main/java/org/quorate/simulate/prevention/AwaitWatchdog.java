@@ -16,7 +16,7 @@ final class AwaitWatchdog implements Countermeasure {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        WatchdogWait wait = new WatchdogWait(trouble.facts(), trouble.design().info());
+        WatchdogWait wait = new WatchdogWait(trouble.facts());
         return trouble.unfenced().isEmpty() || !wait.isAffected() ? List.of()
                 : wait.shortTimeouts().stream().map(WatchdogWait.ShortTimeout::raising).reduce(Edit::and).stream()
                         .map(edit -> Candidate.of(edit.label() + ", so that watchdog fencing can finish", Optional.empty(), Effort.OPTION,

@@ -25,7 +25,7 @@ final class DelayFencing implements Countermeasure {
         if (!trouble.harm().has(Harm.Kind.CHANCE) || !trouble.facts().fenceDelays().isRace()) {
             return List.of();
         }
-        FenceRace race = new FenceRace(trouble.facts(), trouble.design().info());
+        FenceRace race = new FenceRace(trouble.facts());
         return !race.canChooseWinner() ? List.of() : trouble.facts().nodes().clusterNodes().stream().sorted(Comparator.comparing(node -> -load(node, trouble)))
                 .map(node -> delaying(node, race)).toList();
     }

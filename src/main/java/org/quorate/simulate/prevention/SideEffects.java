@@ -31,7 +31,7 @@ final class SideEffects {
             return false;
         }
         if (before.isEmpty()) {
-            before = failures(trouble.facts(), WhatIf.of(trouble.facts(), trouble.design().info(), Engine.BUILT_IN));
+            before = failures(trouble.facts(), WhatIf.of(trouble.facts(), Engine.BUILT_IN));
         }
         return failures(changed, whatIf).values().stream().allMatch(this::isNoWorse);
     }

@@ -26,7 +26,7 @@ record Trial(String kind, Candidate candidate, WhatIf whatIf, Trouble left) {
         if (!Legality.holds(trouble.facts(), facts)) {
             return Optional.empty();
         }
-        WhatIf whatIf = WhatIf.of(facts, changed.info(), Engine.BUILT_IN);
+        WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
         return Optional.of(new Trial(kind, candidate, whatIf, Trouble.of(changed, facts, trouble.instants(), whatIf.play(trouble.instants()))));
     }
 

@@ -3,13 +3,12 @@ package org.quorate.simulate.schedule;
 import java.lang.ref.SoftReference;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
-import org.quorate.model.Info;
 
 /// A design's scheduling problem and its stable state after a start from nothing. Rules, simulations and comparisons share it.
 public record FreshStart(SchedulingProblem problem, Startup startup) {
 
-    public static FreshStart of(Facts facts, Info info) {
-        return facts.keep(Cache.class, info.pacemaker(), Cache::new).get(facts, info);
+    public static FreshStart of(Facts facts) {
+        return facts.keep(Cache.class, Cache::new).get(facts);
     }
 
     /// Holds the value softly, because that of a very large CIB takes much of the heap.
@@ -17,10 +16,10 @@ public record FreshStart(SchedulingProblem problem, Startup startup) {
 
         private SoftReference<@Nullable FreshStart> kept = new SoftReference<>(null);
 
-        synchronized FreshStart get(Facts facts, Info info) {
+        synchronized FreshStart get(Facts facts) {
             FreshStart start = kept.get();
             if (start == null) {
-                SchedulingProblem problem = SchedulingProblem.of(facts, info);
+                SchedulingProblem problem = SchedulingProblem.of(facts);
                 start = new FreshStart(problem, Startup.of(problem));
                 kept = new SoftReference<>(start);
             }

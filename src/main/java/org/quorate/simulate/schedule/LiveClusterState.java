@@ -12,7 +12,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlElement;
-import org.quorate.model.Info;
 
 /// The state of a running cluster, read from the `<status>` section of its CIB, after the scheduler's pending actions.
 ///
@@ -28,17 +27,17 @@ public record LiveClusterState(Startup start, Set<String> off, Set<String> stand
     private static final List<String> OF_THE_MOMENT = List.of("have-quorum", "dc-uuid", "execution-date");
 
     /// @param cib with the status; the configuration is that of the design, with the state that agents have written into this CIB
-    public static LiveClusterState of(Facts facts, Info info, XmlElement cib) {
-        return of(facts, info, cib, known -> new Settling(known.problem()).settled(known));
+    public static LiveClusterState of(Facts facts, XmlElement cib) {
+        return of(facts, cib, known -> new Settling(known.problem()).settled(known));
     }
 
     /// The same, but running resources keep the scores and attributes that their agents have reported.
-    public static LiveClusterState asReported(Facts facts, Info info, XmlElement cib) {
-        return of(facts, info, cib, Startup::asReported);
+    public static LiveClusterState asReported(Facts facts, XmlElement cib) {
+        return of(facts, cib, Startup::asReported);
     }
 
-    private static LiveClusterState of(Facts facts, Info info, XmlElement cib, Function<ClusterState, Startup> settling) {
-        XmlElement configured = SchedulingProblem.cib(AgentState.applied(facts, cib), info);
+    private static LiveClusterState of(Facts facts, XmlElement cib, Function<ClusterState, Startup> settling) {
+        XmlElement configured = SchedulingProblem.cib(AgentState.applied(facts, cib));
         Map<String, String> attributes = new HashMap<>(configured.attributes());
         OF_THE_MOMENT.forEach(name -> cib.attribute(name).ifPresent(value -> attributes.put(name, value)));
         XmlElement status = new CibTree(cib).status().orElseThrow(() -> new IllegalArgumentException("the CIB has no status"));

@@ -21,7 +21,6 @@ import org.quorate.analysis.RuleEvaluator;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.outline.CibOutline;
 import org.quorate.model.Cluster;
-import org.quorate.model.Info;
 import org.quorate.model.NvSet;
 import org.quorate.model.Score;
 import org.quorate.model.Topology;
@@ -99,16 +98,11 @@ public final class SchedulingProblem {
 
     /// What the CIB of a design asks: the prediction is made from what is exported.
     public static SchedulingProblem of(Facts facts) {
-        return of(facts, Info.EMPTY);
-    }
-
-    /// @param info says which Pacemaker the design is for
-    public static SchedulingProblem of(Facts facts, Info info) {
-        return ProblemReading.fresh(cib(facts, info), facts.agents());
+        return ProblemReading.fresh(cib(facts), facts.agents());
     }
 
     /// The CIB of a design as a running cluster has it, without a status.
-    static XmlElement cib(Facts facts, Info info) {
+    static XmlElement cib(Facts facts) {
         XmlElement configuration = CibOutline.of(withVersion(running(facts, AgentLimits.in(facts)), facts.version()), NodeIds.of(facts.topology())).configuration();
         Map<String, String> attributes = new HashMap<>();
         facts.topology().cluster().validateWith().ifPresent(name -> attributes.put("validate-with", name));

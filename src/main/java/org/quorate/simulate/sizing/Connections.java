@@ -10,7 +10,6 @@ import java.util.function.Function;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
-import org.quorate.model.Info;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.schedule.FreshStart;
@@ -44,10 +43,10 @@ public final class Connections {
 
     /// Returns the connections that the imported status records, or else those of a fresh start. One without a history is predicted.
     /// A design without fence devices is placed as if it had them. Runs the scheduler on the first call.
-    public static Connections of(Facts facts, Info info) {
-        return facts.keep(Connections.class, info.pacemaker(),
-                () -> Status.present(facts, info).map(live -> of(facts, live.start(), live.recorded(), Source.IMPORTED))
-                        .orElseGet(() -> of(facts, FreshStart.of(startable(facts, info), info).startup(), Map.of(), Source.PREDICTED)));
+    public static Connections of(Facts facts) {
+        return facts.keep(Connections.class,
+                () -> Status.present(facts).map(live -> of(facts, live.start(), live.recorded(), Source.IMPORTED))
+                        .orElseGet(() -> of(facts, FreshStart.of(startable(facts)).startup(), Map.of(), Source.PREDICTED)));
     }
 
     private static Connections of(Facts facts, Startup start, Map<String, Optional<String>> recorded, Source source) {
@@ -70,8 +69,8 @@ public final class Connections {
                 instance -> Optional.ofNullable(condition.placement().get(instance)));
     }
 
-    static Facts startable(Facts facts, Info info) {
-        return Placement.estimate(facts, info).waitsForFencing() ? Placement.withFencing(facts) : facts;
+    static Facts startable(Facts facts) {
+        return Placement.estimate(facts).waitsForFencing() ? Placement.withFencing(facts) : facts;
     }
 
     private static List<Connection> configured(Facts facts, SchedulingProblem problem) {

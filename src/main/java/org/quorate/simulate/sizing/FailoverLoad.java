@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
-import org.quorate.model.Info;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -32,9 +31,9 @@ public record FailoverLoad(List<Failure> failures) {
     }
 
     /// Returns the simulation that begins with the imported status after its pending actions, or else with a fresh start.
-    public static WhatIf simulation(Facts facts, Info info) {
-        return Status.present(facts, info).map(live -> WhatIf.now(facts, info, Engine.BUILT_IN, live))
-                .orElseGet(() -> WhatIf.of(facts, info, Engine.BUILT_IN));
+    public static WhatIf simulation(Facts facts) {
+        return Status.present(facts).map(live -> WhatIf.now(facts, Engine.BUILT_IN, live))
+                .orElseGet(() -> WhatIf.of(facts, Engine.BUILT_IN));
     }
 
     public static FailoverLoad of(Facts facts, WhatIf whatIf) {

@@ -4,7 +4,6 @@ import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
 import org.quorate.model.ClusterPart;
-import org.quorate.model.Info;
 import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.schedule.StartProbes;
 import org.quorate.simulate.schedule.Startup;
@@ -24,27 +23,27 @@ public record Sizing(int members, int memberLimit, Optional<Votes> votes, Option
     public record Load(Connections connections, StartProbes probes, CibSize cib) {
     }
 
-    public static Sizing of(Facts facts, Info info) {
-        return facts.keep(Sizing.class, info.pacemaker(), () -> {
+    public static Sizing of(Facts facts) {
+        return facts.keep(Sizing.class, () -> {
             boolean isKnown = facts.origins().cib() && !facts.topology().cluster().unknown().contains(ClusterPart.CONSTRAINTS);
             return new Sizing(facts.nodes().clusterNodes().size(),
                     facts.resources().clusterStorage().findAny().isPresent() ? MOST_WITH_DLM : MOST_MEMBERS,
                     facts.origins().corosync() ? Optional.of(facts.votes()) : Optional.empty(),
-                    isKnown ? Optional.of(load(facts, info)) : Optional.empty());
+                    isKnown ? Optional.of(load(facts)) : Optional.empty());
         });
     }
 
-    public static StartProbes probes(Facts facts, Info info) {
-        return facts.keep(StartProbes.class, info.pacemaker(), () -> StartProbes.of(start(facts, info)));
+    public static StartProbes probes(Facts facts) {
+        return facts.keep(StartProbes.class, () -> StartProbes.of(start(facts)));
     }
 
-    private static Load load(Facts facts, Info info) {
-        StartProbes probes = probes(facts, info);
-        return new Load(Connections.of(facts, info), probes, CibSize.of(start(facts, info), probes));
+    private static Load load(Facts facts) {
+        StartProbes probes = probes(facts);
+        return new Load(Connections.of(facts), probes, CibSize.of(start(facts), probes));
     }
 
-    private static Startup start(Facts facts, Info info) {
-        return FreshStart.of(Connections.startable(facts, info), info).startup();
+    private static Startup start(Facts facts) {
+        return FreshStart.of(Connections.startable(facts)).startup();
     }
 
     /// Returns the same figures with another placement.

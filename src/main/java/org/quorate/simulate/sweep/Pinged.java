@@ -7,7 +7,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.model.Info;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
@@ -29,14 +28,14 @@ public record Pinged(String address, List<String> by, List<String> lost) {
         lost = List.copyOf(lost);
     }
 
-    public static List<Pinged> of(Facts facts, Info info) {
+    public static List<Pinged> of(Facts facts) {
         List<Primitive> pings = facts.primitives(AgentTrait.PING).toList();
         return pings.stream().flatMap(Pinged::hosts).distinct().map(address -> {
             List<Primitive> asking = pings.stream().filter(ping -> hosts(ping).anyMatch(address::equals)).toList();
             Topology silent = facts.topology()
                     .withElements(facts.topology().elements().with(asking.stream().map(ping -> without(ping, address)).toList()));
-            List<String> lost = new ArrayList<>(idle(Facts.of(silent), info));
-            lost.removeAll(idle(facts, info));
+            List<String> lost = new ArrayList<>(idle(Facts.of(silent)));
+            lost.removeAll(idle(facts));
             return new Pinged(address, asking.stream().map(Primitive::name).toList(), lost);
         }).toList();
     }
@@ -51,7 +50,7 @@ public record Pinged(String address, List<String> by, List<String> lost) {
         return ping.withInstanceAttributes(NvSet.with(ping.instanceAttributes(), HOSTS, Optional.of(Value.of(others))));
     }
 
-    private static List<String> idle(Facts facts, Info info) {
-        return Placement.estimate(facts, info).idle().stream().map(Idle::resource).toList();
+    private static List<String> idle(Facts facts) {
+        return Placement.estimate(facts).idle().stream().map(Idle::resource).toList();
     }
 }

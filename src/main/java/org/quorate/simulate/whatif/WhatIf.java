@@ -15,7 +15,6 @@ import org.quorate.analysis.Gap;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Resources;
 import org.quorate.model.Host;
-import org.quorate.model.Info;
 import org.quorate.model.Names;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.Status;
@@ -62,7 +61,6 @@ import org.quorate.simulate.whatif.timeline.When;
 public final class WhatIf {
 
     private final Facts facts;
-    private final Info info;
     private final VersionCaveats versions;
     private final WatchdogWait watchdog;
     private final FencingOrder order;
@@ -74,14 +72,13 @@ public final class WhatIf {
     private final PlacementStage placementStage;
     private final ClusterCondition running;
 
-    private WhatIf(Facts facts, Info info, SchedulingProblem problem, Engine engine, Function<WhatIf, ClusterCondition> start) {
+    private WhatIf(Facts facts, SchedulingProblem problem, Engine engine, Function<WhatIf, ClusterCondition> start) {
         this.facts = facts;
-        this.info = info;
         versions = new VersionCaveats(problem);
-        watchdog = new WatchdogWait(facts, info);
+        watchdog = new WatchdogWait(facts);
         this.problem = problem;
         words = new EventWords(facts, Names.of(facts.topology().elements()));
-        order = new FencingOrder(facts.fencing(), info.pacemaker());
+        order = new FencingOrder(facts);
         Members members = new Members(facts);
         Upkeep upkeep = new Upkeep(facts);
         outageStage = new OutageStage(facts, upkeep);
@@ -92,32 +89,31 @@ public final class WhatIf {
     }
 
     public static WhatIf of(Facts facts) {
-        return of(facts, Info.EMPTY, Engine.BUILT_IN);
+        return of(facts, Engine.BUILT_IN);
     }
 
-    /// @param info   says which Pacemaker the design is for
     /// @param engine who places the resources after events; what runs before is always placed by the built-in one
-    public static WhatIf of(Facts facts, Info info, Engine engine) {
-        return Status.start(facts, info).map(seen -> new WhatIf(facts, info, seen.problem(), engine, whatIf -> whatIf.start(seen.start())))
+    public static WhatIf of(Facts facts, Engine engine) {
+        return Status.start(facts).map(seen -> new WhatIf(facts, seen.problem(), engine, whatIf -> whatIf.start(seen.start())))
                 .orElseGet(() -> {
-                    FreshStart fresh = FreshStart.of(facts, info);
-                    return new WhatIf(facts, info, fresh.problem(), engine, whatIf -> whatIf.start(fresh.startup()));
+                    FreshStart fresh = FreshStart.of(facts);
+                    return new WhatIf(facts, fresh.problem(), engine, whatIf -> whatIf.start(fresh.startup()));
                 });
     }
 
     /// Begins with a cluster that ran with an earlier configuration, has got this one and come to rest: what need not move has stayed.
     ///
     /// @param between the configuration that it had on the way
-    public static WhatIf changed(Facts earlier, Optional<Facts> between, Facts facts, Info info) {
-        Startup begun = Startup.of(SchedulingProblem.of(earlier, info));
-        Startup rest = between.map(each -> begun.changedTo(SchedulingProblem.of(each, info))).orElse(begun)
-                .changedTo(SchedulingProblem.of(facts, info));
-        return new WhatIf(facts, info, rest.state().problem(), Engine.BUILT_IN, whatIf -> whatIf.start(rest));
+    public static WhatIf changed(Facts earlier, Optional<Facts> between, Facts facts) {
+        Startup begun = Startup.of(SchedulingProblem.of(earlier));
+        Startup rest = between.map(each -> begun.changedTo(SchedulingProblem.of(each))).orElse(begun)
+                .changedTo(SchedulingProblem.of(facts));
+        return new WhatIf(facts, rest.state().problem(), Engine.BUILT_IN, whatIf -> whatIf.start(rest));
     }
 
     /// Begins with how a running cluster stands, and not with all of it up.
-    public static WhatIf now(Facts facts, Info info, Engine engine, LiveClusterState present) {
-        return new WhatIf(facts, info, present.problem(), engine, whatIf -> whatIf.start(present));
+    public static WhatIf now(Facts facts, Engine engine, LiveClusterState present) {
+        return new WhatIf(facts, present.problem(), engine, whatIf -> whatIf.start(present));
     }
 
     private ClusterCondition start(LiveClusterState present) {
@@ -163,11 +159,6 @@ public final class WhatIf {
     /// Why no node comes up, as a sentence without its full stop; empty: they do.
     public Optional<String> refusal() {
         return VoteRules.of(facts).refusal();
-    }
-
-    /// Says which Pacemaker the predictions are for.
-    public Info info() {
-        return info;
     }
 
     public Facts facts() {

@@ -25,13 +25,12 @@ import org.quorate.layout.cluster.ShownNode;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
-import org.quorate.model.Info;
 import org.quorate.model.Network;
 
 class ClusterDiagramTest {
 
     private static ClusterDiagram diagram(Facts facts, ClusterChoices choices, Finding... findings) {
-        return new ClusterDiagram(facts, Info.EMPTY, List.of(findings), choices, Optional.empty());
+        return new ClusterDiagram(facts, List.of(findings), choices, Optional.empty());
     }
 
     private static ClusterDiagram diagram(Designs designs) {

@@ -16,7 +16,6 @@ import org.quorate.layout.cluster.NodeActivity;
 import org.quorate.layout.cluster.NodeBox;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
-import org.quorate.model.Info;
 import org.quorate.model.Rack;
 import org.quorate.model.Switch;
 import org.quorate.simulate.whatif.Outcome;
@@ -33,7 +32,7 @@ class ClusterWhatIfTest {
     private List<ClusterDiagram> after(Event event) {
         List<Outcome> outcomes = WhatIf.of(facts).play(List.of(List.of(event)));
         return LongStream.rangeClosed(0, outcomes.getLast().settled() / 1000 + 1)
-                .mapToObj(second -> new ClusterDiagram(facts, Info.EMPTY, List.of(),
+                .mapToObj(second -> new ClusterDiagram(facts, List.of(),
                         ClusterChoices.INITIAL, Optional.of(Snapshot.of(facts, outcomes, second * 1000)))).toList();
     }
 

@@ -12,7 +12,6 @@ import org.quorate.layout.services.RowCache;
 import org.quorate.layout.services.ServiceLayout;
 import org.quorate.layout.services.ServiceOptions;
 import org.quorate.model.Diagram.Point;
-import org.quorate.model.Info;
 
 /// Checks that every dependency of a diagram can be followed.
 final class DiagramLaws {
@@ -21,7 +20,7 @@ final class DiagramLaws {
     }
 
     static ServicesDiagram whole(Facts facts) {
-        return new ServicesDiagram(facts, Info.EMPTY, List.of(), ServiceOptions.WHOLE, new RowCache());
+        return new ServicesDiagram(facts, List.of(), ServiceOptions.WHOLE, new RowCache());
     }
 
     /// No boxes overlap. Each edge has a route that ends at its boxes and passes through none.

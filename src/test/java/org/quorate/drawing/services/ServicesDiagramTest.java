@@ -27,7 +27,6 @@ import org.quorate.layout.services.ServiceOptions;
 import org.quorate.model.ColocationSetConstraint;
 import org.quorate.model.Design;
 import org.quorate.model.Foreign;
-import org.quorate.model.Info;
 import org.quorate.model.OrderSetConstraint;
 import org.quorate.model.ResourceSet;
 import org.quorate.model.Score;
@@ -51,7 +50,7 @@ class ServicesDiagramTest {
     }
 
     private static ServicesDiagram after(String failed, long millis) {
-        WhatIf whatIf = WhatIf.of(FACTS, DESIGN.info(), Engine.BUILT_IN);
+        WhatIf whatIf = WhatIf.of(FACTS, Engine.BUILT_IN);
         return DIAGRAM.at(Snapshot.of(FACTS, List.of(whatIf.next(whatIf.running(), List.of(new Event.Fail(Part.of(id(failed)))))), millis));
     }
 
@@ -112,7 +111,7 @@ class ServicesDiagramTest {
     void anEdgeIntoACollapsedLaneIsDrawn() {
         Lane shop = DIAGRAM.outline().laneOf("shop-bundle").orElseThrow();
         ServiceLayout layout =
-                new ServicesDiagram(FACTS, Info.EMPTY, List.of(), ServiceOptions.WHOLE.withLane(shop, true), new RowCache()).layout();
+                new ServicesDiagram(FACTS, List.of(), ServiceOptions.WHOLE.withLane(shop, true), new RowCache()).layout();
         Rect bar = layout.rows().stream().filter(ServiceLayout.Row::collapsed).findFirst().orElseThrow().bounds();
 
         assertThat(layout.routes()).filteredOn(route -> route.edge().to().equals("shop-bundle")).singleElement()

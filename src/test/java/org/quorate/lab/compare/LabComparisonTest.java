@@ -13,7 +13,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.designfile.DesignText;
 import org.quorate.lab.LabState;
 import org.quorate.lab.Observation;
-import org.quorate.model.Info;
 import org.quorate.simulate.whatif.WhatIf;
 
 class LabComparisonTest {
@@ -42,7 +41,7 @@ class LabComparisonTest {
     void onlyTimesAndEqualScoresMayDiffer(boolean quorate, int level, String first, String second, boolean agrees) throws Exception {
         Facts facts = Facts.of(DesignText.parse("design", DESIGN).design().topology());
         LabComparison comparison =
-                new LabComparison(facts, Info.EMPTY, state(facts, List.of("a", "b", "c", "d"), true, 0, "a", "a"), Optional.empty());
+                new LabComparison(facts, state(facts, List.of("a", "b", "c", "d"), true, 0, "a", "a"), Optional.empty());
 
         StepComparison step = comparison.next(List.of(WhatIf.of(facts).words().event("fail:a")),
                 state(facts, List.of("b", "c", "d"), quorate, level, first, second));
@@ -58,7 +57,7 @@ class LabComparisonTest {
                 "constraints:\n    - {colocation: together, resource: second, with: both, score: INFINITY}");
         Facts facts = Facts.of(DesignText.parse("design", colocated).design().topology());
         LabComparison comparison =
-                new LabComparison(facts, Info.EMPTY, state(facts, List.of("a", "b", "c", "d"), true, 0, "a", "a"), Optional.empty());
+                new LabComparison(facts, state(facts, List.of("a", "b", "c", "d"), true, 0, "a", "a"), Optional.empty());
         List<String> members = List.of("b", "c", "d");
         StepComparison tie = comparison.next(List.of(WhatIf.of(facts).words().event("fail:a")), state(facts, members, true, 1, "b", "b"));
 

@@ -81,7 +81,7 @@ class ObservedStepTest {
 
     @Test
     void anotherInitialPlacementIsDrawn() {
-        Arrangement drawn = Scene.of(design, facts, Placement.estimate(facts, design.info())).arrangement();
+        Arrangement drawn = Scene.of(design, facts, Placement.estimate(facts)).arrangement();
         ElementId host = facts.nodes().find("node1").orElseThrow().machine().orElseThrow();
 
         assertThat(StandingsReading.at(drawn, start("node1")).arrivals()).containsOnlyKeys(drawn.show(host).orElseThrow().id());

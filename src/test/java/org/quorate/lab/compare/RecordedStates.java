@@ -9,7 +9,6 @@ import org.quorate.analysis.Part;
 import org.quorate.lab.LabState;
 import org.quorate.lab.LabState.NodeStatus;
 import org.quorate.lab.Observation;
-import org.quorate.model.Info;
 import org.quorate.model.Rack;
 
 /// States of the two-node sample, transcribed and shortened from a lab run without its `stonith-timeout`: rack-b fails, and no service
@@ -30,7 +29,7 @@ public record RecordedStates(Facts facts) {
     }
 
     public LabComparison comparison() {
-        return new LabComparison(facts, Info.EMPTY, started("node2"), Optional.empty());
+        return new LabComparison(facts, started("node2"), Optional.empty());
     }
 
     /// @param node runs the services

@@ -12,7 +12,6 @@ import org.quorate.cib.XmlText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
-import org.quorate.model.Info;
 import org.quorate.simulate.explain.Explanation.Answer;
 import org.quorate.simulate.schedule.RandomCluster;
 import org.quorate.simulate.schedule.ScoreSource;
@@ -29,7 +28,7 @@ class ExplainerTest {
     }
 
     private static Explanation why(Designs design, String name) {
-        return Explainer.of(design.facts(), Info.EMPTY).explain(name).orElseThrow();
+        return Explainer.of(design.facts()).explain(name).orElseThrow();
     }
 
     private static Outcome outcome(Facts facts, String event) throws UnclearEventException {

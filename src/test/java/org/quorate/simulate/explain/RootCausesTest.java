@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
-import org.quorate.model.Info;
 import org.quorate.model.Resource;
 import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.WhatIf;
@@ -21,7 +20,7 @@ class RootCausesTest {
     }
 
     private static RootCauses of(Design design) {
-        return RootCauses.of(Facts.of(design.topology()), Info.EMPTY);
+        return RootCauses.of(Facts.of(design.topology()));
     }
 
     private static RootCauses after(Designs design, String... events) throws UnclearEventException {

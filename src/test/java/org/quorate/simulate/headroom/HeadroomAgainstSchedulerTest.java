@@ -15,7 +15,6 @@ import org.quorate.Designs;
 import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
-import org.quorate.model.Info;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.headroom.Headroom.Row;
 import org.quorate.simulate.schedule.CrmSimulate;
@@ -85,7 +84,7 @@ class HeadroomAgainstSchedulerTest {
     }
 
     private static void confirm(Design design, GuestSize size) {
-        HeadroomSearch search = new HeadroomSearch(Facts.of(design.topology()), design.info(), size, () -> false);
+        HeadroomSearch search = new HeadroomSearch(Facts.of(design.topology()), size, () -> false);
         Headroom headroom = search.all();
         assertThat(headroom.rows().getFirst().room()).isPositive();
         for (Row row : headroom.rows()) {
@@ -107,7 +106,7 @@ class HeadroomAgainstSchedulerTest {
     private static List<String> stopped(HeadroomSearch search, int count, Loss.Case failure) {
         Facts facts = Facts.of(search.extra().with(count));
         Outcome outcome =
-                WhatIf.of(facts, Info.EMPTY, Engine.crmSimulate(CrmSimulate.find(600).orElseThrow())).play(failure.steps()).getLast();
+                WhatIf.of(facts, Engine.crmSimulate(CrmSimulate.find(600).orElseThrow())).play(failure.steps()).getLast();
         return facts.capacity().vms().map(Primitive::name).filter(vm -> !outcome.after().placement().containsKey(vm)).toList();
     }
 }

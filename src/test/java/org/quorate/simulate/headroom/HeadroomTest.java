@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.model.Info;
 import org.quorate.simulate.headroom.Headroom.Row;
 
 class HeadroomTest {
@@ -23,7 +22,7 @@ class HeadroomTest {
     }
 
     private static Headroom of(Designs designs, int memory, int cpus) {
-        return Headroom.of(designs.facts(), Info.EMPTY, new GuestSize(memory, cpus));
+        return Headroom.of(designs.facts(), new GuestSize(memory, cpus));
     }
 
     @Test

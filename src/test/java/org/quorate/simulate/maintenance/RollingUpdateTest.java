@@ -19,7 +19,7 @@ class RollingUpdateTest {
 
     private final Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
     private final Facts facts = Facts.of(design.topology());
-    private final WhatIf whatIf = WhatIf.of(facts, design.info(), Engine.BUILT_IN);
+    private final WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
 
     @Test
     void everyNodeIsTakenOutOnceTheClusterNodesFirst() {
@@ -60,7 +60,7 @@ class RollingUpdateTest {
         Designs database = Designs.cluster().hosts(2).fenceEach().resource("db", "ocf:pacemaker:Stateful").clone("dbs", "db")
                 .meta("dbs", "promotable", "true");
         Facts of = database.facts();
-        List<Step> steps = RollingUpdate.of(of, WhatIf.of(of, database.design().info(), Engine.BUILT_IN)).steps();
+        List<Step> steps = RollingUpdate.of(of, WhatIf.of(of, Engine.BUILT_IN)).steps();
         assertThat(steps).flatExtracting(Step::promoted).extracting(Fate::resource).contains("db");
     }
 

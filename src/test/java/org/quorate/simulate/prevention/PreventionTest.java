@@ -218,7 +218,7 @@ class PreventionTest {
     /// @param steps `host1 host2 then return:host1`
     static Advice advice(Design design, String steps) throws UnclearEventException {
         Facts facts = Facts.of(design.topology());
-        WhatIf whatIf = WhatIf.of(facts, design.info(), Engine.BUILT_IN);
+        WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
         List<List<Event>> instants = new ArrayList<>();
         for (String step : steps.split(" then ")) {
             List<Event> events = new ArrayList<>();

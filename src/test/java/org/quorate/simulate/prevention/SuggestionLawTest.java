@@ -107,7 +107,7 @@ class SuggestionLawTest {
     }
 
     private static List<Outcome> play(Design design, List<List<Event>> instants) {
-        return WhatIf.of(Facts.of(design.topology()), design.info(), Engine.BUILT_IN).play(instants);
+        return WhatIf.of(Facts.of(design.topology()), Engine.BUILT_IN).play(instants);
     }
 
     private static List<String> sentences(Advice advice) {

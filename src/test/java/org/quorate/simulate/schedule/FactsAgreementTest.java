@@ -24,7 +24,6 @@ import org.quorate.cib.outline.CibOutline;
 import org.quorate.model.AgentName;
 import org.quorate.model.CibRule;
 import org.quorate.model.Foreign;
-import org.quorate.model.Info;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
@@ -62,7 +61,7 @@ class FactsAgreementTest {
             }
             Facts facts = designs.facts();
             NodeScores scores = facts.preferences().scores(facts.resources().find("a-size").orElseThrow());
-            SchedulingProblem problem = SchedulingProblem.of(facts, Info.EMPTY);
+            SchedulingProblem problem = SchedulingProblem.of(facts);
             Table table = problem.initialIn(ClusterState.fresh(problem))[problem.item("a-size").orElseThrow().index];
 
             for (SchedulerNode node : problem.nodes) {

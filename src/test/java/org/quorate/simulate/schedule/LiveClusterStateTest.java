@@ -10,7 +10,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.cli.Answer;
 import org.quorate.cli.SimulateAnswer;
 import org.quorate.model.Design;
-import org.quorate.model.Info;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.placement.Engine;
@@ -29,7 +28,7 @@ class LiveClusterStateTest {
             ClusterCondition resting = whatIf.next(whatIf.running(), List.of(new Event.Standby(node, true))).after();
 
             ClusterCondition now = WhatIf
-                    .now(facts, Info.EMPTY, Engine.BUILT_IN, LiveClusterState.of(facts, Info.EMPTY, StatusWriting.cib(resting.running())))
+                    .now(facts, Engine.BUILT_IN, LiveClusterState.of(facts, StatusWriting.cib(resting.running())))
                     .running();
 
             assertThat(places(now)).as("seed " + seed).isEqualTo(places(resting));

@@ -6,7 +6,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.model.Info;
 
 class OwnAgentsInStatusTest {
 
@@ -17,7 +16,7 @@ class OwnAgentsInStatusTest {
 
     @Test
     void aLiveStatusIsScheduledWithTheUsersAgents() {
-        assertThat(LiveClusterState.of(facts, Info.EMPTY, StatusWriting.cib(startup.state())).problem().items).extracting(item -> item.sets)
+        assertThat(LiveClusterState.of(facts, StatusWriting.cib(startup.state())).problem().items).extracting(item -> item.sets)
                 .contains(Map.of("ready", "1"));
     }
 

@@ -40,9 +40,9 @@ class ProbeAgreementTest {
     void samples(String name) throws Exception {
         Design design = DesignFile.read(Path.of("samples", name + ".yaml")).design();
         Facts facts = Facts.of(design.topology());
-        Sizing.Load load = Sizing.of(facts, design.info()).load().orElseThrow();
+        Sizing.Load load = Sizing.of(facts).load().orElseThrow();
 
-        assertThat(load.probes().byNode()).isEqualTo(executed(SchedulingProblem.of(facts, design.info())));
+        assertThat(load.probes().byNode()).isEqualTo(executed(SchedulingProblem.of(facts)));
         assertThat(load.cib().total()).isCloseTo(Files.size(folder.resolve("cib.xml")), withinPercentage(20));
     }
 

@@ -12,7 +12,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
-import org.quorate.model.Info;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.sweep.SingleFailure;
 import org.quorate.simulate.whatif.Outcome;
@@ -28,7 +27,7 @@ class SizingTest {
 
     @Test
     void connectionsBelongToTheirHolders() {
-        Connections connections = Connections.of(cluster(), Info.EMPTY);
+        Connections connections = Connections.of(cluster());
 
         assertThat(connections.heldBy("node1")).extracting(Connection::node).containsExactly("r1");
         assertThat(connections.heldBy("node2")).extracting(Connection::node).containsExactly("g1");
@@ -51,7 +50,7 @@ class SizingTest {
                 .remote("added").confine("added", "node1");
 
         Connections connections = Connections.of(
-                Facts.of(designs.design().topology(), Status.of(Importer.status(List.of(new NamedText("cib.xml", cib))))), Info.EMPTY);
+                Facts.of(designs.design().topology(), Status.of(Importer.status(List.of(new NamedText("cib.xml", cib))))));
 
         assertThat(connections.heldBy("node2")).extracting(Connection::node).containsExactly("moving");
         assertThat(connections.heldBy("node1")).extracting(Connection::node).containsExactly("added");
@@ -85,6 +84,6 @@ class SizingTest {
 
     private static Sizing imported(String file) throws Exception {
         NamedText text = new NamedText(file, Files.readString(Path.of("samples/review-me", file)));
-        return Sizing.of(Facts.of(Importer.read(List.of(text), false).design().topology()), Info.EMPTY);
+        return Sizing.of(Facts.of(Importer.read(List.of(text), false).design().topology()));
     }
 }

@@ -127,7 +127,7 @@ class EnginesAgreeTest {
 
     private static void agree(Design design, List<List<String>> steps) throws UnclearEventException {
         WhatIf ours = WhatIf.of(Facts.of(design.topology()));
-        WhatIf theirs = WhatIf.of(Facts.of(design.topology()), design.info(), Engine.crmSimulate(CrmSimulate.find(60).orElseThrow()));
+        WhatIf theirs = WhatIf.of(Facts.of(design.topology()), Engine.crmSimulate(CrmSimulate.find(60).orElseThrow()));
 
         List<Outcome> predicted = ScenarioRun.play(ours, steps);
         List<Outcome> judged = ScenarioRun.play(theirs, steps);

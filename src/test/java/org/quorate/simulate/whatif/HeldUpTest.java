@@ -113,7 +113,7 @@ class HeldUpTest {
         Design design = five().meta("on-node2", "requires", "quorum").guest("vm1", "guest1").location("vm1", "node2", "100").location("on-node2", "guest1", "-INFINITY")
                 .resource("db").confine("db", "guest1").design();
         List<List<String>> steps = Stream.of(events.split(" ")).map(instant -> List.of(instant.split("\\+"))).toList();
-        WhatIf theirs = WhatIf.of(Facts.of(design.topology()), design.info(), Engine.crmSimulate(CrmSimulate.find(60).orElseThrow()));
+        WhatIf theirs = WhatIf.of(Facts.of(design.topology()), Engine.crmSimulate(CrmSimulate.find(60).orElseThrow()));
         Outcome ours = ScenarioRun.play(WhatIf.of(Facts.of(design.topology())), steps).getLast();
         assertThat(Play.changes(ours)).isNotEmpty();
         assertThat(Play.changes(ScenarioRun.play(theirs, steps).getLast())).isEqualTo(Play.changes(ours));

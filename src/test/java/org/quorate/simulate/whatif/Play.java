@@ -34,7 +34,7 @@ public final class Play {
     }
 
     public static WhatIf engine(Design design) {
-        return WhatIf.of(Facts.of(design.topology()), design.info(), Engine.BUILT_IN);
+        return WhatIf.of(Facts.of(design.topology()), Engine.BUILT_IN);
     }
 
     /// Events at one instant.

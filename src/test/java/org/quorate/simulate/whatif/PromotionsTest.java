@@ -103,7 +103,7 @@ class PromotionsTest {
         RealTool.require("crm_simulate");
         Design design = database().design();
         List<List<String>> steps = Stream.of(events.split(" ")).map(List::of).toList();
-        WhatIf theirs = WhatIf.of(Facts.of(design.topology()), design.info(), Engine.crmSimulate(CrmSimulate.find(60).orElseThrow()));
+        WhatIf theirs = WhatIf.of(Facts.of(design.topology()), Engine.crmSimulate(CrmSimulate.find(60).orElseThrow()));
         Outcome ours = ScenarioRun.play(WhatIf.of(Facts.of(design.topology())), steps).getLast();
         assertThat(ours.fates()).filteredOn(fate -> fate.role().after()).hasSize(1);
         assertThat(roles(ScenarioRun.play(theirs, steps).getLast())).isEqualTo(roles(ours));

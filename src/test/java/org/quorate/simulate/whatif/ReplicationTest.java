@@ -100,7 +100,7 @@ class ReplicationTest {
         Facts facts = Facts.of(design.topology());
         ClusterState reported = play(design, "cut:hana@hana2").after().running();
         WhatIf now =
-                WhatIf.now(facts, design.info(), Engine.BUILT_IN, LiveClusterState.of(facts, design.info(), StatusWriting.cib(reported)));
+                WhatIf.now(facts, Engine.BUILT_IN, LiveClusterState.of(facts, StatusWriting.cib(reported)));
         assertThat(ScenarioRun.play(now, List.of(List.of("hana1"))).getLast().warnings()).map(Warning::word).contains("no-current-replica");
     }
 

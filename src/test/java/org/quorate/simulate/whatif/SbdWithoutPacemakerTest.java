@@ -14,7 +14,7 @@ import org.quorate.simulate.whatif.state.Warning;
 /// With `SBD_PACEMAKER=no`, sbd ignores quorum.
 class SbdWithoutPacemakerTest {
     private static Outcome after(Designs cluster, String event) throws UnclearEventException {
-        WhatIf engine = WhatIf.of(LooseDisks.in(cluster.facts(), List.of(event)), cluster.design().info(), Engine.BUILT_IN);
+        WhatIf engine = WhatIf.of(LooseDisks.in(cluster.facts(), List.of(event)), Engine.BUILT_IN);
         return ScenarioRun.play(engine, List.of(List.of(event))).getFirst();
     }
 

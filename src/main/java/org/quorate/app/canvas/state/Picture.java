@@ -45,7 +45,7 @@ public final class Picture {
     }
 
     private static Picture arranged(Design design, Facts facts, PreviousPositions before) {
-        Arrangement arrangement = Packing.arrange(Containment.of(design, facts, Placement.onceFenced(facts, design.info())), design.diagram(), before);
+        Arrangement arrangement = Packing.arrange(Containment.of(design, facts, Placement.onceFenced(facts)), design.diagram(), before);
         return new Picture(design, facts, arrangement, before.after(arrangement, design.diagram()));
     }
 
@@ -81,7 +81,7 @@ public final class Picture {
 
     /// Whether resources are drawn where they will run only once there is a fence device.
     public boolean waitsForFencing() {
-        return !facts.fencing().hasMeans() && Placement.estimate(facts, design.info()).waitsForFencing();
+        return !facts.fencing().hasMeans() && Placement.estimate(facts).waitsForFencing();
     }
 
     public Design design() {

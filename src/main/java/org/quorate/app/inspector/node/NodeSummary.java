@@ -16,7 +16,6 @@ import org.quorate.app.document.Meaning;
 import org.quorate.compose.fencing.FencingMethod;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.Info;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.sizing.Connection;
 import org.quorate.simulate.sizing.Connections;
@@ -45,8 +44,7 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
 
     static NodeSummary of(Meaning meaning, Node node) {
         Facts facts = meaning.facts();
-        Info info = meaning.design().info();
-        Connections connections = Connections.of(facts, info);
+        Connections connections = Connections.of(facts);
         List<Peer> peers = peers(facts, connections, node);
         String source = connections.source() == Connections.Source.IMPORTED ? "imported" : "predicted";
         String count = node.isClusterNode() ? peers.size() + ", " : peers.isEmpty() ? "not connected, " : "";
@@ -56,7 +54,7 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
                         : List.of(),
                 row instanceof FencingMatrix.WithHost guest && guest.verdict().isPossible() ? "Fenced by stopping %s.".formatted(guest.vm())
                         : row.verdict().text(),
-                effects(facts, FailoverLoad.simulation(facts, info), node));
+                effects(facts, FailoverLoad.simulation(facts), node));
     }
 
     private static List<Peer> peers(Facts facts, Connections connections, Node node) {

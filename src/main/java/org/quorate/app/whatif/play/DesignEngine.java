@@ -4,7 +4,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlElement;
-import org.quorate.model.Info;
 import org.quorate.model.Names;
 import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.whatif.WhatIf;
@@ -16,21 +15,19 @@ import org.quorate.simulate.whatif.placement.Engine;
 public final class DesignEngine {
 
     private final Facts facts;
-    private final Info info;
     private final Optional<XmlElement> status;
     private final EventWords words;
     private @Nullable WhatIf built;
 
     /// @param status how the cluster stands with which it begins; empty: all of it is up
-    DesignEngine(Facts facts, Info info, Optional<XmlElement> status) {
+    DesignEngine(Facts facts, Optional<XmlElement> status) {
         this.facts = facts;
-        this.info = info;
         this.status = status;
         words = new EventWords(facts, Names.of(facts.topology().elements()));
     }
 
-    boolean isFor(Facts present, Info information, Optional<XmlElement> standing) {
-        return facts == present && info.equals(information) && status.equals(standing);
+    boolean isFor(Facts present, Optional<XmlElement> standing) {
+        return facts == present && status.equals(standing);
     }
 
     /// At hand at once.
@@ -50,6 +47,6 @@ public final class DesignEngine {
 
     /// The same with somebody else who places the resources. Not for the JavaFX thread.
     public WhatIf by(Engine engine) {
-        return status.map(cib -> WhatIf.now(facts, info, engine, LiveClusterState.of(facts, info, cib))).orElseGet(() -> WhatIf.of(facts, info, engine));
+        return status.map(cib -> WhatIf.now(facts, engine, LiveClusterState.of(facts, cib))).orElseGet(() -> WhatIf.of(facts, engine));
     }
 }

@@ -13,7 +13,6 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.cib.XmlElement;
-import org.quorate.model.Info;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
@@ -105,8 +104,7 @@ public final class Playthrough {
 
     private DesignEngine current(@Nullable DesignEngine known, Optional<XmlElement> status) {
         Facts facts = session.facts();
-        Info info = session.design().info();
-        return known != null && known.isFor(facts, info, status) ? known : new DesignEngine(facts, info, status);
+        return known != null && known.isFor(facts, status) ? known : new DesignEngine(facts, status);
     }
 
     /// Whether it begins with how the cluster stood when it was read.

@@ -7,8 +7,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
-import org.quorate.model.Design;
-import org.quorate.model.Info;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
@@ -40,11 +38,6 @@ final class Fen28TwoNodesNeedDelay implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return check(facts, Design.EMPTY.info());
-    }
-
-    @Override
-    public Stream<Problem> check(Facts facts, Info info) {
         if (!facts.fenceDelays().isRace() || facts.fenceDelays().inRace() > 0) {
             return Stream.empty();
         }
@@ -56,6 +49,6 @@ final class Fen28TwoNodesNeedDelay implements Rule {
                         : "%s %s no delay".formatted(Names.listed(prompt, 3), Count.form(prompt.size(), "has", "have"))),
                 nodes.stream().map(Node::element).toList())
                 .because("After a split, both nodes can be powered off, which stops all resources.");
-        return Stream.of(DelayRemedy.choice(facts, info, problem, nodes.getFirst(), nodes.getLast()));
+        return Stream.of(DelayRemedy.choice(facts, problem, nodes.getFirst(), nodes.getLast()));
     }
 }

@@ -5,8 +5,6 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
-import org.quorate.model.Design;
-import org.quorate.model.Info;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
@@ -31,11 +29,6 @@ final class Fen29DelaysDiffer implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return check(facts, Design.EMPTY.info());
-    }
-
-    @Override
-    public Stream<Problem> check(Facts facts, Info info) {
         if (!facts.fenceDelays().isRace() || facts.fenceDelays().inRace() == 0) {
             return Stream.empty();
         }
@@ -45,6 +38,6 @@ final class Fen29DelaysDiffer implements Rule {
                 nodes.stream().map(Node::element).toList())
                         .because("After a split, both nodes wait %s and can then fence each other at the same time."
                                 .formatted(Durations.seconds(facts.fenceDelays().inRace())));
-        return Stream.of(DelayRemedy.choice(facts, info, problem, nodes.getFirst(), nodes.getLast()));
+        return Stream.of(DelayRemedy.choice(facts, problem, nodes.getFirst(), nodes.getLast()));
     }
 }

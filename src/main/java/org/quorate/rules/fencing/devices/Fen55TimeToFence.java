@@ -10,7 +10,6 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceTimeouts;
 import org.quorate.analysis.Platform;
 import org.quorate.model.ClusterPart;
-import org.quorate.model.Info;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
@@ -36,12 +35,7 @@ final class Fen55TimeToFence implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return check(facts, Info.EMPTY);
-    }
-
-    @Override
-    public Stream<Problem> check(Facts facts, Info info) {
-        WatchdogWait wait = new WatchdogWait(facts, info);
+        WatchdogWait wait = new WatchdogWait(facts);
         return Stream.concat(facts.fencing().devices().stream().filter(FenceDevice::enabled)
                 .flatMap(device -> problem(facts, device).or(() -> hurried(facts, device)).stream()),
                 wait.isAffected() ? wait.shortTimeouts().stream().map(timeout -> watchdog(facts, timeout)) : Stream.empty());

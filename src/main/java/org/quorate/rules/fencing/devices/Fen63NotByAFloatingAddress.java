@@ -13,7 +13,6 @@ import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
-import org.quorate.model.Info;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
@@ -31,14 +30,9 @@ final class Fen63NotByAFloatingAddress implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return check(facts, Info.EMPTY);
-    }
-
-    @Override
-    public Stream<Problem> check(Facts facts, Info info) {
         return facts.fencing().devices().stream().filter(device -> facts.fencing().isEnabled() && device.enabled())
                 .filter(device -> device.agent() != FenceAgent.CONTROLLER)
-                .flatMap(device -> addresses(facts, device).flatMap(address -> problem(facts, info, device, address).stream()));
+                .flatMap(device -> addresses(facts, device).flatMap(address -> problem(facts, device, address).stream()));
     }
 
     /// The resources whose address a parameter of the device names, on its own or in a URL.
@@ -54,7 +48,7 @@ final class Fen63NotByAFloatingAddress implements Rule {
     private record Owners(List<Primitive> all) {
     }
 
-    private static Optional<Problem> problem(Facts facts, Info info, FenceDevice device, Primitive address) {
+    private static Optional<Problem> problem(Facts facts, FenceDevice device, Primitive address) {
         List<Node> targets = facts.fencingMatrix().byDevice()
                 .filter(row -> !row.possible().isEmpty() && row.possible().stream().allMatch(way -> way.uses(device.name())))
                 .map(FencingMatrix.ByDevice::node).toList();
@@ -68,7 +62,7 @@ final class Fen63NotByAFloatingAddress implements Rule {
         if (!device.primitive().meta("provides").equals(Optional.of("unfencing"))) {
             return Optional.empty();
         }
-        WhatIf whatIf = WhatIf.of(facts, info, Engine.BUILT_IN);
+        WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
         return targets.stream()
                 .filter(node -> whatIf.refusal().isEmpty() && NodeReturn.of(facts, whatIf, node).interrupted().contains(address.name()))
                 .findFirst()

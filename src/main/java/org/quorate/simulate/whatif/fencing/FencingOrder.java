@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.analysis.Facts;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.Node;
@@ -22,16 +23,15 @@ public final class FencingOrder {
     public static final Comparator<String> BY_NAME = FencingOrder::compare;
 
     private final Fencing fencing;
-    private final Optional<String> pacemaker;
+    private final String pacemaker;
 
-    /// @param pacemaker the version, `2.1` or `3.0`; empty: 2.1
-    public FencingOrder(Fencing fencing, Optional<String> pacemaker) {
-        this.fencing = fencing;
-        this.pacemaker = pacemaker;
+    public FencingOrder(Facts facts) {
+        fencing = facts.fencing();
+        pacemaker = facts.software().pacemakerLabel();
     }
 
     public boolean isConcurrent() {
-        return fencing.isConcurrent(pacemaker);
+        return fencing.isConcurrent();
     }
 
     /// What is taken for `concurrent-fencing` where nobody says it and outcomes depend on it: who builds Pacemaker 2 chooses the default.
@@ -53,7 +53,7 @@ public final class FencingOrder {
     public String words() {
         String set = fencing.concurrency().map(value -> "concurrent-fencing=" + value)
                 .orElseGet(() -> "concurrent-fencing is %s by default in Pacemaker %s%s".formatted(isConcurrent(),
-                        pacemaker.orElse(fencing.version(pacemaker).isAtLeast("3") ? "3.0" : "2.1"), fencing.isOfRhel() ? " for RHEL" : ""));
+                        pacemaker, fencing.isOfRhel() ? " for RHEL" : ""));
         return (isConcurrent() ? "nodes are fenced in parallel: " : "nodes are fenced one at a time: ") + set;
     }
 

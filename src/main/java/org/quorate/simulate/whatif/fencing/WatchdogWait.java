@@ -16,10 +16,8 @@ import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.PacemakerVersion;
-import org.quorate.analysis.Release;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.Info;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Value;
@@ -57,16 +55,16 @@ public final class WatchdogWait {
         }
     }
 
-    public WatchdogWait(Facts facts, Info info) {
+    public WatchdogWait(Facts facts) {
         this.facts = facts;
-        version = Release.version(facts.topology(), info);
+        version = facts.version();
         times = new FencingTimes(facts);
     }
 
     /// Raises all timeouts that can end the wait. Use it after an edit that adds a watchdog level or lengthens the wait.
     public static Design withLongerTimeouts(Design design, Facts facts) {
         Design raised = design;
-        for (ShortTimeout each : new WatchdogWait(facts, design.info()).shortTimeouts()) {
+        for (ShortTimeout each : new WatchdogWait(facts).shortTimeouts()) {
             raised = each.raising().apply(raised);
         }
         return raised;

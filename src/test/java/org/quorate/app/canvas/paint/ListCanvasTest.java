@@ -30,7 +30,6 @@ import org.quorate.layout.services.RowCache;
 import org.quorate.layout.services.ServiceDesigns;
 import org.quorate.layout.services.ServiceOptions;
 import org.quorate.model.ElementId;
-import org.quorate.model.Info;
 import org.testfx.util.WaitForAsyncUtils;
 
 /// Compares a canvas that is painted in strips with one that is painted at once.
@@ -42,7 +41,7 @@ class ListCanvasTest {
     /// Smoothing differs by up to this much of 255 with the place at which a curve is clipped.
     private static final int TOLERANCE = 40;
     private static final ServicesDiagram DIAGRAM =
-            new ServicesDiagram(ServiceDesigns.showcase(8).facts(), Info.EMPTY, List.of(), ServiceOptions.WHOLE, new RowCache());
+            new ServicesDiagram(ServiceDesigns.showcase(8).facts(), List.of(), ServiceOptions.WHOLE, new RowCache());
 
     private final Colours colours = new Colours(Palette.LIGHT);
 

@@ -16,7 +16,6 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.model.Components;
-import org.quorate.model.Info;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -33,14 +32,14 @@ class SecondOpinionTest {
         List<List<Event>> instants = List.of(List.of(whatIf.words().event("fail:host:node3")));
         List<Outcome> ours = whatIf.play(instants);
 
-        Row.Verdict same = SecondOpinion.of(engine -> WhatIf.of(facts, Info.EMPTY, engine), instants, ours);
+        Row.Verdict same = SecondOpinion.of(engine -> WhatIf.of(facts, engine), instants, ours);
         assertThat(same.sign()).isEqualTo(Row.Sign.OK);
         assertThat(same.text()).matches("crm_simulate [0-9.]+ agrees with Quorate");
         assertThat(same.lines()).containsExactly("All %d resource instances have the same placement.".formatted(ours.getLast().fates().size()));
 
         Outcome wrong = Components.with(ours.getLast(), "fates", ours.getLast().fates().stream()
                 .map(fate -> fate.instance().equals("vm-guest1") ? Components.with(fate, "to", Optional.of("nodeX")) : fate).toList());
-        Row.Verdict other = SecondOpinion.of(engine -> WhatIf.of(facts, Info.EMPTY, engine), instants, List.of(wrong));
+        Row.Verdict other = SecondOpinion.of(engine -> WhatIf.of(facts, engine), instants, List.of(wrong));
         assertThat(other.sign()).isEqualTo(Row.Sign.WARNING);
         assertThat(other.lines()).singleElement().asString().startsWith("vm-guest1: nodeX (Quorate), node");
     }
@@ -52,7 +51,7 @@ class SecondOpinionTest {
         WhatIf own = WhatIf.of(looped);
         List<List<Event>> instants = List.of(List.of(own.words().event("standby:node3")));
 
-        assertThat(SecondOpinion.of(engine -> WhatIf.of(looped, Info.EMPTY, engine), instants, own.play(instants)).text())
+        assertThat(SecondOpinion.of(engine -> WhatIf.of(looped, engine), instants, own.play(instants)).text())
                 .endsWith("(ordering loops estimated by Quorate) agrees with Quorate");
     }
 
