@@ -79,7 +79,7 @@ public final class Facts {
         preferences = new Lazy<>(() -> Preferences.of(this));
         fencing = new Lazy<>(() -> Fencing.of(topology, software, agents, nodes(), sbd(), origins()));
         locations = new Lazy<>(() -> new Locations(resources(), preferences()));
-        fencePaths = new Lazy<>(() -> new FencePaths(topology, fencing(), fenceTimeouts(), locations()));
+        fencePaths = new Lazy<>(() -> new FencePaths(topology, fencing(), fenceTimeouts(), locations(), new WatchdogWait(this)));
         guests = new Lazy<>(() -> new Guests(remotes(), resources(), locations()));
         fenceDelays = new Lazy<>(() -> new FenceDelays(topology, version(), fencing(), nodes(), votes()));
         fenceTimeouts = new Lazy<>(() -> new FenceTimeouts(topology, version(), sbd()));
@@ -91,7 +91,7 @@ public final class Facts {
         capacity = new Lazy<>(() -> Capacity.of(topology, nodes(), resources(), locations()));
         colocations = new Lazy<>(() -> Colocations.of(topology, resources()));
         startOrder = new Lazy<>(() -> StartOrder.of(topology, resources(), locations()));
-        fenceAvailability = new Lazy<>(() -> new FenceAvailability(topology, sbd(), fencing(), fencePaths(), fencingMatrix()));
+        fenceAvailability = new Lazy<>(() -> new FenceAvailability(this));
         probes = new Lazy<>(() -> Probes.of(resources(), nodes(), locations()));
         actions = new Lazy<>(() -> new Actions(topology.cluster().operationDefaults()));
         platform = new Lazy<>(() -> Platform.of(topology, agents));

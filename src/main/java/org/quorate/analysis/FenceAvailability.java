@@ -37,14 +37,20 @@ public final class FenceAvailability {
     private final Fencing fencing;
     private final FencePaths paths;
     private final FencingMatrix matrix;
+    private final List<Node> members;
+    private final WatchdogWait watchdog;
+    private final Outage healthy;
     private final Map<String, List<Try>> tries = new ConcurrentHashMap<>();
 
-    FenceAvailability(Topology topology, SbdFacts sbd, Fencing fencing, FencePaths paths, FencingMatrix matrix) {
-        this.topology = topology;
-        this.sbd = sbd;
-        this.fencing = fencing;
-        this.paths = paths;
-        this.matrix = matrix;
+    FenceAvailability(Facts facts) {
+        topology = facts.topology();
+        sbd = facts.sbd();
+        fencing = facts.fencing();
+        paths = facts.fencePaths();
+        matrix = facts.fencingMatrix();
+        members = facts.nodes().clusterNodes();
+        watchdog = new WatchdogWait(facts);
+        healthy = facts.faultTree().outage(List.of());
     }
 
     /// How a node would be fenced.
@@ -96,21 +102,29 @@ public final class FenceAvailability {
     private record Need(Predicate<Outage> holds, FenceFailure otherwise) {
     }
 
-    /// Whether what is behind any way of fencing a node works during an outage, whoever uses it and however it is configured.
-    /// A device whose targets are not known does not count where the matrix says that it cannot fence the node.
+    /// Whether the cluster nodes that survive an outage can fence a node, by its [#outlook].
     public boolean canFence(Node node, Outage outage) {
-        return canFence(node, outage, each -> !each.isGuess() || each.never().filter(FenceFailure.Always.class::isInstance).isEmpty());
+        return outlook(node, survivors(outage), outage).possible();
     }
 
-    /// The same without any device whose targets are not known.
+    /// Whether a node can be fenced while nothing else has failed.
+    public boolean canFence(Node node) {
+        return canFence(node, healthy);
+    }
+
+    /// Whether a node can be fenced during an outage without any device whose targets are not known.
     public boolean canCertainlyFence(Node node, Outage outage) {
-        return canFence(node, outage, each -> !each.isGuess());
+        return outlook(node, tries(node).stream().filter(each -> !each.isGuess()).toList(), survivors(outage), outage, false, Map.of())
+                .possible();
     }
 
-    private boolean canFence(Node node, Outage outage, Predicate<Try> counts) {
-        return !fencing.isKnown() || fencing.isByWatchdog(node)
-                || tries(node).stream().filter(counts).anyMatch(each -> each.uses().stream()
-                        .allMatch(use -> use.needs().stream().allMatch(need -> need.holds().test(outage))));
+    /// Whether a node and another cluster node survive an outage that makes it impossible to fence the node.
+    public boolean losesFencing(Node node, Outage outage) {
+        return outage.works(node) && !canFence(node, outage) && canFence(node) && !survivors(outage).stream().allMatch(node::equals);
+    }
+
+    private List<Node> survivors(Outage outage) {
+        return members.stream().filter(outage::works).toList();
     }
 
     /// Whether a device has an address, and its hardware for a target responds to a cluster node during an outage.
@@ -134,7 +148,7 @@ public final class FenceAvailability {
     ///
     /// @param executors the cluster nodes that are there to do it
     public Outlook outlook(Node node, Collection<Node> executors, Outage outage) {
-        return outlook(node, executors, outage, false, Map.of());
+        return outlook(node, tries(node), executors, outage, false, Map.of());
     }
 
     /// The same with devices that run: the node that monitors a device is the first choice.
@@ -143,12 +157,12 @@ public final class FenceAvailability {
     ///
     /// @param running the node of each device, by their names
     public Outlook outlook(Node node, Collection<Node> executors, Outage outage, Map<String, String> running) {
-        return outlook(node, executors, outage, false, running);
+        return outlook(node, tries(node), executors, outage, false, running);
     }
 
     /// How a node would be fenced that is one of those that do it: by itself as the last choice.
     public Outlook outlookAmong(Node node, Collection<Node> executors, Outage outage) {
-        return outlook(node, executors, outage, true, Map.of());
+        return outlook(node, tries(node), executors, outage, true, Map.of());
     }
 
     /// Lists every fencing level or device of a node that would fail during an outage, also those behind one that works.
@@ -161,7 +175,8 @@ public final class FenceAvailability {
         return step.never().or(() -> step.uses().stream().flatMap(use -> trouble(use, target, executors, outage, itself).stream()).findFirst());
     }
 
-    private Outlook outlook(Node node, Collection<Node> executors, Outage outage, boolean itself, Map<String, String> running) {
+    private Outlook outlook(Node node, List<Try> steps, Collection<Node> executors, Outage outage, boolean itself,
+            Map<String, String> running) {
         List<Attempt> failed = new ArrayList<>();
         if (!fencing.isEnabled()) {
             return new Outlook(false, Optional.empty(), List.of(), Optional.empty(), List.of(Attempt.none(FenceFailure.of(Kind.FENCING_DISABLED))));
@@ -169,11 +184,12 @@ public final class FenceAvailability {
         if (!fencing.isKnown()) {
             return new Outlook(true, Optional.empty(), List.of(), executors.stream().filter(other -> !other.equals(node)).findFirst(), List.of());
         }
-        for (Try each : tries(node)) {
+        for (Try each : steps) {
             Optional<FenceFailure> trouble = trouble(each, node, executors, outage, itself);
             if (trouble.isEmpty()) {
                 Optional<Node> executor = each.uses().stream().flatMap(use -> executor(use, node, executors, outage, itself, running).stream()).findFirst();
-                return new Outlook(true, each.step().level(), each.step().devices(), executor, failed);
+                Outlook outlook = new Outlook(true, each.step().level(), each.step().devices(), executor, failed);
+                return itself && node.isClusterNode() ? outlook : watchdog.applyTo(outlook);
             }
             failed.add(new Attempt(each.step().level(), each.step().devices(), trouble.get()));
         }
@@ -210,15 +226,15 @@ public final class FenceAvailability {
     private List<Try> read(Node node) {
         return matrix.byDevice().filter(row -> row.node().equals(node)).findFirst().stream().flatMap(row -> row.ways().stream())
                 .map(way -> new Try(new Fencing.Step(way.level(), way.cells().stream().map(FencingMatrix.Cell::device).toList()),
-                        FenceFailure.of(way.verdict()).or(() -> unaddressed(way)), way.verdict().has(Verdict.Cause.TARGETS_UNKNOWN),
+                        never(way), way.verdict().has(Verdict.Cause.TARGETS_UNKNOWN),
                         way.cells().stream().map(cell -> use(cell.device(), node)).toList())).toList();
     }
 
-    /// The matrix leaves this to FEN-15, so that the other rules go on judging a device that is not filled in yet.
-    private Optional<FenceFailure> unaddressed(FencingMatrix.Way way) {
-        return way.cells().stream().flatMap(cell -> fencing.device(cell.device()).stream())
-                .filter(device -> FenceLogin.lacking(device).contains(FenceLogin.ADDRESS)).findFirst()
-                .map(device -> FenceFailure.of(Kind.NO_ADDRESS, device.name()));
+    /// The watchdog's timeout is left to the outlook, because it depends on the attempts before it.
+    private static Optional<FenceFailure> never(FencingMatrix.Way way) {
+        return FenceFailure.of(way.verdict().without(Verdict.Cause.WATCHDOG_TIMES_OUT).without(Verdict.Cause.NO_ADDRESS))
+                .or(() -> way.cells().stream().filter(cell -> cell.verdict().has(Verdict.Cause.NO_ADDRESS)).findFirst()
+                        .map(cell -> FenceFailure.of(Kind.NO_ADDRESS, cell.device())));
     }
 
     private Use use(String name, Node target) {

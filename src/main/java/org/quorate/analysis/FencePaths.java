@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Verdict.Cause;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -28,8 +29,10 @@ public final class FencePaths {
     private final Locations locations;
     private final FenceTimeouts timeouts;
     private final FenceWiring wiring;
+    private final WatchdogWait wait;
 
-    FencePaths(Topology topology, Fencing fencing, FenceTimeouts timeouts, Locations locations) {
+    FencePaths(Topology topology, Fencing fencing, FenceTimeouts timeouts, Locations locations, WatchdogWait wait) {
+        this.wait = wait;
         this.topology = topology;
         this.fencing = fencing;
         this.locations = locations;
@@ -53,11 +56,18 @@ public final class FencePaths {
     Verdict verdict(String name, Node node) {
         return fencing.device(name).map(device -> verdict(device, node))
                 .orElseGet(() -> Fencing.WATCHDOG.equals(name) && fencing.isByWatchdog()
-                ? watchdog(node) : Verdict.of(Cause.NO_SUCH_DEVICE, "fence device " + name + " does not exist"));
+                ? awaitedWatchdog(node) : Verdict.of(Cause.NO_SUCH_DEVICE, "fence device " + name + " does not exist"));
     }
 
     private Verdict verdict(FenceDevice device, Node node) {
-        return Verdict.all(Stream.of(configuration(device, node), plug(device, node), key(device, node), execution(device, node), byKind(device, node)));
+        return Verdict.all(Stream.of(configuration(device, node), plug(device, node), key(device, node), execution(device, node),
+                byKind(device, node), address(device)));
+    }
+
+    private Verdict address(FenceDevice device) {
+        boolean isMissing = device.address().isEmpty() && !topology.cluster().unknown().contains(ClusterPart.PARAMETERS)
+                && FenceLogin.lacking(device).contains(FenceLogin.ADDRESS);
+        return isMissing ? Verdict.of(Cause.NO_ADDRESS, device.name() + " has no address") : Verdict.WORKS;
     }
 
     private static Verdict plug(FenceDevice device, Node node) {
@@ -127,7 +137,7 @@ public final class FencePaths {
                     : network(device, node);
             case SBD -> fencing.lacksSbd() ? Verdict.of(Cause.NO_SBD, "sbd is not running on the cluster nodes")
                     : Verdict.all(Stream.of(disks(node), slow(device), watchdog(node)));
-            case WATCHDOG -> watchdog(node);
+            case WATCHDOG -> awaitedWatchdog(node);
             case KDUMP -> Verdict.of(Cause.NEEDS_SYSTEM, node.name() + " is writing a kernel crash dump");
             case SOFTWARE -> Verdict.of(Cause.NEEDS_SYSTEM, "the operating system of " + node.name() + " still responds");
             case PRETENCE -> Verdict.WORKS;
@@ -226,6 +236,11 @@ public final class FencePaths {
         List<String> hidden = wiring.disksHiddenFrom(node);
         return hidden.isEmpty() ? Verdict.WORKS
                 : Verdict.of(Cause.DISK_OUT_OF_SIGHT, node.name() + " cannot access SBD disk " + String.join(", ", hidden));
+    }
+
+    private Verdict awaitedWatchdog(Node node) {
+        return Verdict.all(Stream.concat(Stream.of(watchdog(node)),
+                wait.failure(node).stream().map(failure -> Verdict.of(Cause.WATCHDOG_TIMES_OUT, failure.text()))));
     }
 
     private Verdict watchdog(Node node) {

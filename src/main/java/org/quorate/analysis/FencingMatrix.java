@@ -136,12 +136,12 @@ public record FencingMatrix(List<Row> rows) {
 
         /// Whether the node can be fenced although one of its levels or devices cannot work.
         public boolean isDegraded() {
-            return verdict().isPossible() && possible().size() < ways.size();
+            return verdict().isPossible() && ways.stream().anyMatch(way -> !way.verdict().isPossible());
         }
 
-        /// The ways that are not out of the question.
+        /// The ways that can work once each device has its address. Rules check their setup while FEN-15 reports the address.
         public List<Way> possible() {
-            return ways.stream().filter(way -> way.verdict().isPossible()).toList();
+            return ways.stream().filter(way -> way.verdict().without(Verdict.Cause.NO_ADDRESS).isPossible()).toList();
         }
 
         /// The devices of which Pacemaker may take any first, since no levels order them; empty: there are no two such.

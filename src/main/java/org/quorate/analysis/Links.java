@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jgrapht.Graph;
 import org.jgrapht.alg.clique.BronKerboschCliqueFinder;
 import org.jgrapht.alg.connectivity.ConnectivityInspector;
@@ -112,13 +111,9 @@ public final class Links {
 
     /// The cluster nodes that live, in groups that hear each other; the group with the most votes first.
     public List<Set<Node>> partitions(Outage outage, Votes votes) {
-        List<Node> members = nodes.clusterNodes();
-        BitSet up = new BitSet();
-        IntStream.range(0, members.size()).filter(i -> outage.works(members.get(i))).forEach(up::set);
-        List<BitSet> working = members.stream().map(member -> working(member, outage)).toList();
-        return partitions(up, (a, b) -> (count == 0 || working.get(a).intersects(working.get(b)))
-                && areSitesJoined(members.get(a), members.get(b), outage)).partitions().stream()
-                .map(group -> (Set<Node>) group.stream().mapToObj(members::get).collect(Collectors.toCollection(LinkedHashSet::new)))
+        Members members = new Members(topology, nodes.clusterNodes(), this, outage.tree());
+        return members.partitions(members.alive(outage.numbers()), outage.numbers(), List.of()).partitions().stream()
+                .<Set<Node>>map(group -> new LinkedHashSet<>(members.nodes(group)))
                 .sorted(Comparator.comparingInt(group -> -group.stream().mapToInt(node -> votes.nodes().getOrDefault(node.name(), 0)).sum())).toList();
     }
 
@@ -183,18 +178,6 @@ public final class Links {
         BitSet bits = new BitSet();
         members.forEach(bits::set);
         return bits;
-    }
-
-    /// The numbers of a node's links that work.
-    private BitSet working(Node node, Outage outage) {
-        BitSet working = new BitSet();
-        IntStream.range(0, count).filter(number -> works(node, number, outage)).forEach(working::set);
-        return working;
-    }
-
-    private boolean areSitesJoined(Node a, Node b, Outage outage) {
-        List<SiteLink> between = between(a.machine(), b.machine());
-        return between.isEmpty() || between.stream().anyMatch(siteLink -> outage.works(siteLink.id()));
     }
 
     /// The connections between the sites of two places, each of them enough; none: the sites are one, or nothing is known.

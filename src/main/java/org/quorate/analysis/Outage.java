@@ -93,4 +93,8 @@ public final class Outage {
     public boolean works(Node node) {
         return works(node.element()) && works(node.machine());
     }
+
+    FaultTree tree() {
+        return tree;
+    }
 }

@@ -41,6 +41,10 @@ public record Verdict(List<Reason> reasons) {
         return reasons.stream().anyMatch(reason -> reason.cause() == cause);
     }
 
+    Verdict without(Cause cause) {
+        return has(cause) ? new Verdict(reasons.stream().filter(reason -> reason.cause() != cause).toList()) : this;
+    }
+
     public boolean isPossible() {
         return kind() != Kind.IMPOSSIBLE;
     }
@@ -144,7 +148,10 @@ public record Verdict(List<Reason> reasons) {
         WATCHDOG_UNKNOWN(Kind.UNKNOWN),
 
         /// only the cloud that runs the target can confirm
-        NEEDS_CLOUD_API(Kind.CONDITIONAL);
+        NEEDS_CLOUD_API(Kind.CONDITIONAL),
+        NO_ADDRESS(Kind.IMPOSSIBLE),
+        /// see [WatchdogWait]
+        WATCHDOG_TIMES_OUT(Kind.IMPOSSIBLE);
 
         private final Kind kind;
 

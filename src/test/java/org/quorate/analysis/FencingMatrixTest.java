@@ -74,7 +74,7 @@ class FencingMatrixTest {
 
     @Test
     void aGuestIsFencedWithTheNodesThatMayRunItsVm() {
-        Designs design = Designs.cluster().nodes(2).fence("f1", "fence_ipmilan", "node1").guest("vm1", "g1");
+        Designs design = Designs.cluster().nodes(2).fenceAt("f1", "fence_ipmilan", "node1").guest("vm1", "g1");
         assertThat(verdict(design, "g1").text()).isEqualTo("cannot fence: node2 can run vm1 but cannot be fenced");
         assertThat(verdict(design.location("vm1", "node2", "-INFINITY"), "g1").isPossible()).isTrue();
         assertThat(verdict(design.location("vm1", "node1", "-INFINITY"), "g1").text()).isEqualTo("cannot fence: vm1 has no eligible node");

@@ -1,7 +1,6 @@
 package org.quorate.rules.domains;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -9,7 +8,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.finding.Severity;
 import org.quorate.rules.Coverage;
@@ -68,8 +66,7 @@ final class Dom03TwoSitesNeedThird implements Rule {
     /// With `two_node`, either node keeps quorum. That helps only if it can fence the other site, as through a cloud's API.
     private static boolean survives(Facts facts, FailureDomain site) {
         Outage outage = facts.failureDomains().outage(site);
-        List<Node> left = facts.nodes().clusterNodes().stream().filter(outage::works).toList();
         return QuorumOutlook.of(facts).after(outage).isQuorate() && facts.nodes().clusterNodes().stream()
-                .allMatch(node -> outage.works(node) || facts.fenceAvailability().outlook(node, left, outage).possible());
+                .allMatch(node -> outage.works(node) || facts.fenceAvailability().canFence(node, outage));
     }
 }

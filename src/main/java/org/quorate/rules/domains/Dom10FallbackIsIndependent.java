@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
 import org.quorate.finding.Trait;
 import org.quorate.model.FencingLevel;
 import org.quorate.rules.Problem;
@@ -49,9 +48,7 @@ final class Dom10FallbackIsIndependent implements Rule {
         return facts.failureDomains().all().stream().filter(domain -> switch (domain.kind()) {
             case NETWORK, SWITCH, FEED, PDU -> true;
             case SITE, RACK, STORAGE, HOST -> false;
-        }).filter(domain -> {
-            Outage outage = facts.failureDomains().outage(domain);
-            return outage.works(node) && !facts.fenceAvailability().canFence(node, outage);
-        }).reduce((_, later) -> later).map(domain -> new Dependency(node, domain));
+        }).filter(domain -> facts.fenceAvailability().losesFencing(node, facts.failureDomains().outage(domain)))
+                .reduce((_, later) -> later).map(domain -> new Dependency(node, domain));
     }
 }

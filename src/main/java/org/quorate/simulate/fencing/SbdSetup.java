@@ -12,6 +12,7 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceTimeouts;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.WatchdogWait;
 import org.quorate.fencing.DeviceParameters;
 import org.quorate.fencing.FenceDevices;
 import org.quorate.fencing.FenceTargets;
@@ -22,7 +23,6 @@ import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 import org.quorate.model.Sbd;
 import org.quorate.model.edit.Changes;
-import org.quorate.simulate.whatif.fencing.WatchdogWait;
 
 /// Configures SBD in a design, with the timeouts that its other settings require.
 ///

@@ -2,9 +2,9 @@ package org.quorate.simulate.prevention;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.analysis.WatchdogWait;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Candidate.Effort;
-import org.quorate.simulate.whatif.fencing.WatchdogWait;
 
 /// Raises the fencing timeouts that end the wait for a watchdog.
 final class AwaitWatchdog implements Countermeasure {

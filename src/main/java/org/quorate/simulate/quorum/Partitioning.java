@@ -1,10 +1,12 @@
 package org.quorate.simulate.quorum;
 
+import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.Collections;
+import org.quorate.analysis.Members;
 
 /// Which cluster nodes are up and hear each other after an event. A node in no partition is down; one that was down has
 /// started afresh.
@@ -53,5 +55,14 @@ public record Partitioning(List<Partition> partitions, Set<String> left, boolean
     /// The same with nodes that were shut down rather than lost.
     public Partitioning afterLeaving(Collection<String> nodes) {
         return new Partitioning(partitions, Set.copyOf(nodes), windowOver);
+    }
+
+    /// Names the nodes of numbered partitions, and those of them that reach the qnetd host.
+    public static Partitioning of(Members members, List<BitSet> partitions, BitSet toQnetd) {
+        return of(partitions.stream().map(group -> {
+            BitSet reaching = (BitSet) group.clone();
+            reaching.and(toQnetd);
+            return new Partition(new LinkedHashSet<>(members.names(group)), new LinkedHashSet<>(members.names(reaching)));
+        }).toList());
     }
 }

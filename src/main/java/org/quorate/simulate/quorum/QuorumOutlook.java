@@ -1,5 +1,6 @@
 package org.quorate.simulate.quorum;
 
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.Members;
 import org.quorate.analysis.Outage;
 import org.quorate.simulate.quorum.Partitioning.Partition;
 import org.quorate.simulate.quorum.VoteRules.Voter;
@@ -40,11 +41,12 @@ public final class QuorumOutlook {
         return running;
     }
 
-    /// After an outage: its partitions are those of corosync's links. All that is left of them reaches the quorum device, if that works.
+    /// After an outage, with the same membership as in predictions.
     public VoteState after(Outage outage) {
-        boolean device = facts.topology().quorumDevice().filter(each -> outage.works(each.id())).isPresent();
-        return next(Partitioning.of(facts.links().partitions(outage, facts.votes()).stream()
-                .map(partition -> Partition.of(partition.stream().map(Node::name).toList(), device)).toList()));
+        Members members = facts.keep(Members.class, "", () -> new Members(facts));
+        BitSet down = outage.numbers();
+        BitSet up = members.alive(down);
+        return next(Partitioning.of(members, members.partitions(up, down, List.of()).partitions(), members.toQnetd(up, down)));
     }
 
     /// After cluster nodes are lost, and nothing else.

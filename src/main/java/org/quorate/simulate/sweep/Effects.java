@@ -126,7 +126,8 @@ final class Effects {
             PartitionVotes votes = plan.membership().votes().get(plan.winner().getAsInt());
             for (int i = 0; i < targets.size(); i++) {
                 Node target = targets.get(i);
-                unfenceable.set(i, isQuorateWithout(target, votes) && !whatIf.fencingStage().canFence(target, executors, plan.failures().outage()));
+                unfenceable.set(i, isQuorateWithout(target, votes)
+                        && !facts.fenceAvailability().outlook(target, executors, plan.failures().outage()).possible());
             }
         }
         List<String> stuck = plan.duties().stream().filter(duty -> !duty.isPossible()).map(duty -> duty.target().name()).toList();

@@ -11,9 +11,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.Gap;
+import org.quorate.analysis.Members;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Resources;
+import org.quorate.analysis.WatchdogWait;
 import org.quorate.model.Host;
 import org.quorate.model.Names;
 import org.quorate.model.Primitive;
@@ -33,8 +36,6 @@ import org.quorate.simulate.whatif.fencing.FencingOrder;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.fencing.FencingStage;
-import org.quorate.simulate.whatif.fencing.WatchdogWait;
-import org.quorate.simulate.whatif.membership.Members;
 import org.quorate.simulate.whatif.membership.Membership;
 import org.quorate.simulate.whatif.membership.MembershipStage;
 import org.quorate.simulate.whatif.outage.Death;
@@ -62,7 +63,6 @@ public final class WhatIf {
 
     private final Facts facts;
     private final VersionCaveats versions;
-    private final WatchdogWait watchdog;
     private final FencingOrder order;
     private final SchedulingProblem problem;
     private final EventWords words;
@@ -75,7 +75,6 @@ public final class WhatIf {
     private WhatIf(Facts facts, SchedulingProblem problem, Engine engine, Function<WhatIf, ClusterCondition> start) {
         this.facts = facts;
         versions = new VersionCaveats(problem);
-        watchdog = new WatchdogWait(facts);
         this.problem = problem;
         words = new EventWords(facts, Names.of(facts.topology().elements()));
         order = new FencingOrder(facts);
@@ -83,7 +82,7 @@ public final class WhatIf {
         Upkeep upkeep = new Upkeep(facts);
         outageStage = new OutageStage(facts, upkeep);
         membershipStage = new MembershipStage(members);
-        fencingStage = new FencingStage(facts, members, upkeep, order, watchdog, problem);
+        fencingStage = new FencingStage(facts, members, upkeep, order, problem);
         placementStage = new PlacementStage(facts, problem, engine);
         running = start.apply(this);
     }
@@ -204,7 +203,9 @@ public final class WhatIf {
                 .map(node -> new Gap("the machine of " + node.name(), "none of the hosts of the design",
                         "%s is not linked to a host: assuming that no host in the design runs it".formatted(node.name())));
         List<List<FencingOutcome>> fenced = outcomes.stream().map(Outcome::fenced).toList();
-        return Stream.of(facts.gaps().stream(), order.gap(fenced).stream(), watchdog.gap(fenced).stream(), machines,
+        Stream<List<FenceAvailability.Attempt>> beforeWatchdog = fenced.stream().flatMap(List::stream)
+                .filter(each -> each.level().isPresent() && WatchdogWait.isWatchdog(each.devices())).map(FencingOutcome::attempts);
+        return Stream.of(facts.gaps().stream(), order.gap(fenced).stream(), new WatchdogWait(facts).gap(beforeWatchdog).stream(), machines,
                 PredictionCaveats.ofRemoteSbd(facts, outcomes).stream(),
                 versions.of(outcomes.stream().filter(outcome -> outcome.engine().equals(Assignment.BUILT_IN)).map(Outcome::decision).toList()),
                 outcomes.stream().flatMap(outcome -> Stream.concat(PredictionCaveats.machineNames(facts, outcome), PredictionCaveats.in(facts, outcome))).distinct())

@@ -22,7 +22,7 @@ class Dom10FallbackIsIndependentTest {
                 .change(Pdu.class, "pdu1", pdu -> Components.with(pdu, "address", Optional.of("10.8.1.1"))
                         .withPort(Optional.of(new Port(Designs.id(pduSwitch.equals("msw1") ? "mgmt"
                                 : "mgmt2"), Optional.of(Designs.id(pduSwitch)), Optional.empty()))))
-                .fence("ipmi1", "fence_ipmilan", "node1").fence("pdu", "fence_apc_snmp", "node1").param("pdu", "ip", "10.8.1.1")
+                .fenceAt("ipmi1", "fence_ipmilan", "node1").fenceAt("pdu", "fence_apc_snmp", "node1").param("pdu", "ip", "10.8.1.1")
                 .level("node1", 1, "ipmi1").level("node1", 2, "pdu");
     }
 

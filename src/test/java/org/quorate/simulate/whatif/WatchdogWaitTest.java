@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceFailure;
+import org.quorate.analysis.WatchdogWait;
 import org.quorate.model.Design;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -19,7 +20,6 @@ import org.quorate.rules.ExpectedProblem;
 import org.quorate.rules.RuleVerdict;
 import org.quorate.simulate.prevention.Advice;
 import org.quorate.simulate.prevention.Prevention;
-import org.quorate.simulate.whatif.fencing.WatchdogWait;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.template.Templates;
 

@@ -12,7 +12,6 @@ import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
 import org.quorate.finding.Trait;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
@@ -72,9 +71,8 @@ final class Fen51NotByOneSource implements Rule {
 
     /// the smallest thing without which a node goes on running and can no longer be fenced
     private static Optional<FailureDomain> only(Facts facts, Node node) {
-        return Stream.of(FailureDomain.Kind.FEED, FailureDomain.Kind.PDU).flatMap(facts.failureDomains()::of).filter(source -> {
-            Outage outage = facts.failureDomains().outage(source);
-            return outage.works(node) && !facts.fenceAvailability().canFence(node, outage);
-        }).reduce((_, later) -> later);
+        return Stream.of(FailureDomain.Kind.FEED, FailureDomain.Kind.PDU).flatMap(facts.failureDomains()::of)
+                .filter(source -> facts.fenceAvailability().losesFencing(node, facts.failureDomains().outage(source)))
+                .reduce((_, later) -> later);
     }
 }

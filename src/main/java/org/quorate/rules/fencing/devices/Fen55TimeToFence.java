@@ -9,12 +9,12 @@ import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceTimeouts;
 import org.quorate.analysis.Platform;
+import org.quorate.analysis.WatchdogWait;
 import org.quorate.model.ClusterPart;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
-import org.quorate.simulate.whatif.fencing.WatchdogWait;
 
 /// Clouds take minutes to switch a machine off and on. FEN-40 speaks of SBD.
 final class Fen55TimeToFence implements Rule {

@@ -11,12 +11,12 @@ import java.util.Set;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.Fencing;
+import org.quorate.analysis.Members;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Cause;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
-import org.quorate.simulate.whatif.membership.Members;
 import org.quorate.simulate.whatif.membership.QuorumLoss;
 import org.quorate.simulate.whatif.outage.Upkeep;
 import org.quorate.simulate.whatif.state.ClusterCondition;
@@ -34,11 +34,9 @@ final class Duties {
     private final Upkeep upkeep;
     private final QuorumLoss policy;
     private final SharedLocks locks;
-    private final WatchdogWait watchdog;
     private final SchedulingProblem problem;
 
-    Duties(Facts facts, Members members, Upkeep upkeep, QuorumLoss policy, WatchdogWait watchdog, SchedulingProblem problem) {
-        this.watchdog = watchdog;
+    Duties(Facts facts, Members members, Upkeep upkeep, QuorumLoss policy, SchedulingProblem problem) {
         this.problem = problem;
         this.facts = facts;
         this.members = members;
@@ -93,8 +91,8 @@ final class Duties {
     }
 
     /// Predicts the fencing of a lost node.
-    FenceAvailability.Outlook outlook(Node target, List<Node> executors, Outage outage, Map<String, String> placement) {
-        return watchdog.applyTo(facts.fenceAvailability().outlook(target, executors, outage, placement));
+    private FenceAvailability.Outlook outlook(Node target, List<Node> executors, Outage outage, Map<String, String> placement) {
+        return facts.fenceAvailability().outlook(target, executors, outage, placement);
     }
 
     private void lost(ClusterCondition before, Outage outage, BitSet partition, BitSet up, BitSet wereUp, List<Duty> duties) {
@@ -120,7 +118,7 @@ final class Duties {
     private void add(Node target, BitSet partition, Cause cause, Outage outage, List<Duty> duties) {
         if (duties.stream().noneMatch(duty -> duty.target().equals(target))) {
             FenceAvailability.Outlook outlook = facts.fenceAvailability().outlookAmong(target, members.nodes(partition), outage);
-            duties.add(new Duty(target, target.isClusterNode() ? outlook : watchdog.applyTo(outlook), cause));
+            duties.add(new Duty(target, outlook, cause));
         }
     }
 }

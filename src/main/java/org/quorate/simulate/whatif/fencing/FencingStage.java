@@ -10,14 +10,14 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAvailability.Attempt;
+import org.quorate.analysis.Members;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
-import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.model.Numbers;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
-import org.quorate.simulate.whatif.membership.Members;
 import org.quorate.simulate.whatif.membership.Membership;
 import org.quorate.simulate.whatif.membership.QuorumLoss;
 import org.quorate.simulate.whatif.outage.Failures;
@@ -40,7 +40,7 @@ public final class FencingStage {
     private final FencingOrder order;
 
     /// @param order of fencing
-    public FencingStage(Facts facts, Members members, Upkeep upkeep, FencingOrder order, WatchdogWait watchdog, SchedulingProblem problem) {
+    public FencingStage(Facts facts, Members members, Upkeep upkeep, FencingOrder order, SchedulingProblem problem) {
         this.facts = facts;
         this.order = order;
         this.members = members;
@@ -49,17 +49,12 @@ public final class FencingStage {
         policy = QuorumLoss.of(facts);
         selfReset = new SelfReset(facts);
         locks = new SharedLocks(facts);
-        duties = new Duties(facts, members, upkeep, policy, watchdog, problem);
+        duties = new Duties(facts, members, upkeep, policy, problem);
     }
 
     /// The cluster nodes of a partition.
     public List<Node> nodes(BitSet partition) {
         return members.nodes(partition);
-    }
-
-    /// Whether some cluster nodes could fence a node that they lose during an outage.
-    public boolean canFence(Node target, List<Node> executors, Outage outage) {
-        return duties.outlook(target, executors, outage, Map.of()).possible();
     }
 
     public FencingPlan after(Failures failures, Membership membership) {

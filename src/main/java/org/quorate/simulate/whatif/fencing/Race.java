@@ -6,11 +6,11 @@ import java.util.List;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.Members;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.NodePriorities;
-import org.quorate.simulate.whatif.membership.Members;
 import org.quorate.simulate.whatif.state.Warning;
 
 /// Several partitions that all go on shoot at each other: the one whose shot has to wait least survives.

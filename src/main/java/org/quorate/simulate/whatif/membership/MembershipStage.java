@@ -1,12 +1,12 @@
 package org.quorate.simulate.whatif.membership;
 
 import java.util.BitSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.analysis.Links;
+import org.quorate.analysis.Members;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.quorum.Partitioning;
 import org.quorate.simulate.quorum.VoteState;
@@ -42,11 +42,7 @@ public final class MembershipStage {
 
     private Counted count(VoteState before, List<BitSet> partitions, BitSet toQnetd, Set<String> left) {
         return counted.computeIfAbsent(new VoteKey(before, partitions, toQnetd, left), _ -> {
-            VoteState state = before.next(Partitioning.of(partitions.stream().map(group -> {
-                BitSet reaching = (BitSet) group.clone();
-                reaching.and(toQnetd);
-                return new Partitioning.Partition(new LinkedHashSet<>(members.names(group)), new LinkedHashSet<>(members.names(reaching)));
-            }).toList()).afterLeaving(left));
+            VoteState state = before.next(Partitioning.of(members, partitions, toQnetd).afterLeaving(left));
             return new Counted(state, partitions.stream().map(group -> state.partition(members.node(group.nextSetBit(0)).name()).orElseThrow()).toList());
         });
     }

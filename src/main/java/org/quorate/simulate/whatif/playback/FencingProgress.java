@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.FenceAvailability;
+import org.quorate.analysis.FencingTimes;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
-import org.quorate.simulate.whatif.fencing.FencingTimes;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// The attempts to fence one node up to a what-if step. Each attempt is given by its devices.

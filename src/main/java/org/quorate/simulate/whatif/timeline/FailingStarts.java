@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.FencingTimes;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.OperationTimes;
 import org.quorate.analysis.Part;
 import org.quorate.simulate.whatif.event.Event;
-import org.quorate.simulate.whatif.fencing.FencingTimes;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Turn;
 

@@ -19,7 +19,7 @@ class Fen18ExecutorOtherThanTargetTest {
 
     @Test
     void admittedToItsTargetOnly() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("f1", "fence_ipmilan", "node1").property("symmetric-cluster", "false")
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceAt("f1", "fence_ipmilan", "node1").property("symmetric-cluster", "false")
                 .location("f1", "node1", "0"))
                 .finds(on("f1", "node1")).everyFixRemoves();
     }
@@ -31,7 +31,7 @@ class Fen18ExecutorOtherThanTargetTest {
 
     @Test
     void anotherDeviceFencesTheNode() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().location("fence-node1", "node2", "-INFINITY").fence("f2", "fence_vmware_rest", "node1"))
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().location("fence-node1", "node2", "-INFINITY").fenceAt("f2", "fence_vmware_rest", "node1"))
                 .finds(on("fence-node1", "node1").as(Severity.WARNING));
     }
 }

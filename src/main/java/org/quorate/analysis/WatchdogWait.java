@@ -1,4 +1,4 @@
-package org.quorate.simulate.whatif.fencing;
+package org.quorate.analysis;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -6,16 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.Durations;
-import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.analysis.FenceAvailability.Outlook;
-import org.quorate.analysis.FenceFailure;
 import org.quorate.analysis.FenceTimeouts.Limit;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.Gap;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.PacemakerVersion;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.NvSet;
@@ -90,30 +83,39 @@ public final class WatchdogWait {
                 FenceFailure.of(FenceFailure.Kind.DEVICE_FAILED, String.join(" + ", level.devices())))).toList();
     }
 
+    /// Why the watchdog level of a lost node cannot succeed; empty if it can.
+    Optional<FenceFailure> failure(Node node) {
+        return isAffected() ? failureAfter(levelsBeforeWatchdog(node)) : Optional.empty();
+    }
+
+    private Optional<FenceFailure> failureAfter(List<Attempt> failed) {
+        return after(failed)
+                .map(each -> FenceFailure.of(FenceFailure.Kind.WATCHDOG_TIMES_OUT, each.limit().option(), Durations.seconds(each.needed())));
+    }
+
     /// Corrects the outlook for a node that is not a member of the partition that fences it.
     Outlook applyTo(Outlook outlook) {
         if (!isAffected() || outlook.level().isEmpty() || !isWatchdog(outlook.devices())) {
             return outlook;
         }
-        return after(outlook.failed())
-                .map(each -> new Attempt(outlook.level(), outlook.devices(),
-                        FenceFailure.of(FenceFailure.Kind.WATCHDOG_TIMES_OUT, each.limit().option(), Durations.seconds(each.needed()))))
+        return failureAfter(outlook.failed()).map(failure -> new Attempt(outlook.level(), outlook.devices(), failure))
                 .map(last -> new Outlook(false, Optional.empty(), List.of(), Optional.empty(),
                         Stream.concat(outlook.failed().stream(), Stream.of(last)).toList()))
                 .orElse(outlook);
     }
 
     /// Names the assumption if the outcomes depend on a version that the design does not specify.
-    public Optional<Gap> gap(List<List<FencingOutcome>> outcomes) {
-        return outcomes.stream().flatMap(List::stream)
-                .filter(each -> !isAffected() && each.level().isPresent() && isWatchdog(each.devices()))
-                .flatMap(each -> after(each.attempts()).stream()).max(Comparator.comparingLong(ShortTimeout::needed))
+    ///
+    /// @param failed for each node that a watchdog level fenced, the attempts before that level
+    public Optional<Gap> gap(Stream<List<Attempt>> failed) {
+        return failed.filter(_ -> !isAffected()).flatMap(attempts -> after(attempts).stream())
+                .max(Comparator.comparingLong(ShortTimeout::needed))
                 .map(each -> new Gap(OPTION, "yes, as since Pacemaker 2.1.6",
                         "Assumed Pacemaker 2.1.6 or later. In earlier versions, this watchdog fencing times out and recovery is blocked. "
                                 + each.raising().label()));
     }
 
-    private static boolean isWatchdog(List<String> devices) {
+    public static boolean isWatchdog(List<String> devices) {
         return devices.equals(List.of(Fencing.WATCHDOG));
     }
 

@@ -1,17 +1,10 @@
-package org.quorate.simulate.whatif.fencing;
+package org.quorate.analysis;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Durations;
-import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceAvailability.Attempt;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FenceFailure;
 import org.quorate.analysis.FenceTimeouts.Limit;
-import org.quorate.analysis.OperationTimes;
-import org.quorate.analysis.Platform;
 import org.quorate.model.Numbers;
 import org.quorate.text.Count;
 

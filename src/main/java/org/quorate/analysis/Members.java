@@ -1,4 +1,4 @@
-package org.quorate.simulate.whatif.membership;
+package org.quorate.analysis;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -7,14 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.analysis.Facts;
-import org.quorate.analysis.FaultTree;
-import org.quorate.analysis.Links;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.Topology;
 
 /// The cluster nodes by number, with what decides whether they live, hear each other and reach the quorum device.
 public final class Members {
@@ -29,22 +25,26 @@ public final class Members {
     private final int[][] toDevice;
 
     public Members(Facts facts) {
-        tree = facts.faultTree();
-        nodes = facts.nodes().clusterNodes();
+        this(facts.topology(), facts.nodes().clusterNodes(), facts.links(), facts.faultTree());
+    }
+
+    Members(Topology topology, List<Node> nodes, Links corosync, FaultTree tree) {
+        this.tree = tree;
+        this.nodes = nodes;
         life = nodes.stream().map(this::life).toArray(int[][]::new);
-        links = nodes.stream().map(node -> IntStream.range(0, facts.links().count())
+        links = nodes.stream().map(node -> IntStream.range(0, corosync.count())
                 .map(link -> tree.number(Part.link(node.element(), link)).orElse(-1)).toArray()).toArray(int[][]::new);
         between = new int[nodes.size()][nodes.size()][];
         for (int a = 0; a < nodes.size(); a++) {
             for (int b = 0; b < nodes.size(); b++) {
-                between[a][b] = wholes(facts.links().between(nodes.get(a).machine(), nodes.get(b).machine()).stream().map(org.quorate.model.SiteLink::id));
+                between[a][b] = wholes(corosync.between(nodes.get(a).machine(), nodes.get(b).machine()).stream().map(org.quorate.model.SiteLink::id));
             }
         }
-        Optional<QuorumDevice> quorumDevice = facts.topology().quorumDevice();
+        Optional<QuorumDevice> quorumDevice = topology.quorumDevice();
         device = quorumDevice.stream().mapToInt(each -> whole(each.id())).toArray();
-        toDevice = nodes.stream().map(node -> quorumDevice.map(each -> wholes(facts.links().between(node.machine(), each.place()).stream()
+        toDevice = nodes.stream().map(node -> quorumDevice.map(each -> wholes(corosync.between(node.machine(), each.place()).stream()
                 .map(org.quorate.model.SiteLink::id))).orElse(new int[0])).toArray(int[][]::new);
-        ports = nodes.stream().map(node -> ports(facts, node)).toArray(int[][]::new);
+        ports = nodes.stream().map(node -> ports(topology, node)).toArray(int[][]::new);
     }
 
     private int[] life(Node node) {
@@ -59,8 +59,8 @@ public final class Members {
         return tree.number(Part.of(id)).orElse(-1);
     }
 
-    private int[] ports(Facts facts, Node node) {
-        Optional<Machine> machine = facts.topology().find(node.machine(), Machine.class);
+    private int[] ports(Topology topology, Node node) {
+        Optional<Machine> machine = topology.find(node.machine(), Machine.class);
         return machine.stream().flatMapToInt(own -> IntStream.rangeClosed(1, own.ports().size())
                 .map(number -> tree.number(Part.port(own.id(), number)).orElse(-1))).toArray();
     }
@@ -84,7 +84,7 @@ public final class Members {
     }
 
     /// Those whose machines work.
-    BitSet alive(BitSet dead) {
+    public BitSet alive(BitSet dead) {
         BitSet alive = new BitSet();
         for (int i = 0; i < life.length; i++) {
             alive.set(i, !anyDead(life[i], dead));
@@ -93,7 +93,7 @@ public final class Members {
     }
 
     /// @param groups into which the network is parted besides; none: it is not
-    Links.Partitions partitions(BitSet up, BitSet dead, List<BitSet> groups) {
+    public Links.Partitions partitions(BitSet up, BitSet dead, List<BitSet> groups) {
         return Links.partitions(up, (a, b) -> hear(a, b, dead) && sameGroup(a, b, groups));
     }
 
@@ -115,7 +115,7 @@ public final class Members {
     }
 
     /// Those that reach the quorum device's host.
-    BitSet toQnetd(BitSet up, BitSet dead) {
+    public BitSet toQnetd(BitSet up, BitSet dead) {
         BitSet reaching = new BitSet();
         if (device.length > 0 && !anyDead(device, dead)) {
             up.stream().filter(i -> isOneAlive(toDevice[i], dead) && isOneAlive(ports[i], dead)).forEach(reaching::set);
@@ -141,7 +141,7 @@ public final class Members {
     }
 
     /// In words of the memberships, for groups of names.
-    List<BitSet> groups(List<? extends Collection<String>> names) {
+    public List<BitSet> groups(List<? extends Collection<String>> names) {
         List<BitSet> groups = new ArrayList<>();
         names.forEach(group -> groups.add(numbers(group)));
         return groups;
