@@ -17,9 +17,16 @@ standing() { crm_simulate -x "$1" | sed -n 's/^ *\* //p'; }
 foresee() { s=$(crm_simulate -R -x "$1" | sed -n '/^Transition Summary:/,$ s/^ *\*/  >/p'); echo "${s:-  nothing}"; }
 moves_and_bans() { configuration "$1" | sed -n 's/.*<rsc_location.* id="\(cli-[^"]*\)".*/\1/p' | sort; }
 
+run_python() { PYTHONIOENCODING=utf-8 "$(command -v python3 || echo /usr/libexec/platform-python)" "$@"; }
+
 show_changes() {
     echo "The push changes these values, even if set manually. Hidden ones may be secrets; see before.xml and new.xml:"
-    awk -f <(changes_program) <(configuration before.xml) <(configuration new.xml)
+    (
+        modules=$(mktemp -d)
+        trap 'rm -r "$modules"' EXIT
+        cd "$modules" && write_python_modules
+        run_python changes.py "$OLDPWD/before.xml" "$OLDPWD/new.xml"
+    )
     comm -23 <(moves_and_bans before.xml) <(moves_and_bans new.xml) |
         sed "s/.*/  ! The push removes &, created by 'pcs resource move' or 'ban'./"
 }

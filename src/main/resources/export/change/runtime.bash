@@ -1,6 +1,4 @@
-run_runtime_program() {
-    runtime_program | "$(command -v python3 || echo /usr/libexec/platform-python)" - <(runtime_table) "$@"
-}
+run_runtime_program() { runtime_program | run_python - <(runtime_table) "$@"; }
 
 # A constraint would block the replacement of its resource in the work copy. keep_runtime_values adds it again.
 set_aside_runtime_constraints() { run_runtime_program new.xml; }

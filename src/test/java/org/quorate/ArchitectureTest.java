@@ -11,6 +11,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -18,6 +19,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +36,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule LAYERS = layeredArchitecture().consideringOnlyDependenciesInLayers().withOptionalLayers(true)
-            .layer("text").definedBy("org.quorate.text..", "org.quorate.platform..")
+            .layer("text").definedBy("org.quorate.text..", "org.quorate.platform..", "org.quorate.address..")
             .layer("model").definedBy("org.quorate.model..")
             .layer("finding").definedBy("org.quorate.finding..")
             .layer("agents").definedBy("org.quorate.agents..")
@@ -99,6 +101,14 @@ class ArchitectureTest {
     static final ArchRule NO_CYCLES = slices().matching("org.quorate.(*)..").should().beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule NO_CYCLES_IN_EXPORT = slices().matching("org.quorate.(**)").that(DescribedPredicate.describe(
+            "are export or its subpackages", slice -> slice.getNamePart(1).startsWith("export"))).should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule ONE_TYPE_OF_ADDRESS = noClasses().that().resideOutsideOfPackage("org.quorate.address")
+            .should().dependOnClassesThat().areAssignableTo(InetAddress.class);
+
+    @ArchTest
     static final ArchRule NO_CYCLES_IN_WHAT_IF = slices().matching("org.quorate.app.whatif.(*)..").should().beFreeOfCycles();
 
     @ArchTest
@@ -110,7 +120,8 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule MODEL_NEEDS_ONLY_THE_JDK = noClasses().that().resideInAPackage("org.quorate.model..")
-            .should().dependOnClassesThat().resideOutsideOfPackages("org.quorate.model..", "org.quorate.text..", "java..", "org.jspecify..")
+            .should().dependOnClassesThat().resideOutsideOfPackages("org.quorate.model..", "org.quorate.text..", "org.quorate.address..",
+                    "java..", "org.jspecify..")
             .because("everything else depends on it");
 
     @ArchTest

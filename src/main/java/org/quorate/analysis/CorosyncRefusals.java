@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.address.IpAddress;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
 import org.quorate.model.Numbers;
@@ -70,7 +71,7 @@ public final class CorosyncRefusals {
     private Stream<Refusal> family() {
         String version = corosync.totem().getOrDefault("ip_version", "");
         return facts.topology().all(ClusterNode.class).flatMap(node -> node.addresses().stream()).filter(Addresses::isNumeric)
-                .filter(address -> version.equals(address.contains(":") ? "ipv4" : "ipv6")).limit(1)
+                .filter(address -> version.equals(IpAddress.isV6(address) ? "ipv4" : "ipv6")).limit(1)
                 .map(address -> new Refusal("ip_version",
                         "ip_version is %s, but a node has the address %s".formatted(version, address)));
     }
@@ -95,7 +96,7 @@ public final class CorosyncRefusals {
                         "ttl", "link %d sets ttl, which only the udp transport supports".formatted(link.number())),
                 Stream.ofNullable(link.options().get("mcastaddr"))
                         .filter(address -> isMulticast && !"yes".equals(link.options().get("broadcast"))
-                                && Addresses.isIn(address, address.contains(":") ? "ff00::/8" : "224.0.0.0/4").equals(Optional.of(false)))
+                                && Addresses.isIn(address, IpAddress.isV6(address) ? "ff00::/8" : "224.0.0.0/4").equals(Optional.of(false)))
                         .map(address -> new Refusal("mcastaddr", "mcastaddr %s is not a multicast address".formatted(address))),
                 when(facts.links().isKnet() && !corosync.layout().isEmpty() && place > 0 && !nodes.isEmpty()
                         && nodes.stream().allMatch(node -> node.addresses().size() > place && node.addresses().get(place).isEmpty()),

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.address.IpAddress;
 import org.quorate.fencing.FenceEndpoint;
 import org.quorate.model.Corosync;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
-import org.quorate.model.Ipv4;
 import org.quorate.model.Machine;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Pdu;
@@ -100,7 +100,7 @@ public final class FenceWiring {
 
     /// A name and an address may mean the same controller; two IPv4 addresses do not.
     private static boolean areDifferent(String one, String other) {
-        return !one.equals(other) && Ipv4.parse(one).isPresent() && Ipv4.parse(other).isPresent();
+        return !one.equals(other) && IpAddress.parseV4(one).isPresent() && IpAddress.parseV4(other).isPresent();
     }
 
     /// How the unit that fences a node is connected: as the device says, else like the PDU, else like the management

@@ -7,7 +7,7 @@ import org.quorate.app.preview.Format;
 import org.quorate.app.preview.Highlight;
 import org.quorate.app.preview.Style;
 import org.quorate.export.Exporter;
-import org.quorate.export.Exporters;
+import org.quorate.export.formats.Exporters;
 
 /// The formats that the preview offers.
 final class Formats {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.address.Subnet;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Similar;
@@ -67,7 +68,7 @@ public record ExistingCluster(Design design, Facts facts) {
         return Stream.concat(links.flatMap(network -> network.subnet().stream()),
                 design.topology().all(ClusterNode.class).flatMap(node -> node.addresses().stream())
                         .map(address -> address.replaceFirst("\\d+$", "0/24")))
-                .filter(text -> AddressRange.parse(text).isPresent()).findFirst();
+                .filter(text -> Subnet.parseV4(text).isPresent()).findFirst();
     }
 
     private static List<Parameter> nodeLists(Combination combination) {

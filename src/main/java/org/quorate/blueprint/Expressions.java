@@ -7,6 +7,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
+import org.quorate.address.IpAddress;
+import org.quorate.address.Subnet;
 import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Node.Mapping;
 import org.quorate.designfile.yaml.Node.Scalar;
@@ -79,7 +81,7 @@ record Expressions(Scalar source, Function<String, Node> names, SourceLines line
         }
         long rest = terms.stream().skip(1).map(this::path).mapToLong(this::number).sum();
         return Scalar.text(
-                AddressRange.parse(text(first)).map(subnet -> subnet.host(rest).orElseThrow(() -> new BlueprintException(terms.getFirst(),
+                Subnet.parseV4(text(first)).map(subnet -> subnet.host(rest).map(IpAddress::toString).orElseThrow(() -> new BlueprintException(terms.getFirst(),
                         "The subnet %s has no host number %d. Enter a larger subnet.".formatted(text(first), rest))))
                         .orElseGet(() -> Long.toString(number(first) + rest)));
     }
@@ -111,7 +113,7 @@ record Expressions(Scalar source, Function<String, Node> names, SourceLines line
             case Sequence list -> step(list.items(), step);
             case Scalar scalar when step.equals("lower") -> Optional.of(Scalar.text(scalar.text().toLowerCase(Locale.ROOT)));
             case Scalar scalar ->
-                    AddressRange.parse(scalar.text()).filter(_ -> step.equals("prefix")).map(subnet -> Scalar.bare(subnet.prefix()));
+                    Subnet.parseV4(scalar.text()).filter(_ -> step.equals("prefix")).map(subnet -> Scalar.bare(subnet.prefix()));
         };
     }
 

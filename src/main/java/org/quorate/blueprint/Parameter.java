@@ -7,12 +7,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.address.IpAddress;
+import org.quorate.address.Subnet;
 import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Node.Scalar;
 import org.quorate.designfile.yaml.Node.Sequence;
 import org.quorate.designfile.yaml.Node.Style;
 import org.quorate.model.Distribution;
-import org.quorate.model.Ipv4;
 import org.quorate.text.Count;
 
 /// A value that the user of a blueprint can enter.
@@ -83,8 +84,8 @@ public record Parameter(String name, String label, String section, Type type, No
             case NUMBER -> require(text.matches("\\d{1,9}") && Integer.parseInt(text) >= least && Integer.parseInt(text) <= most, text,
                     "a number from %d to %d".formatted(least, most));
             case PATH -> require(text.startsWith("/"), text, "an absolute path");
-            case ADDRESS -> require(Ipv4.parse(text).isPresent(), text, "an IPv4 address such as 10.0.0.100");
-            case SUBNET -> require(AddressRange.parse(text).isPresent(), text, "an IPv4 subnet such as 10.0.0.0/24");
+            case ADDRESS -> require(IpAddress.parseV4(text).isPresent(), text, "an IPv4 address such as 10.0.0.100");
+            case SUBNET -> require(Subnet.parseV4(text).isPresent(), text, "an IPv4 subnet such as 10.0.0.0/24");
             default -> {
                 // Any text is valid.
             }

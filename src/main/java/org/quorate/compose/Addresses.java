@@ -1,13 +1,14 @@
 package org.quorate.compose;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.quorate.address.IpAddress;
+import org.quorate.address.Subnet;
 import org.quorate.model.Bundle;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
@@ -24,8 +25,6 @@ import org.quorate.model.VirtualMachine;
 /// The IPv4 addresses of a topology, and which one comes next.
 final class Addresses {
 
-    private static final Pattern IPV4 = Pattern.compile("((?:\\d{1,3}\\.){3})(\\d{1,3})");
-    private static final int LAST_HOST = 254;
     static final List<String> ADDRESS_PARAMETERS = List.of("ip", "ipaddr", "ipaddress", "server", "addr");
 
     private Addresses() {
@@ -61,11 +60,7 @@ final class Addresses {
     /// each replica of a bundle has one
     private static void range(String first, int count, Set<String> used) {
         used.add(first);
-        Matcher parts = IPV4.matcher(first);
-        if (parts.matches()) {
-            int start = Integer.parseInt(parts.group(2));
-            IntStream.range(start, Math.min(start + count, LAST_HOST + 1)).forEach(i -> used.add(parts.group(1) + i));
-        }
+        IpAddress.parseV4(first).ifPresent(start -> from(start).limit(Math.max(0, count)).forEach(used::add));
     }
 
     private static void ports(List<Port> ports, Set<String> used) {
@@ -74,17 +69,15 @@ final class Addresses {
 
     /// The first free address after the highest one of a row, in the network (of 24 bits) of the row's last address.
     static Optional<String> after(Collection<String> row, Set<String> used) {
-        Optional<Matcher> last = row.stream().map(IPV4::matcher).filter(Matcher::matches).reduce((_, later) -> later);
-        return last.flatMap(example -> {
-            String network = example.group(1);
-            int highest = row.stream().map(IPV4::matcher).filter(Matcher::matches).filter(each -> each.group(1).equals(network))
-                    .mapToInt(each -> Integer.parseInt(each.group(2))).max().orElseThrow();
-            for (int i = highest + 1; i <= LAST_HOST; i++) {
-                if (!used.contains(network + i)) {
-                    return Optional.of(network + i);
-                }
-            }
-            return Optional.empty();
-        });
+        List<IpAddress> addresses = row.stream().flatMap(text -> IpAddress.parseV4(text).stream()).toList();
+        return addresses.stream().filter(address -> addresses.getLast().usualSubnet().contains(address))
+                .max(Comparator.comparing(IpAddress::number))
+                .flatMap(highest -> from(highest).skip(1).filter(address -> !used.contains(address)).findFirst());
+    }
+
+    /// Counts up to the last host address of the usual subnet.
+    static Stream<String> from(IpAddress first) {
+        Subnet subnet = first.usualSubnet();
+        return Stream.iterate(first, address -> subnet.contains(address.plus(1)), address -> address.plus(1)).map(IpAddress::toString);
     }
 }

@@ -12,6 +12,7 @@ import org.quorate.model.Host;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.VirtualMachine;
+import org.quorate.text.MemorySize;
 
 /// The lowest part of a host: power supplies with their feeds, memory that its virtual machines take, management controller.
 final class PortRow {
@@ -92,8 +93,10 @@ final class PortRow {
         }
         int total = host.memory().get();
         boolean isComplete = box.children(Box.Kind.VM).filter(vm -> memory(vm.id()) == 0).count() + gainedUnsized.getOrDefault(box.id(), 0) <= 0;
-        String sum = isComplete ? Long.toString(Math.round(used / 1024.0)) : used == 0 ? "?" : Math.round(used / 1024.0) + "+?";
-        String text = "%s / %d GiB".formatted(sum, Math.round(total / 1024.0));
+        long known = new MemorySize(used).roundedGibibytes();
+        String unknown = used == 0 ? "?" : known + "+?";
+        String sum = isComplete ? Long.toString(known) : unknown;
+        String text = "%s / %d GiB".formatted(sum, new MemorySize(total).roundedGibibytes());
         if (left + METER + 7 + pen.textWidth(text, Font.text(10, Weight.REGULAR)) > right) {
             return;
         }

@@ -5,8 +5,6 @@ import java.util.Optional;
 import org.quorate.analysis.Observed;
 import org.quorate.drawing.Overlay;
 import org.quorate.drawing.Palette;
-import org.quorate.export.svg.HardwarePicture;
-import org.quorate.export.svg.ViewPicture;
 import org.quorate.finding.Finding;
 import org.quorate.model.ElementId;
 

@@ -11,7 +11,7 @@ import org.quorate.model.Design;
 /// Exports a design without copies of what agents write, in a format that replaces a configuration and cannot keep the cluster's values.
 ///
 /// @param comment turns a line into a comment of the format
-record ReplacingExporter(Exporter exporter, UnaryOperator<String> comment) implements Exporter {
+public record ReplacingExporter(Exporter exporter, UnaryOperator<String> comment) implements Exporter {
 
     @Override
     public String format() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.quorate.address.IpAddress;
 import org.quorate.corosync.CorosyncParts;
 import org.quorate.corosync.LayoutText;
 import org.quorate.finding.FileProblem;
@@ -99,7 +100,7 @@ final class NodeMatch {
     ///
     /// Source: Pacemaker lib/cluster/corosync.c (`pcmk__corosync_name`)
     static boolean isUnnamed(ClusterNode corosync) {
-        return corosync.addresses().contains(corosync.name()) && corosync.name().matches("[\\d.]+|.*:.*");
+        return corosync.addresses().contains(corosync.name()) && IpAddress.parse(corosync.name()).isPresent();
     }
 
     private ClusterNode joined(ClusterNode cib, ClusterNode corosync) {

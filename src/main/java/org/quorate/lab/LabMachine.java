@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.quorate.address.IpAddress;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
@@ -41,7 +42,7 @@ record LabMachine(int number, String name, Role role, ElementId element, Optiona
         }
 
         boolean isIpv6() {
-            return ip.contains(":");
+            return IpAddress.isV6(ip);
         }
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.model;
 
 import java.util.Optional;
+import org.quorate.address.IpAddress;
 
 /// The number of a cluster node: what its configuration says, or what corosync makes of its address.
 public final class NodeId {
@@ -24,8 +25,8 @@ public final class NodeId {
         boolean byAddress = !corosync.layout().isEmpty()
                 && corosync.transport().filter(transport -> transport.equals("udp") || transport.equals("udpu")).isPresent();
         boolean positive = corosync.totem().getOrDefault("clear_node_high_bit", "no").equals("yes");
-        return node.addresses().stream().filter(_ -> byAddress).findFirst().flatMap(Ipv4::parse)
-                .map(id -> positive ? id & WITHOUT_HIGH_BIT : id);
+        return node.addresses().stream().filter(_ -> byAddress).findFirst().flatMap(IpAddress::parseV4)
+                .map(address -> address.number().longValue()).map(id -> positive ? id & WITHOUT_HIGH_BIT : id);
     }
 
     /// A node id as a number, of 32 bits; empty: none is given, or it is no such number.

@@ -3,6 +3,8 @@ package org.quorate.profile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.address.IpAddress;
+import org.quorate.address.Subnet;
 import org.quorate.model.CibBoolean;
 
 /// What the value of a fact has to be. Whatever is not said does not count.
@@ -24,7 +26,7 @@ record Condition(List<String> is, List<String> not, Optional<Subnet> within, Opt
     boolean holds(Optional<String> value) {
         boolean any = is.isEmpty() || value.filter(text -> matches(is, text)).isPresent();
         return any && value.filter(text -> matches(not, text)).isEmpty()
-                && within.stream().allMatch(subnet -> value.filter(subnet::has).isPresent())
+                && within.stream().allMatch(subnet -> value.flatMap(IpAddress::parse).filter(subnet::contains).isPresent())
                 && atLeast.stream()
                         .allMatch(least -> value.flatMap(Quantity::parse).filter(number -> number.compareTo(least) >= 0).isPresent())
                 && atMost.stream()

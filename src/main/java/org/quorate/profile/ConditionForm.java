@@ -2,6 +2,7 @@ package org.quorate.profile;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.address.Subnet;
 import org.quorate.designfile.form.Definitions;
 import org.quorate.designfile.form.Field;
 import org.quorate.designfile.form.Form;
@@ -21,7 +22,7 @@ final class ConditionForm implements Form<Condition> {
             quantity -> Node.Scalar.text(quantity.text()), Schema.TEXT);
 
     private static final Form<Subnet> SUBNET = Forms.scalar("a network such as 10.0.0.0/8", Subnet::parse,
-            subnet -> Node.Scalar.text(subnet.text()), Schema.TEXT);
+            subnet -> Node.Scalar.text(subnet.toString()), Schema.TEXT);
 
     private static final RecordForm<Condition> MAPPING = RecordForm.of(Condition.class, "a condition", "The requirements for a value.",
             Field.withDefault("is", new Texts(), List.of(), "Allowed values."),

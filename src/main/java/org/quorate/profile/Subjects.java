@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.quorate.address.IpAddress;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Known;
@@ -120,7 +121,7 @@ enum Subjects {
         }
 
         private static void add(Map<String, Set<ElementId>> owners, Optional<String> address, ElementId owner) {
-            address.filter(text -> Subnet.address(text).isPresent())
+            address.filter(text -> IpAddress.parse(text).isPresent())
                     .ifPresent(text -> owners.computeIfAbsent(text, _ -> new TreeSet<>(Comparator.comparing(ElementId::value))).add(owner));
         }
     },

@@ -23,6 +23,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 import org.quorate.text.Count;
+import org.quorate.text.MemorySize;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
@@ -156,7 +157,7 @@ final class Inventory {
         }
         String size =
                 Stream.of(cores.map(number -> Count.of(number, "core")),
-                        memory.map(mib -> mib % 1024 == 0 ? mib / 1024 + " GiB" : mib + " MiB"))
+                        memory.map(mib -> new MemorySize(mib).toString()))
                         .flatMap(Optional::stream).collect(Collectors.joining(", "));
         List<String> ports = machine.ports().stream().map(Port::address).flatMap(Optional::stream).toList();
         List<String> addresses = Stream.concat(node.map(this::addresses).orElse(List.of()).stream()

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.address.IpAddress;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ClusterNode;
@@ -112,7 +113,7 @@ final class PacketFilter {
 
     /// A host name can resolve to either IP version, unless `ip_version` excludes one.
     private Stream<String> programs(String address) {
-        String version = Addresses.isNumeric(address) ? address.contains(":") ? "ipv6" : "ipv4"
+        String version = Addresses.isNumeric(address) ? IpAddress.isV6(address) ? "ipv6" : "ipv4"
                 : facts.topology().cluster().corosync().totem().getOrDefault("ip_version", "");
         return switch (version) {
             case "ipv4" -> Stream.of("iptables");

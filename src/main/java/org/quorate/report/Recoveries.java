@@ -27,6 +27,7 @@ import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
+import org.quorate.text.MemorySize;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
@@ -242,7 +243,6 @@ final class Recoveries {
     }
 
     private static String amount(String name, int amount) {
-        return name.equals(Capacity.MEMORY) && amount % 1024 == 0 ? "%d GiB of memory".formatted(amount / 1024)
-                : name.equals(Capacity.MEMORY) ? "%d MiB of memory".formatted(amount) : "%d %s".formatted(amount, name);
+        return name.equals(Capacity.MEMORY) ? new MemorySize(amount) + " of memory" : "%d %s".formatted(amount, name);
     }
 }

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
+import org.quorate.address.IpAddress;
 import org.quorate.compose.hosts.MachineField;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.UnusableFileException;
@@ -28,7 +29,6 @@ final class SheetReader {
     private static final int TOP = 50;
     /// Excel's way to keep a value as text.
     private static final Pattern TEXT_FORMULA = Pattern.compile("=\"([^\"]*)\"");
-    private static final Pattern IPV4_ADDRESS = Pattern.compile("\\d{1,3}(?:\\.\\d{1,3}){3}");
     private static final Pattern MARGINS = Pattern.compile("^[\\h\\s\\u200B\\uFEFF]+|(?<![\\h\\s\\u200B\\uFEFF])[\\h\\s\\u200B\\uFEFF]+$");
 
     /// @param brokenLine the line of a quotation mark that is never closed; 0: there is none
@@ -71,7 +71,7 @@ final class SheetReader {
         boolean repeatsName = known(header, Set.of()) == 1 && !rows.isEmpty() && known(rows.getFirst(), Set.of()) == 1
                 && header.cells().stream()
                         .anyMatch(cell -> TableWords.BUNDLED.role(cell).isPresent() && rows.getFirst().cells().contains(cell));
-        return repeatsName || header.cells().stream().anyMatch(IPV4_ADDRESS.asMatchPredicate());
+        return repeatsName || header.cells().stream().anyMatch(cell -> IpAddress.parseV4(cell).isPresent());
     }
 
     /// The row with the most known headers. Without any, the first row that is wide enough to be more than a title.

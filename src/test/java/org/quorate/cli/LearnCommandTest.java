@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cli.output.LearnCsv;
@@ -118,8 +119,8 @@ class LearnCommandTest {
 
     @Test
     void namesStayTextInASpreadsheet() {
-        assertThat(LearnCsv.cell("=1+2")).isEqualTo("'=1+2");
-        assertThat(LearnCsv.cell("a, \"b\"")).isEqualTo("\"a, \"\"b\"\"\"");
+        assertThat(LearnCsv.line(Stream.of("=1+2"))).isEqualTo("'=1+2");
+        assertThat(LearnCsv.line(Stream.of("a, \"b\""))).isEqualTo("\"a, \"\"b\"\"\"");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.EveryKind;
+import org.quorate.export.formats.Exporters;
 import org.quorate.model.AclRole;
 import org.quorate.model.AgentName;
 import org.quorate.model.Alert;

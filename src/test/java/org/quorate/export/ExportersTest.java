@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.quorate.export.formats.Exporters;
 import org.quorate.model.Design;
 
 class ExportersTest {

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
+import org.quorate.export.formats.Exporters;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;

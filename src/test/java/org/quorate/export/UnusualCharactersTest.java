@@ -18,6 +18,7 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.designfile.DesignFile;
+import org.quorate.export.formats.Exporters;
 import org.quorate.export.picture.Picture;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;

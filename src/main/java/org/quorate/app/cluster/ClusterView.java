@@ -25,7 +25,7 @@ import org.quorate.drawing.DisplayList;
 import org.quorate.drawing.Group;
 import org.quorate.drawing.cluster.ClusterDiagram;
 import org.quorate.drawing.cluster.ClusterDrawing;
-import org.quorate.export.svg.ViewPicture;
+import org.quorate.export.ViewPicture;
 import org.quorate.layout.Rect;
 import org.quorate.layout.cluster.NodeBox;
 import org.quorate.model.ElementId;

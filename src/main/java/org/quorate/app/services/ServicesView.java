@@ -23,7 +23,7 @@ import org.quorate.drawing.Group;
 import org.quorate.drawing.services.ServicesDiagram;
 import org.quorate.drawing.services.ServicesDrawing;
 import org.quorate.drawing.services.ServicesDrawing.Use;
-import org.quorate.export.svg.ViewPicture;
+import org.quorate.export.ViewPicture;
 import org.quorate.layout.services.ServiceOptions;
 import org.quorate.layout.services.ServiceOutline;
 import org.quorate.model.AgentName;

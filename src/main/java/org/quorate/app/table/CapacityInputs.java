@@ -25,6 +25,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.simulate.headroom.GuestSize;
 import org.quorate.simulate.headroom.HeadroomText;
 import org.quorate.simulate.headroom.Loss;
+import org.quorate.text.MemorySize;
 
 /// Edits the size of a new guest and the additional situations. Both are stored in the design's intentions.
 final class CapacityInputs {
@@ -54,7 +55,7 @@ final class CapacityInputs {
     }
 
     void show(GuestSize shown) {
-        show(memory, CellValues.gibibytes(shown.memory()));
+        show(memory, new MemorySize(shown.memory()).inGibField());
         show(cpus, Integer.toString(shown.cpus()));
         situations.getItems().setAll(Stream.concat(items(Loss.Kind.NODE, "headroomNodes", ClusterNode.class),
                 items(Loss.Kind.RACK, "headroomRacks", Rack.class)).toList());

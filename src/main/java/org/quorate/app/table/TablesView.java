@@ -24,7 +24,7 @@ import org.quorate.app.shell.WindowFrame;
 import org.quorate.app.view.DesignView;
 import org.quorate.compose.table.Table.Position;
 import org.quorate.drawing.TitleBlock;
-import org.quorate.export.svg.ViewPicture;
+import org.quorate.export.ViewPicture;
 import org.quorate.finding.Finding;
 import org.quorate.model.ElementId;
 

@@ -11,7 +11,7 @@ import org.quorate.app.canvas.state.Probe;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.compose.PaletteItem;
 import org.quorate.drawing.TitleBlock;
-import org.quorate.export.svg.ViewPicture;
+import org.quorate.export.ViewPicture;
 import org.quorate.finding.Finding;
 import org.quorate.model.AgentName;
 import org.quorate.model.ElementId;

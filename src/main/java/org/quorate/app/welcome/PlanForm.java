@@ -5,8 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
@@ -23,6 +21,8 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
+import org.quorate.address.IpAddress;
+import org.quorate.address.Subnet;
 import org.quorate.app.control.ChoiceWords;
 import org.quorate.app.control.Labels;
 import org.quorate.compose.Plan;
@@ -35,7 +35,6 @@ final class PlanForm extends GridPane {
     private static final double FIELD = 130;
     private static final double ADDRESS = 180;
     private static final double ROW = 28;
-    private static final Pattern IPV4 = Pattern.compile("((?:\\d{1,3}\\.){3})\\d{1,3}");
 
     private final List<ObservableValue<?>> answers = new ArrayList<>();
     private final TextField name = text("name", "Cluster name", "cluster1");
@@ -63,7 +62,7 @@ final class PlanForm extends GridPane {
     private final Label unsafe = Labels.of("requires a quorum device", "muted");
     private boolean arbiterChosen;
     /// how the last whole address of the first cluster node began
-    private String network = "";
+    private Optional<Subnet> network = Optional.empty();
 
     PlanForm() {
         super(12, 8);
@@ -111,12 +110,13 @@ final class PlanForm extends GridPane {
 
     /// The addresses that were in the network of the cluster nodes stay in it.
     private void followNetwork(String first) {
-        Matcher address = IPV4.matcher(first.strip());
-        if (address.matches()) {
-            Stream.of(firstRemote, firstGuest, floating).filter(field -> !network.isEmpty() && field.getText().startsWith(network))
-                    .forEach(field -> field.setText(address.group(1) + field.getText().substring(network.length())));
-            network = address.group(1);
-        }
+        IpAddress.parseV4(first.strip()).map(IpAddress::usualSubnet).ifPresent(next -> {
+            for (TextField field : List.of(firstRemote, firstGuest, floating)) {
+                network.flatMap(old -> IpAddress.parseV4(field.getText()).filter(old::contains).map(old::hostNumber))
+                        .flatMap(next::host).ifPresent(moved -> field.setText(moved.toString()));
+            }
+            network = Optional.of(next);
+        });
     }
 
     /// A letter leads to the next service that begins with it.

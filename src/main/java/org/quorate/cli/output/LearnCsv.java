@@ -3,8 +3,8 @@ package org.quorate.cli.output;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.csv.CSVFormat;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.lesson.Lesson;
 import org.quorate.lesson.LessonFolder;
@@ -77,13 +77,16 @@ public record LearnCsv(PrintStream out) implements LearnReport {
     }
 
     private void row(Stream<String> cells) {
-        out.print(cells.map(LearnCsv::cell).collect(Collectors.joining(",", "", "\r\n")));
+        out.print(line(cells) + "\r\n");
+    }
+
+    public static String line(Stream<String> cells) {
+        return CSVFormat.RFC4180.format(cells.map(LearnCsv::cell).toArray());
     }
 
     /// An apostrophe keeps a spreadsheet from taking a name for a formula.
-    public static String cell(String text) {
+    private static String cell(String text) {
         String safe = Terminal.line(text).strip();
-        String cell = !safe.isEmpty() && FORMULA.indexOf(safe.charAt(0)) >= 0 ? "'" + safe : safe;
-        return cell.matches("[^\",\r\n]*") ? cell : '"' + cell.replace("\"", "\"\"") + '"';
+        return !safe.isEmpty() && FORMULA.indexOf(safe.charAt(0)) >= 0 ? "'" + safe : safe;
     }
 }

@@ -18,6 +18,7 @@ import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
+import org.quorate.text.MemorySize;
 import org.quorate.text.Names;
 
 /// Prints the result of `sweep`: the verdict, the warnings that affect it, the harmful failures, and the cluster's reserves.
@@ -170,8 +171,7 @@ final class SweepText {
 
     /// Utilization attributes have no unit.
     private String amount(int amount) {
-        return facts.capacity().isByUtilization() ? Integer.toString(amount) : amount % 1024 == 0 ? amount / 1024 + " GiB"
-                : amount + " MiB";
+        return facts.capacity().isByUtilization() ? Integer.toString(amount) : new MemorySize(amount).toString();
     }
 
     private String name(Failure single) {

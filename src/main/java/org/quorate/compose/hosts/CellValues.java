@@ -1,24 +1,18 @@
 package org.quorate.compose.hosts;
 
-import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.analysis.Addresses;
+import org.quorate.text.MemorySize;
 
 /// Parses the text of cells. Each method throws an IllegalArgumentException that says what is expected, and reads an empty text as unknown.
 public final class CellValues {
 
-    private static final int GIB = 1024;
     private static final int LONGEST = 200;
     private static final int MOST_CPUS = 100_000;
-    /// From this number on, a size without a unit is more likely in MiB than in GiB.
-    private static final int DOUBTFUL_GIB = 16_384;
-    private static final Pattern SIZE = Pattern.compile("(?i)(\\d{1,12}(?:[.,]\\d{1,12})?)\\h*(?:([mgt])(?:i?b?|o))?");
-    private static final Pattern GROUPED_OR_DECIMAL = Pattern.compile("[1-9]\\d{0,2}[.,]\\d{3}");
     private static final Pattern WHOLE = Pattern.compile("(\\d{1,9})(?:[.,]0{1,2})?");
     private static final Pattern OUTLET = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
     private static final Pattern SPACES = Pattern.compile("\\h+");
@@ -72,24 +66,6 @@ public final class CellValues {
 
     /// In MiB. A number without a unit is in GiB.
     public static Optional<Integer> memory(String text) {
-        if (text.isEmpty()) {
-            return Optional.empty();
-        }
-        Matcher size = SIZE.matcher(text);
-        require(size.matches(), "Enter a size, such as 64, 64 GiB or 512 MiB.");
-        require(!GROUPED_OR_DECIMAL.matcher(size.group(1)).matches(),
-                "The separator can mark thousands or decimals. Enter a whole number without separators.");
-        double number = Double.parseDouble(size.group(1).replace(',', '.'));
-        String unit = Objects.requireNonNullElse(size.group(2), "").toUpperCase(Locale.ROOT);
-        require(!unit.isEmpty() || number < DOUBTFUL_GIB, "The number is too large for GiB. Add its unit, such as MiB.");
-        long mebibytes = Math.round(number * (unit.equals("M") ? 1 : unit.equals("T") ? GIB * GIB : GIB));
-        require(mebibytes >= 1 && mebibytes <= Integer.MAX_VALUE, "Enter a size from 1 MiB to 2047 TiB.");
-        return Optional.of((int) mebibytes);
-    }
-
-    /// In GiB if two decimals suffice, otherwise with the unit MiB.
-    public static String gibibytes(int mebibytes) {
-        return mebibytes % (GIB / 4) != 0 || mebibytes / GIB >= DOUBTFUL_GIB ? mebibytes + " MiB"
-                : BigDecimal.valueOf(mebibytes).divide(BigDecimal.valueOf(GIB)).toPlainString();
+        return text.isEmpty() ? Optional.empty() : Optional.of((int) MemorySize.parse(text).mebibytes());
     }
 }

@@ -19,6 +19,7 @@ import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
 import org.quorate.model.VirtualMachine;
+import org.quorate.text.MemorySize;
 
 /// Reads the current values of one host or VM from an inventory.
 ///
@@ -122,7 +123,7 @@ record MachineRow(Inventory inventory, MachineKind kind, ElementId id) {
             case RACK -> rack().map(Rack::name);
             case SITE -> site().map(Site::name);
             case CPUS -> machine().flatMap(Machine::cores).map(String::valueOf);
-            case MEMORY -> machine().flatMap(Machine::memory).map(CellValues::gibibytes);
+            case MEMORY -> machine().flatMap(Machine::memory).map(MemorySize::new).map(MemorySize::inGibField);
             case ADDRESS -> address(index);
             case SWITCH -> nameOf(port(index).flatMap(Port::through));
             case BMC_ADDRESS -> bmc().flatMap(ManagementController::address).or(this::deviceAddress);

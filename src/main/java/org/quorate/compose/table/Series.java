@@ -3,9 +3,7 @@ package org.quorate.compose.table;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.quorate.model.Ipv4;
+import org.quorate.address.IpAddress;
 
 /// Continues names, numbers and IPv4 addresses.
 public final class Series {
@@ -17,9 +15,9 @@ public final class Series {
 
     /// The text with its last number increased. Leading zeros are kept, and a text without a number is repeated.
     public static String after(String text, int steps) {
-        Optional<Long> address = Ipv4.parse(text).map(number -> number + steps);
+        Optional<IpAddress> address = IpAddress.parseV4(text);
         if (address.isPresent()) {
-            return Stream.of(24, 16, 8, 0).map(shift -> Long.toString((address.get() >> shift) & 0xff)).collect(Collectors.joining("."));
+            return address.get().plus(steps).toString();
         }
         Matcher parts = LAST_NUMBER.matcher(text);
         if (!parts.matches()) {

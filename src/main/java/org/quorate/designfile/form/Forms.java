@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Node.Entry;
@@ -21,6 +19,7 @@ import org.quorate.designfile.yaml.Node.Sequence;
 import org.quorate.designfile.yaml.Node.Style;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.text.MemorySize;
 
 /// The forms of single values, lists and maps.
 public final class Forms {
@@ -40,8 +39,6 @@ public final class Forms {
             text -> Optional.of(text).filter(ElementId::isValid).map(ElementId::of), id -> Scalar.text(id.value()),
             Schema.TEXT.with("pattern", "^([A-Za-z0-9]|" + NameRange.NUMBER + ")([A-Za-z0-9._-]|" + NameRange.NUMBER + "){0,199}$"));
 
-    private static final Pattern SIZE = Pattern.compile("([0-9]+(?:\\.[0-9]+)?) ?([MGT])(?:i?B)?", Pattern.CASE_INSENSITIVE);
-
     private Forms() {
     }
 
@@ -50,13 +47,11 @@ public final class Forms {
         return new Form<>() {
             @Override
             public Optional<Integer> read(Node node, String what, Reading reading) {
-                Matcher size = SIZE.matcher(node instanceof Scalar scalar ? scalar.text() : "");
-                if (!size.matches()) {
+                Optional<MemorySize> size = MemorySize.withUnit(node instanceof Scalar scalar ? scalar.text() : "");
+                if (size.isEmpty()) {
                     return WHOLE_NUMBER.read(node, what, reading);
                 }
-                String units = "MGT";
-                int steps = units.indexOf(size.group(2).toUpperCase(Locale.ROOT)) - units.indexOf(unit.charAt(0));
-                long number = Math.round(Double.parseDouble(size.group(1)) * Math.pow(1024, steps));
+                long number = unit.equals("GiB") ? size.get().roundedGibibytes() : size.get().mebibytes();
                 reading.unexpected(node, what, "a whole number of " + unit + " (" + number + ")");
                 return Optional.empty();
             }

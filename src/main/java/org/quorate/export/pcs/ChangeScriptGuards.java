@@ -61,7 +61,8 @@ record ChangeScriptGuards(List<String> leaving, List<String> coming, RemoteCheck
                 }""");
         remotes.writeFunctions(text);
         ScriptSnippet.functions(text, "change/review.bash");
-        ScriptSnippet.program(text, "changes_program", "change/changes.awk");
+        text.lines("\n" + ScriptSnippet.fileWriter("write_python_modules",
+                List.of("pcs/runner/cib.py", "pcs/runner/objects.py", "pcs/runner/masking.py", "change/changes.py")));
         if (keepsState) {
             ScriptSnippet.functions(text, "change/runtime.bash");
             ScriptSnippet.program(text, "runtime_program", "pcs/runner/runtime.py");

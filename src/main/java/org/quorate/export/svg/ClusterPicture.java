@@ -7,6 +7,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.drawing.cluster.ClusterDiagram;
 import org.quorate.drawing.cluster.ClusterDrawing;
 import org.quorate.export.ExportOptions;
+import org.quorate.export.ViewPicture;
 import org.quorate.finding.Finding;
 import org.quorate.layout.cluster.ClusterChoices;
 import org.quorate.model.Design;

@@ -7,6 +7,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.drawing.services.ServicesDiagram;
 import org.quorate.drawing.services.ServicesDrawing;
 import org.quorate.export.ExportOptions;
+import org.quorate.export.ViewPicture;
 import org.quorate.finding.Finding;
 import org.quorate.layout.services.RowCache;
 import org.quorate.layout.services.ServiceOptions;

@@ -5,6 +5,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
+import org.quorate.export.ViewPicture;
 import org.quorate.model.Design;
 
 /// Draws a view of a design as the window shows it, by default in the colours for print.

@@ -1,7 +1,5 @@
 package org.quorate.importing.survey;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -14,6 +12,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.address.IpAddress;
 
 /// The addresses of one machine and what carries them, from `ip address` and `ip link` in their long and one-line forms, and `/etc/hosts`.
 ///
@@ -61,7 +60,7 @@ final class Interfaces {
             } else if (address.lookingAt()) {
                 add(Objects.requireNonNullElse(address.group(1), device), address);
             } else if (host.lookingAt()) {
-                Map<String, String> names = host.group(1).startsWith("127.") || host.group(1).equals("::1") ? loopbacks : hosts;
+                Map<String, String> names = IpAddress.parse(host.group(1)).filter(IpAddress::isLoopback).isPresent() ? loopbacks : hosts;
                 Stream.of(host.group(2).split("\\s+")).forEach(name -> names.putIfAbsent(name, host.group(1)));
             }
         }
@@ -78,16 +77,7 @@ final class Interfaces {
 
     /// @return empty for a name, and for an address that is a network by itself
     static Optional<String> subnet(String address, int prefix) {
-        try {
-            byte[] bytes = InetAddress.ofLiteral(address).getAddress();
-            for (int bit = prefix; bit < bytes.length * 8; bit++) {
-                bytes[bit / 8] &= (byte) ~(0x80 >> (bit % 8));
-            }
-            return prefix >= bytes.length * 8 ? Optional.empty()
-                    : Optional.of(InetAddress.getByAddress(bytes).getHostAddress().replaceFirst("(:0){2,}$", "::") + "/" + prefix);
-        } catch (IllegalArgumentException | UnknownHostException name) {
-            return Optional.empty();
-        }
+        return IpAddress.parse(address).filter(parsed -> prefix < parsed.bits()).map(parsed -> parsed.subnet(prefix).toString());
     }
 
     List<Address> addresses() {

@@ -20,12 +20,11 @@ import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.simulate.Placement;
+import org.quorate.text.MemorySize;
 import org.quorate.text.Names;
 
 /// Adds up the virtual machines of known size on each host, where the scheduler places them.
 final class Cap11HostIsOvercommitted implements Rule {
-
-    private static final int GIB = 1024;
 
     @Override
     public String id() {
@@ -72,8 +71,8 @@ final class Cap11HostIsOvercommitted implements Rule {
         long needed = machines.stream().flatMap(vm -> vm.memory().stream()).mapToLong(Integer::longValue).sum();
         String atLeast = machines.stream().anyMatch(vm -> vm.memory().isEmpty()) ? "at least " : "";
         return host.memory().filter(memory -> memory > 0 && needed > memory).map(memory -> {
-            boolean isWhole = memory % GIB == 0 && needed % GIB == 0;
-            LongFunction<String> size = mib -> isWhole ? mib / GIB + " GiB" : mib + " MiB";
+            boolean isWhole = new MemorySize(memory).isExactInGib() && new MemorySize(needed).isExactInGib();
+            LongFunction<String> size = mib -> isWhole ? new MemorySize(mib).gibibytes() + " GiB" : mib + " MiB";
             return Problem.of("%s has %s of memory, but its virtual machines need %s%s in normal operation."
                     .formatted(host.name(), size.apply(memory), atLeast, size.apply(needed)), host.id()).at("memory")
                     .because("The host runs %s. A virtual machine on a full host fails to start, swaps or is killed."

@@ -3,17 +3,15 @@ package org.quorate.rules.network;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.address.IpAddress;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ClusterNode;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
 final class Net03OneFamilyPerLink implements Rule {
-
-    private static final Pattern V4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
 
     @Override
     public String id() {
@@ -24,8 +22,8 @@ final class Net03OneFamilyPerLink implements Rule {
     public Stream<Problem> check(Facts facts) {
         List<ClusterNode> nodes = facts.topology().all(ClusterNode.class).toList();
         return IntStream.range(0, facts.links().count()).boxed().flatMap(link -> {
-            Optional<ClusterNode> v4 = first(nodes, link, address -> V4.matcher(address).matches());
-            Optional<ClusterNode> v6 = first(nodes, link, address -> address.contains(":"));
+            Optional<ClusterNode> v4 = first(nodes, link, address -> IpAddress.parseV4(address).isPresent());
+            Optional<ClusterNode> v6 = first(nodes, link, IpAddress::isV6);
             return v4.stream().flatMap(four -> v6.stream().map(six -> Problem.of("Corosync link %d uses IPv4 on %s but IPv6 on %s."
                     .formatted(link, four.name(), six.name()), four.id(), six.id())
                     .because("knet requires one address family per link, so the link cannot connect these nodes.")));

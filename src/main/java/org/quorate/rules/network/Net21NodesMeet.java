@@ -3,6 +3,7 @@ package org.quorate.rules.network;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.address.IpAddress;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
@@ -54,6 +55,6 @@ final class Net21NodesMeet implements Rule {
     }
 
     private static boolean areNear(String one, String other) {
-        return Addresses.isIn(one, other + (other.contains(":") ? "/64" : "/24")).orElse(false);
+        return IpAddress.parse(other).flatMap(address -> Addresses.parsed(one).map(address.usualSubnet()::contains)).orElse(false);
     }
 }

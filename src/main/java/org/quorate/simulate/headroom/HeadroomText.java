@@ -1,19 +1,18 @@
 package org.quorate.simulate.headroom;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.quorate.simulate.headroom.Headroom.Row;
 import org.quorate.text.Count;
+import org.quorate.text.MemorySize;
 import org.quorate.text.Names;
 
 /// The wording of headroom, shared by the window, the report and the command.
 public record HeadroomText(Headroom headroom) {
 
-    private static final int GIB = 1024;
+    private static final int SMALLEST_IN_GIB = 256;
     private static final int NAMED = 3;
 
     /// The answer, without a full stop. Every second part is a figure to emphasise.
@@ -32,7 +31,7 @@ public record HeadroomText(Headroom headroom) {
     }
 
     private String size() {
-        return counts(GuestSize.MEMORY) ? " of " + memory(headroom.size().memory())
+        return counts(GuestSize.MEMORY) ? " of " + new MemorySize(headroom.size().memory())
                 : counts(GuestSize.CPU) ? " of " + Count.of(headroom.size().cpus(), "CPU") : " of the most common size";
     }
 
@@ -54,7 +53,7 @@ public record HeadroomText(Headroom headroom) {
         if (headroom.byUtilization() && counts(GuestSize.MEMORY)) {
             notes.add("Memory utilization is read as MiB.");
         }
-        headroom.reserved().ifPresent(amount -> notes.add(memory(amount) + " per node is reserved for the host."));
+        headroom.reserved().ifPresent(amount -> notes.add(new MemorySize(amount) + " per node is reserved for the host."));
         if (!headroom.unsizedGuests().isEmpty()) {
             notes.add("The size of %s is unknown.".formatted(Names.listed(headroom.unsizedGuests(), NAMED)));
         } else if (headroom.guests().size() > 1) {
@@ -138,7 +137,7 @@ public record HeadroomText(Headroom headroom) {
     }
 
     public String number(long amount) {
-        return isMemory() && isInGib() ? gibibytes(amount) : Long.toString(amount);
+        return isMemory() && isInGib() ? new MemorySize(amount).gibibytes() : Long.toString(amount);
     }
 
     private boolean isMemory() {
@@ -146,14 +145,6 @@ public record HeadroomText(Headroom headroom) {
     }
 
     private boolean isInGib() {
-        return headroom.size().memory() >= GIB / 4;
-    }
-
-    private static String memory(long mebibytes) {
-        return mebibytes % (GIB / 4) == 0 ? gibibytes(mebibytes) + " GiB" : mebibytes + " MiB";
-    }
-
-    private static String gibibytes(long mebibytes) {
-        return BigDecimal.valueOf(mebibytes).divide(BigDecimal.valueOf(GIB), 2, RoundingMode.HALF_UP).stripTrailingZeros().toPlainString();
+        return headroom.size().memory() >= SMALLEST_IN_GIB;
     }
 }

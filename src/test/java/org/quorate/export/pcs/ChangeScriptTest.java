@@ -158,7 +158,7 @@ class ChangeScriptTest {
         Outcome outcome = onACluster("live resource update db op monitor interval=10s on-fail=block; bash change.bash build");
 
         assertThat(outcome.output()).containsSubsequence("  ~ resource db", "- monitor every 10s on-fail: block",
-                "+ monitor every 20s interval: 20s", "  - resource mail", "- passwd: (hidden)", "  + resource cache")
+                "+ monitor every 20s timeout: not set", "  - resource mail", "- passwd: (hidden)", "  + resource cache")
                 .doesNotContain("hunter2", "web", "f1", "<op");
     }
 
@@ -173,6 +173,18 @@ class ChangeScriptTest {
         Outcome outcome = build(before, after);
 
         assertThat(outcome.said()).contains("- fake: (hidden)", "- state: (hidden)", "new.xml is ready").doesNotContain("hunter2");
+    }
+
+    @Test
+    void anotherSpellingOfAnIntervalIsNoChange() throws IOException {
+        Design before = Designs.cluster().nodes(2).resource("db", "ocf:pacemaker:Dummy")
+                .operation("db", "monitor", "60s", "timeout", "20s").design();
+        Design after = Designs.cluster().nodes(2).resource("db", "ocf:pacemaker:Dummy")
+                .operation("db", "monitor", "1min", "timeout", "30s").design();
+        Files.writeString(folder.resolve("cib.xml"), cib(before, ExportOptions.DEFAULT));
+
+        assertThat(build(before, after).output().lines().filter(line -> line.matches(" +[-+~] .*")))
+                .containsExactly("  ~ resource db", "      ~ monitor every 60s timeout: 20s -> 30s");
     }
 
     /// on cib.xml

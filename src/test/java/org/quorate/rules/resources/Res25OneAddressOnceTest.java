@@ -27,7 +27,7 @@ class Res25OneAddressOnceTest {
     void theSameAddressInAnotherForm() {
         RuleVerdict.of(rule, Designs.cluster().resource("a", "ocf:heartbeat:IPaddr2").param("a", "ip", "2001:DB8::1")
                 .resource("b", "ocf:heartbeat:IPv6addr").param("b", "ipv6addr", "2001:db8:0:0:0:0:0:1/64"))
-                .finds(on("a", "b").stating("2001:db8:0:0:0:0:0:1"));
+                .finds(on("a", "b").stating("2001:db8::1"));
     }
 
     @Test

@@ -4,18 +4,17 @@ import java.util.Locale;
 import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.text.MemorySize;
 
 /// Quantities that may be typed with a unit: `64 GiB`, `2min`.
 public final class Quantities {
 
     private static final Pattern FORM = Pattern.compile("(\\d{1,9})\\s*([A-Za-z]*)");
     private static final int GIB = 1024;
-    private static final int TIB = 1024 * 1024;
 
     /// Memory in MiB, shown in GiB where it comes out even.
     public static final Codec<Integer> MEMORY = new Codec<>(
-            text -> read(text, Quantities::mebibytes, "Enter a size, such as 64 GiB or 512 MiB."),
-            mib -> mib % GIB == 0 ? mib / GIB + " GiB" : mib + " MiB", "");
+            text -> (int) MemorySize.parse(text).mebibytes(), mib -> new MemorySize(mib).toString(), "");
 
     /// Storage in GiB, shown in TiB where it comes out even.
     public static final Codec<Integer> STORAGE = new Codec<>(
@@ -38,15 +37,6 @@ public final class Quantities {
             throw new IllegalArgumentException(expected);
         }
         return (int) value;
-    }
-
-    private static int mebibytes(String unit) {
-        return switch (unit) {
-            case "mib", "mb", "m" -> 1;
-            case "", "gib", "gb", "g" -> GIB;
-            case "tib", "tb", "t" -> TIB;
-            default -> 0;
-        };
     }
 
     private static int gibibytes(String unit) {

@@ -4,7 +4,7 @@ import static org.quorate.app.inspector.editor.Form.section;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import org.quorate.address.Subnet;
 import org.quorate.app.inspector.editor.Codec;
 import org.quorate.app.inspector.editor.Controls;
 import org.quorate.app.inspector.editor.EditorType;
@@ -36,7 +36,6 @@ import org.quorate.model.VirtualMachine;
 /// Forms of what stands in the machine room.
 final class PhysicalForms {
 
-    private static final Pattern SUBNET = Pattern.compile("[0-9A-Fa-f.:]{2,}/\\d{1,3}");
     private static final Field NAME = Field.of("name", "Name", Editors.required("A name"));
 
     private PhysicalForms() {
@@ -87,7 +86,7 @@ final class PhysicalForms {
 
     private static Form<Network> network() {
         Codec<String> subnet = new Codec<>(text -> {
-            if (!SUBNET.matcher(text.strip()).matches()) {
+            if (Subnet.parse(text.strip()).isEmpty()) {
                 throw new IllegalArgumentException("Enter a subnet, such as 10.0.0.0/24.");
             }
             return text.strip();

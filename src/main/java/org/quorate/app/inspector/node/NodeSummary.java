@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.quorate.address.IpAddress;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.FencingMatrix;
@@ -65,7 +66,7 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
         Map<String, String> addresses = new HashMap<>();
         facts.remotes().forEach(remote -> {
             String host = remote.writtenAddress().orElse(remote.node().name());
-            addresses.put(remote.node().name(), (host.contains(":") ? "[" + host + "]" : host) + ":" + remote.port());
+            addresses.put(remote.node().name(), (IpAddress.isV6(host) ? "[" + host + "]" : host) + ":" + remote.port());
         });
         return connections.heldBy(node.name()).stream()
                 .map(each -> new Peer(each.node(), each.element(), addresses.getOrDefault(each.node(), "bundle replica"))).toList();

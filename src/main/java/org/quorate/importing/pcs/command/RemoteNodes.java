@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.address.IpAddress;
 import org.quorate.model.AgentName;
 
 /// Implements the commands that add and remove remote nodes and guest nodes.
@@ -20,7 +21,7 @@ final class RemoteNodes {
         String first = words.next("a node name");
         Optional<String> second = words.nextIf("(?!(?:op|meta)$)[^=]+");
         // pcs 0.9 takes the address first and the name second.
-        boolean addressFirst = second.isPresent() && (state.uses(ClusterState.Release.PCS_0_9) || first.matches("[\\d.]+|.*:.*"));
+        boolean addressFirst = second.isPresent() && (state.uses(ClusterState.Release.PCS_0_9) || IpAddress.parse(first).isPresent());
         String name = addressFirst ? second.get() : first;
         String address = addressFirst ? first : second.orElse(state.defaultAddress(name));
         refuseTaken(state, name, address);

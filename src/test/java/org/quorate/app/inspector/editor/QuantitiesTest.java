@@ -9,11 +9,12 @@ import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.compose.hosts.CellValues;
 
 class QuantitiesTest {
 
     @ParameterizedTest
-    @CsvSource({"64 GiB, 65536", "64, 65536", "512 MiB, 512", "512m, 512", "2TiB, 2097152", "0, 0"})
+    @CsvSource({"64 GiB, 65536", "64, 65536", "512 MiB, 512", "512m, 512", "2TiB, 2097152", "1.5 GiB, 1536"})
     void memoryIsReadWithOrWithoutAUnit(String text, int mebibytes) {
         assertThat(Quantities.MEMORY.read().apply(text)).isEqualTo(mebibytes);
     }
@@ -25,14 +26,21 @@ class QuantitiesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "many", "-1", "64 parsecs", "1.5 GiB", "999999999 TiB"})
+    @ValueSource(strings = {"", "many", "-1", "64 parsecs"})
     void whatIsNoSizeIsRefusedWithAnExample(String text) {
         assertThatIllegalArgumentException().isThrownBy(() -> Quantities.MEMORY.read().apply(text)).withMessageContaining("64 GiB");
     }
 
     @Property
-    void whatIsShownIsReadAsTheSame(@ForAll @IntRange(min = 0, max = 100_000_000) int value) {
+    void whatIsShownIsReadAsTheSame(@ForAll @IntRange(min = 1, max = 100_000_000) int value) {
         assertThat(Quantities.MEMORY.read().apply(Quantities.MEMORY.write().apply(value))).isEqualTo(value);
         assertThat(Quantities.SECONDS.read().apply(Quantities.SECONDS.write().apply(value))).isEqualTo(value);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"65536", "1,024 MiB", "0", "999999999 TiB"})
+    void theInspectorRefusesWhatTheTableRefuses(String text) {
+        assertThatIllegalArgumentException().isThrownBy(() -> Quantities.MEMORY.read().apply(text));
+        assertThatIllegalArgumentException().isThrownBy(() -> CellValues.memory(text));
     }
 }

@@ -1,8 +1,10 @@
-package org.quorate.export;
+package org.quorate.export.formats;
 
 import java.util.List;
 import java.util.Optional;
 import org.quorate.cib.XmlText;
+import org.quorate.export.Exporter;
+import org.quorate.export.ReplacingExporter;
 import org.quorate.export.ansible.AnsibleExporter;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.export.corosync.CorosyncExporter;

@@ -1,4 +1,4 @@
-package org.quorate.export.svg;
+package org.quorate.export;
 
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,6 @@ import org.quorate.drawing.Scene;
 import org.quorate.drawing.StandingsReading;
 import org.quorate.drawing.View;
 import org.quorate.drawing.ZoomedArrangement;
-import org.quorate.export.ExportOptions;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;

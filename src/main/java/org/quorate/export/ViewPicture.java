@@ -1,8 +1,7 @@
-package org.quorate.export.svg;
+package org.quorate.export;
 
 import org.quorate.analysis.Facts;
 import org.quorate.drawing.DisplayList;
-import org.quorate.export.ExportOptions;
 import org.quorate.model.Design;
 
 /// Draws one view of a design for a picture. SVG, PNG, PDF and the clipboard all use it.
