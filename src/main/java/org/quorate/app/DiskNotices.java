@@ -21,6 +21,7 @@ import org.quorate.app.shell.Notices;
 import org.quorate.diff.MetadataChanges;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.export.change.ObjectKey;
 import org.quorate.model.Design;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -109,7 +110,7 @@ final class DiskNotices {
 
     /// The fields of the description by their own names, since the window has nothing of that name.
     private static Stream<String> names(ObjectChange change) {
-        return change.title().equals(MetadataChanges.DESCRIPTION) ? change.values().stream().map(value -> "its " + value.name())
+        return change.key().type() == ObjectKey.Type.DESCRIPTION ? change.values().stream().map(value -> "its " + value.name())
                 : Stream.of(change.title());
     }
 

@@ -1,20 +1,30 @@
 package org.quorate.compose;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
+import org.quorate.text.Names;
 
 /// Something that may be done.
 ///
-/// @param effect what will be so afterwards, one sentence without a full stop: "guest3 will prefer node3 (score 100)"
+/// @param clauses what will be so afterwards, one sentence without a full stop: "guest3 will prefer node3 (score 100)"
 /// @param edit   does it
 /// @param shows  the elements to select afterwards: what was made, or moved
-public record Offer(String effect, Edit edit, List<ElementId> shows) {
+public record Offer(List<String> clauses, Edit edit, List<ElementId> shows) {
+
+    public Offer(String effect, Edit edit, List<ElementId> shows) {
+        this(List.of(effect), edit, shows);
+    }
 
     public Offer {
         shows = List.copyOf(shows);
+    }
+
+    public String effect() {
+        return Names.listed(clauses);
     }
 
     /// Adds elements; the first of them is shown.
@@ -23,7 +33,7 @@ public record Offer(String effect, Edit edit, List<ElementId> shows) {
     }
 
     Offer assuming(List<Assumed> assumed) {
-        return new Offer(effect, edit.assuming(assumed), shows);
+        return new Offer(clauses, edit.assuming(assumed), shows);
     }
 
     /// Puts an element in the place of its former self.
@@ -33,7 +43,7 @@ public record Offer(String effect, Edit edit, List<ElementId> shows) {
 
     /// With something more that is done: `web will prefer node1` and `stay on cluster nodes`.
     Offer and(String deed, Edit more) {
-        return new Offer(effect.replace(" and ", ", ") + " and " + deed, edit.then(more), shows);
+        return new Offer(Stream.concat(clauses.stream(), Stream.of(deed)).toList(), edit.then(more), shows);
     }
 
     static Offer together(String label, String effect, List<Offer> offers) {

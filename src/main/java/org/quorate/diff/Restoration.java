@@ -2,7 +2,6 @@ package org.quorate.diff;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.export.change.HardwareLinks;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.model.Cluster;
 import org.quorate.model.ClusterNode;
@@ -39,7 +38,7 @@ public final class Restoration {
     /// One difference and nothing else, although something may refer to what is not there then.
     public static Design alone(ObjectChange change, Design before, Design after) {
         return change.part() == ObjectChange.Part.DESIGN && change.element().isEmpty()
-                ? MetadataChanges.restored(change.title(), before, after)
+                ? MetadataChanges.restored(change.key(), before, after)
                 : after.withTopology(restored(after.topology(), before.topology(), change));
     }
 
@@ -73,13 +72,13 @@ public final class Restoration {
         }
         Cluster old = before.cluster();
         Cluster now = after.cluster();
-        return switch (change.title()) {
-            case "cluster properties" -> after.withCluster(now.withProperties(old.properties()));
-            case "resource defaults" -> after.withCluster(now.withResourceDefaults(old.resourceDefaults()));
-            case "operation defaults" -> after.withCluster(now.withOperationDefaults(old.operationDefaults()));
-            case HardwareLinks.NETWORKS -> after.withCluster(now.withCorosync(now.corosync().withLinks(links(now, old))));
-            case "sbd" -> after.withCluster(now.withSbd(old.sbd()));
-            case "corosync.conf" -> after.withCluster(now.withName(old.name()).withCorosync(old.corosync()))
+        return switch (change.key().type()) {
+            case PROPERTIES -> after.withCluster(now.withProperties(old.properties()));
+            case RESOURCE_DEFAULTS -> after.withCluster(now.withResourceDefaults(old.resourceDefaults()));
+            case OPERATION_DEFAULTS -> after.withCluster(now.withOperationDefaults(old.operationDefaults()));
+            case LINK_NETWORKS -> after.withCluster(now.withCorosync(now.corosync().withLinks(links(now, old))));
+            case SBD -> after.withCluster(now.withSbd(old.sbd()));
+            case COROSYNC -> after.withCluster(now.withName(old.name()).withCorosync(old.corosync()))
                     .withElements(withDevices(after.elements(), before).with(nodes(after, before)));
             default -> after;
         };

@@ -1,5 +1,6 @@
 package org.quorate.diff;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,6 +34,7 @@ final class Verdicts {
     private static final String START = "start";
 
     private final Map<String, Verdict> all = new LinkedHashMap<>();
+    private final Map<String, String> unfenceable = new HashMap<>();
     private final Facts facts;
     /// what rules speak of
     private final Set<String> points = new LinkedHashSet<>();
@@ -99,7 +101,9 @@ final class Verdicts {
     }
 
     private void unfenced(FencingMatrix.Row row) {
-        all.put("fencing " + row.node().name(),
+        String key = "fencing " + row.node().name();
+        unfenceable.put(key, row.node().name());
+        all.put(key,
                 new Verdict("Fencing of " + row.node().name(), Severity.ERROR, row.verdict().text(), 1, List.of(row.node().element())));
     }
 
@@ -165,7 +169,9 @@ final class Verdicts {
     private static Optional<Consequence> consequence(String key, Verdicts before, Verdicts after) {
         Verdict old = before.all.get(key);
         Verdict now = after.all.get(key);
-        if (key.startsWith("fencing ") && (before.lacks(key) || after.lacks(key)) && (old == null || now == null)
+        String node = before.unfenceable.getOrDefault(key, after.unfenceable.get(key));
+        String otherwise = node == null ? "" : "can be fenced";
+        if (node != null && (before.lacks(node) || after.lacks(node))
                 || old != null && now != null && old.weight() == now.weight() && old.severity() == now.severity()) {
             return Optional.empty();
         }
@@ -179,7 +185,7 @@ final class Verdicts {
         int change = (now == null ? 0 : now.weight()) - (old == null ? 0 : old.weight());
         boolean worse = change > 0 || change == 0 && now != null && old != null && now.severity().compareTo(old.severity()) < 0;
         return Optional.of(new Consequence(key, said.topic(), worse ? Optional.of(said.severity()) : Optional.empty(),
-                text(old, key) + (now == null ? after.remainder(said) : ""), text(now, key), said.subjects(), false,
+                text(old, otherwise) + (now == null ? after.remainder(said) : ""), text(now, otherwise), said.subjects(), false,
                 Optional.ofNullable(before.findings.get(key)).map(Finding::id)));
     }
 
@@ -195,12 +201,12 @@ final class Verdicts {
         return !verdict.subjects().isEmpty() && points(verdict.topic(), verdict.subjects()).allMatch(points::contains);
     }
 
-    /// whether a node that a key speaks of is not there at all, so that nothing is lost or won
-    private boolean lacks(String key) {
-        return facts.nodes().find(key.substring("fencing ".length())).isEmpty();
+    /// whether a node is not there at all, so that nothing is lost or won
+    private boolean lacks(String node) {
+        return facts.nodes().find(node).isEmpty();
     }
 
-    private static String text(@org.jspecify.annotations.Nullable Verdict verdict, String key) {
-        return verdict != null ? verdict.text() : key.startsWith("fencing ") ? "can be fenced" : "";
+    private static String text(@org.jspecify.annotations.Nullable Verdict verdict, String otherwise) {
+        return verdict != null ? verdict.text() : otherwise;
     }
 }

@@ -4,7 +4,12 @@ package org.quorate.drawing;
 ///
 /// @param words what a tag says of it: "fenced by fence-node1 at 0:21"
 /// @param brief what it says where those have no room: "fenced at 0:21"
-public record Standing(State state, String words, String brief) {
+/// @param least the same without a time
+public record Standing(State state, String words, String brief, String least) {
+
+    public Standing(State state, String words, String brief) {
+        this(state, words, brief, brief);
+    }
 
     public Standing(State state, String words) {
         this(state, words, words);

@@ -63,7 +63,7 @@ final class StandingTags {
             }
             pen.icon(4, (pen.height() - icon) / 2, icon, state.icon(), state.ink());
             String words = Stream.of(standing.words(), standing.brief())
-                    .filter(each -> pen.textWidth(each, Font.text(10, Weight.SEMI_BOLD)) <= pen.width() - icon - 12).findFirst().orElse(least(standing));
+                    .filter(each -> pen.textWidth(each, Font.text(10, Weight.SEMI_BOLD)) <= pen.width() - icon - 12).findFirst().orElse(standing.least());
             pen.text(icon + 8, pen.height() / 2 + view.text(10) * 0.36, words, Font.text(10, Weight.SEMI_BOLD), state.ink(), pen.width() - 4);
         }
         return new Group(placed.id().part((placed.id().part() + " " + part).strip()), standing.words(), Group.Layer.MARKS, room, pen.shapes());
@@ -136,16 +136,11 @@ final class StandingTags {
         return new Rect(box.x() + 10, box.bottom() - Sizes.PORT_ROW - 28, box.width() - 20, 22);
     }
 
-    /// Returns the shortest words of a state: half a time says nothing.
-    private static String least(Standing standing) {
-        return standing.brief().replaceFirst(" at \\d.*", "");
-    }
-
     /// Narrows a tag so that it leaves a resource's name free. Without room for words, the sign remains.
     private Rect afterName(Placed placed, Rect tag, Standing standing, View view) {
         double name = ServiceLook.NAME_INDENT + measure.width(names.apply(placed), Font.text(view.text(11.5), Weight.SEMI_BOLD));
         double free = Math.min(tag.width(), tag.right() - placed.bounds().x() - name - 2);
-        double width = free < measure.width(least(standing), Font.text(view.text(10), Weight.SEMI_BOLD)) + 26 ? tag.height() : free;
+        double width = free < measure.width(standing.least(), Font.text(view.text(10), Weight.SEMI_BOLD)) + 26 ? tag.height() : free;
         return new Rect(tag.right() - width, tag.y(), width, tag.height());
     }
 

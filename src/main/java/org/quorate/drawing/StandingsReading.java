@@ -169,7 +169,7 @@ public final class StandingsReading {
     }
 
     private static Standing fenced(FencingOutcome fencing, String when) {
-        return fencing.possible() ? new Standing(State.FENCED, "fenced by %s%s".formatted(String.join(", ", fencing.devices()), when), "fenced" + when)
+        return fencing.possible() ? new Standing(State.FENCED, "fenced by %s%s".formatted(String.join(", ", fencing.devices()), when), "fenced" + when, "fenced")
                 : new Standing(State.UNFENCEABLE, "cannot be fenced");
     }
 

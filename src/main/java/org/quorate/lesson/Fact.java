@@ -18,6 +18,8 @@ import org.quorate.simulate.whatif.timeline.TimelineStep;
 public record Fact(Kind kind, String resource) {
 
     private static final String RUNS = "runs ";
+    static final String YES = "Yes";
+    static final String NO = "No";
 
     private static final Map<TimelineStep.Kind, String> ORDER = Map.of(
             TimelineStep.Kind.DETECTION, "the failure is detected",
@@ -81,7 +83,7 @@ public record Fact(Kind kind, String resource) {
                 // of equal ones the first
                 .reduce((one, other) -> other.votes() > one.votes() ? other : one);
         return switch (kind) {
-            case QUORATE -> List.of(acting.isEmpty() ? "No" : "Yes");
+            case QUORATE -> List.of(acting.isEmpty() ? NO : YES);
             case VOTES -> List.of(Integer.toString(largest.map(PartitionOutcome::votes).orElse(0)));
             case NEEDED -> largest.map(partition -> Integer.toString(partition.quorum())).stream().toList();
             case GOES_ON -> acting.stream().flatMap(partition -> partition.nodes().stream()).toList();

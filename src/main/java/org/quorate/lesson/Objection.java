@@ -38,7 +38,7 @@ public final class Objection {
         Optional<String> extra = answer.stream().filter(each -> question.choice(each).isPresent() && !question.right().contains(each))
                 .findFirst();
         return switch (fact.kind()) {
-            case QUORATE -> first.equals("Yes") ? "The remaining nodes would need enough votes for quorum. Count their votes."
+            case QUORATE -> first.equals(Fact.YES) ? "The remaining nodes would need enough votes for quorum. Count their votes."
                     : "Healthy nodes would then stop all their resources. That happens only if they have too few votes. Count their votes.";
             case VOTES -> votes(Integer.parseInt(first));
             case NEEDED -> needed(Integer.parseInt(first));

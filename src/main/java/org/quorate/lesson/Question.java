@@ -37,7 +37,7 @@ public record Question(Form form, List<String> choices, List<String> right, bool
         Facts facts = prediction.facts();
         List<String> answer = fact.answer(prediction);
         return switch (fact.kind()) {
-            case QUORATE -> new Question(Form.ONE, List.of("Yes", "No"), answer, false);
+            case QUORATE -> new Question(Form.ONE, List.of(Fact.YES, Fact.NO), answer, false);
             case VOTES, NEEDED -> new Question(Form.ONE, counts(answer), answer, false);
             case NOTICED, SETTLED -> new Question(Form.ONE, times(answer), answer, false);
             case ORDER -> new Question(Form.ORDER, answer.stream().sorted().toList(), answer, false);

@@ -100,7 +100,7 @@ record Applying(Comparison comparison, List<String> sources, List<Finding> refut
     /// Whether a device reaches the machine that it names is in no file.
     private Optional<String> rewired() {
         List<String> devices = comparison.changes().stream().filter(change -> change.kind() != ObjectChange.Kind.REMOVED)
-                .filter(change -> change.values().stream().anyMatch(value -> TARGETS.contains(value.name())))
+                .filter(change -> change.values().stream().anyMatch(value -> TARGETS.contains(value.key().option())))
                 .flatMap(change -> comparison.after().topology().find(change.element(), Primitive.class).stream())
                 .filter(Primitive::isFenceDevice).map(Primitive::name).toList();
         return devices.isEmpty() ? Optional.empty()

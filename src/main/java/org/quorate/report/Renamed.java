@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.quorate.diff.Comparison;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ValueChange;
+import org.quorate.export.change.ValueKey;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 
@@ -42,15 +43,15 @@ record Renamed(ObjectChange old, ObjectChange now, String from, String to) {
 
     /// The name, and what else differs.
     ObjectChange asOne() {
-        Stream<ValueChange> others = Stream.concat(old.values().stream(), now.values().stream()).map(ValueChange::name).distinct()
+        Stream<ValueChange> others = Stream.concat(old.values().stream(), now.values().stream()).map(ValueChange::key).distinct()
                 .map(name -> new ValueChange(name, value(old, name).flatMap(ValueChange::before),
                         value(now, name).flatMap(ValueChange::after)))
                 .filter(value -> !value.before().equals(value.after()));
-        return new ObjectChange(now.part(), ObjectChange.Kind.CHANGED, "%s (renamed to %s)".formatted(old.title(), to), now.element(),
-                Stream.concat(Stream.of(new ValueChange("name", Optional.of(from), Optional.of(to))), others).toList());
+        return new ObjectChange(now.part(), ObjectChange.Kind.CHANGED, now.key(), "%s (renamed to %s)".formatted(old.title(), to), now.element(),
+                Stream.concat(Stream.of(new ValueChange(ValueKey.of("name"), Optional.of(from), Optional.of(to))), others).toList());
     }
 
-    private static Optional<ValueChange> value(ObjectChange change, String name) {
-        return change.values().stream().filter(value -> value.name().equals(name)).findFirst();
+    private static Optional<ValueChange> value(ObjectChange change, ValueKey name) {
+        return change.values().stream().filter(value -> value.key().equals(name)).findFirst();
     }
 }

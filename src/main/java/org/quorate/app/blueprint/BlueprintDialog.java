@@ -210,7 +210,7 @@ final class BlueprintDialog extends VBox {
         ScrollPane list = new ScrollPane(text);
         list.setFitToWidth(true);
         list.setPrefSize(640, 180);
-        return changes.isEmpty() || window.dialogs().choose(label + " with these changes?", list, List.of("Add", "Cancel")).equals("Add");
+        return changes.isEmpty() || window.dialogs().confirm(label + " with these changes?", list, "Add");
     }
 
     private void begin(Design design) {

@@ -65,7 +65,7 @@ public final class Printing {
 
     /// Shows the page, asks for the printer and prints.
     public void print(Dialogs dialogs, @Nullable Window owner) {
-        if (!dialogs.choose("Print diagram", preview(), List.of("Print…", "Cancel")).equals("Print…")) {
+        if (!dialogs.confirm("Print diagram", preview(), "Print…")) {
             return;
         }
         PrinterJob job = PrinterJob.createPrinterJob();

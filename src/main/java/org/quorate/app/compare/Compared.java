@@ -55,6 +55,6 @@ record Compared(FileLines earlier, FileLines later, Comparison comparison, DiffD
 
     /// The difference with the same object as an earlier one.
     Optional<ObjectChange> again(ObjectChange earlier) {
-        return comparison.all().stream().filter(change -> change.title().equals(earlier.title())).findFirst();
+        return comparison.all().stream().filter(change -> change.key().equals(earlier.key())).findFirst();
     }
 }

@@ -4,12 +4,13 @@ import java.util.HashSet;
 import java.util.Set;
 import org.quorate.diff.Comparison;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.export.change.ObjectKey;
 import org.quorate.model.Design;
 
 /// Which differences of an imported design are taken over. All are, until somebody says otherwise.
 final class Decisions {
 
-    private final Set<String> kept = new HashSet<>();
+    private final Set<ObjectKey> kept = new HashSet<>();
 
     private final Runnable changed;
 
@@ -22,12 +23,12 @@ final class Decisions {
     }
 
     boolean isKept(ObjectChange change) {
-        return kept.contains(change.title());
+        return kept.contains(change.key());
     }
 
     /// @param mine whether the present one stays
     void keep(ObjectChange change, boolean mine) {
-        if (mine ? kept.add(change.title()) : kept.remove(change.title())) {
+        if (mine ? kept.add(change.key()) : kept.remove(change.key())) {
             changed.run();
         }
     }

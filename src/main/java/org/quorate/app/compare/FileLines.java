@@ -7,6 +7,7 @@ import org.quorate.designfile.DesignText;
 import org.quorate.designfile.Places;
 import org.quorate.designfile.yaml.Place;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.export.change.ObjectKey.Type;
 import org.quorate.export.change.ValueChange;
 import org.quorate.finding.UnusableFileException;
 
@@ -16,8 +17,8 @@ import org.quorate.finding.UnusableFileException;
 record FileLines(Opened file, Optional<Places> places) {
 
     /// of the settings that belong to no element
-    private static final Map<String, String> SETTINGS = Map.of("cluster properties", "properties", "resource defaults", "resourceDefaults",
-            "operation defaults", "operationDefaults", "corosync.conf", "corosync", "sbd", "sbd");
+    private static final Map<Type, String> SETTINGS = Map.of(Type.PROPERTIES, "properties", Type.RESOURCE_DEFAULTS, "resourceDefaults",
+            Type.OPERATION_DEFAULTS, "operationDefaults", Type.COROSYNC, "corosync", Type.SBD, "sbd");
 
     static FileLines of(Opened file) {
         try {
@@ -29,9 +30,9 @@ record FileLines(Opened file, Optional<Places> places) {
 
     /// @param value of the object; where it has no line of its own, the object's counts
     Optional<Integer> of(ObjectChange change, Optional<ValueChange> value) {
-        String key = value.map(ValueChange::name).map(name -> name.substring(name.lastIndexOf(' ') + 1)).orElse("");
+        String key = value.map(each -> each.key().option()).orElse("");
         return places.flatMap(all -> change.element().isPresent() ? all.of(change.element().get(), key)
-                : Optional.ofNullable(SETTINGS.get(change.title())).flatMap(setting -> all.ofSetting(setting, key)))
+                : Optional.ofNullable(SETTINGS.get(change.key().type())).flatMap(setting -> all.ofSetting(setting, key)))
                 .map(Place::line);
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.app.compare;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.geometry.Insets;
 import javafx.geometry.VPos;
 import javafx.scene.control.Label;
@@ -20,6 +21,7 @@ import org.quorate.diff.Survival;
 import org.quorate.drawing.Difference;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ValueChange;
+import org.quorate.export.change.ValueKey;
 import org.quorate.text.Titles;
 
 /// How a line of the list of differences looks.
@@ -145,7 +147,7 @@ record LineView(Optional<Decisions> decisions) {
     static Optional<ValueChange> place(ObjectChange change) {
         return change.part() != ObjectChange.Part.MACHINE_ROOM ? Optional.empty()
                 : change.values().stream()
-                        .filter(value -> value.name().equals("place") || value.name().equals("rack") || value.name().equals("site"))
+                        .filter(value -> Stream.of("place", "rack", "site").map(ValueKey::of).anyMatch(value.key()::equals))
                         .findFirst();
     }
 

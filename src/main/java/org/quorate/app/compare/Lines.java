@@ -16,6 +16,7 @@ import org.quorate.diff.Survival;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.export.change.ValueChange;
+import org.quorate.export.change.ValueKey;
 import org.quorate.finding.Severity;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -231,6 +232,6 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
 
     /// the title says it already
     private static boolean isName(ObjectChange change, ValueChange value) {
-        return change.kind() != Kind.CHANGED && value.name().equals("name");
+        return change.kind() != Kind.CHANGED && value.key().equals(ValueKey.of("name"));
     }
 }

@@ -60,7 +60,7 @@ public record CsvImport(DesignSession session, Dialogs dialogs, Tasks tasks) {
     private Optional<Edit> review(Sheet sheet, Design design, MachineKind kind) {
         String name = String.valueOf(Path.of(sheet.file()).getFileName());
         ImportPane pane = new ImportPane(ColumnMapping.of(sheet), design, kind);
-        while (dialogs.choose("Import " + name, pane, List.of("Import", "Cancel")).equals("Import")) {
+        while (dialogs.confirm("Import " + name, pane, "Import")) {
             List<FileProblem> problems = pane.mapping().problems();
             if (problems.isEmpty()) {
                 SheetImport reviewed = pane.result();

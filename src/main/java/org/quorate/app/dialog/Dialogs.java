@@ -39,6 +39,10 @@ public interface Dialogs {
         return choose(heading, text, List.of(verb, "Cancel")).equals(verb);
     }
 
+    default boolean confirm(String heading, Region content, String verb) {
+        return choose(heading, content, List.of(verb, "Cancel")).equals(verb);
+    }
+
     /// Asks for a line of text.
     Optional<String> ask(String heading, String label, String verb);
 

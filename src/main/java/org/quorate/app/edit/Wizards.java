@@ -82,7 +82,7 @@ public final class Wizards {
         words.setWrapText(true);
         VBox content = new VBox(10, words, grid, outcome);
         content.setPrefWidth(WIDTH);
-        while (dialogs.choose(heading, content, List.of(verb, "Cancel")).equals(verb)) {
+        while (dialogs.confirm(heading, content, verb)) {
             try {
                 session.commit(edit.apply(answers.get()));
                 return;

@@ -56,6 +56,7 @@ import org.quorate.rules.Checker;
 /// The "Set up fencing" dialog: levels, the table of values, and live coverage. The design changes only with Apply.
 final class FencingDialog extends VBox {
 
+    private static final String COPY = "Copy";
     /// Below this height, the table gets the room of the device cards.
     private static final double HEIGHT_FOR_DEVICES = 700;
 
@@ -283,7 +284,7 @@ final class FencingDialog extends VBox {
         text.setEditable(false);
         text.getStyleClass().add("mono");
         text.setPrefSize(880, 440);
-        if (dialogs.choose("pcs commands for this change", text, List.of("Copy", "Close")).equals("Copy")) {
+        if (dialogs.choose("pcs commands for this change", text, List.of(COPY, "Close")).equals(COPY)) {
             Copied.text(text.getText());
         }
     }

@@ -30,6 +30,16 @@ import org.quorate.platform.OperatingSystem;
 /// New, open, import, save: what the file menu does.
 public final class FileCommands {
 
+    private static final String SAVE = "Save";
+    private static final String DO_NOT_SAVE = "Do not save";
+    private static final String IMPORT_BOTH = "Import both";
+    private static final String RESTORE = "Restore";
+    private static final String COMPARE = "Compare";
+    private static final String MERGE = "Merge";
+    private static final String SAVE_AS = "Save as…";
+    private static final String KEEP_MY_VERSION = "Keep my version";
+    private static final String RELOAD = "Reload";
+    private static final String TRY_AGAIN = "Try again";
     private static final List<Dialogs.FileKind> DESIGNS = List.of(new Dialogs.FileKind("Designs", DesignNames.patterns(OperatingSystem.current())),
             new Dialogs.FileKind("All files", List.of("*")));
 
@@ -152,9 +162,9 @@ public final class FileCommands {
         }
         String heading = store.isGone() ? "Save this design? " + store.name() + " no longer exists on disk."
                 : store.path().isPresent() ? "Save the changes to " + store.name() + "?" : "Save this new design?";
-        return switch (dialogs.choose(heading, "Unsaved changes will be lost.", List.of("Save", "Do not save", "Cancel"))) {
-            case "Save" -> save();
-            case "Do not save" -> true;
+        return switch (dialogs.choose(heading, "Unsaved changes will be lost.", List.of(SAVE, DO_NOT_SAVE, "Cancel"))) {
+            case SAVE -> save();
+            case DO_NOT_SAVE -> true;
             default -> false;
         };
     }
@@ -163,7 +173,7 @@ public final class FileCommands {
     public void reload() {
         store.path().ifPresent(file -> tasks.run("Opening " + store.name(), progress -> FileReading.read(List.of(file)), read -> {
             if (store.isKeptIn(file) && (session.saved().equals(Optional.of(session.design()))
-                    || dialogs.confirm("Reload " + store.name() + "?", "Your unsaved changes will be lost.", "Reload"))) {
+                    || dialogs.confirm("Reload " + store.name() + "?", "Your unsaved changes will be lost.", RELOAD))) {
                 show(store.name(), read);
             }
         }, failure -> refused(file, failure)));
@@ -212,7 +222,7 @@ public final class FileCommands {
         tasks.run("Opening " + name, progress -> FileReading.read(files), read -> {
             Optional<Path> beside = FileReading.corosyncBeside(files, read);
             if (beside.isPresent() && dialogs.choose("Also import the corosync.conf next to " + name + "?",
-                    "corosync.conf specifies the Corosync links and quorum votes. A CIB does not contain them.", List.of("Import both", "Import only " + name)).equals("Import both")) {
+                    "corosync.conf specifies the Corosync links and quorum votes. A CIB does not contain them.", List.of(IMPORT_BOTH, "Import only " + name)).equals(IMPORT_BOTH)) {
                 read(Stream.concat(files.stream(), beside.stream()).toList(), then);
                 return;
             }
@@ -313,7 +323,7 @@ public final class FileCommands {
         if (recovery.isEmpty()) {
             dialogs.tell(name + " cannot be opened.", text);
         } else if (dialogs.choose(name + " cannot be opened.", text + "\n\nA recovery file contains the whole design, including unsaved changes.",
-                List.of("Restore", "Close")).equals("Restore")) {
+                List.of(RESTORE, "Close")).equals(RESTORE)) {
             recovery.get().run();
         }
     }
@@ -362,21 +372,21 @@ public final class FileCommands {
                         : store.obstacle().map(why -> why + "\n").orElse(""))
                 + "Keep my version: overwrite the file. Until the next save, the version on disk is kept as "
                 + name + ".bak." + (reads ? "\nReload: open the version on disk and discard your changes." : ""),
-                Stream.of("Compare", "Merge", "Save as…", "Keep my version", "Reload", "Cancel").filter(each -> merges || !each.equals("Merge"))
-                        .filter(each -> reads || !List.of("Compare", "Reload").contains(each)).toList());
-        if (verb.equals("Merge")) {
+                Stream.of(COMPARE, MERGE, SAVE_AS, KEEP_MY_VERSION, RELOAD, "Cancel").filter(each -> merges || !each.equals(MERGE))
+                        .filter(each -> reads || !List.of(COMPARE, RELOAD).contains(each)).toList());
+        if (verb.equals(MERGE)) {
             mergeWithFile(() -> { });
         }
-        if (verb.equals("Keep my version")) {
+        if (verb.equals(KEEP_MY_VERSION)) {
             store.accept(told);
         }
-        if (verb.equals("Compare")) {
+        if (verb.equals(COMPARE)) {
             watcher.compare();
         }
-        if (verb.equals("Reload")) {
+        if (verb.equals(RELOAD)) {
             read(List.of(file), () -> { });
         }
-        return verb.equals("Save as…") ? saveAs() : verb.equals("Keep my version") && write(file);
+        return verb.equals(SAVE_AS) ? saveAs() : verb.equals(KEEP_MY_VERSION) && write(file);
     }
 
     private boolean replace(Path file) {
@@ -386,8 +396,8 @@ public final class FileCommands {
             return true;
         } catch (IOException failed) {
             String verb = dialogs.choose(file.getFileName() + " could not be saved.", failed.getMessage() + "\n\nYour changes are kept in the recovery file.",
-                    List.of("Save as…", "Try again", "Cancel"));
-            return verb.equals("Save as…") ? saveAs() : verb.equals("Try again") && write(file);
+                    List.of(SAVE_AS, TRY_AGAIN, "Cancel"));
+            return verb.equals(SAVE_AS) ? saveAs() : verb.equals(TRY_AGAIN) && write(file);
         }
     }
 }

@@ -95,7 +95,7 @@ public final class ReportCommand {
     }
 
     private boolean isWanted(ReportChoice choice) {
-        return dialogs.choose("Create report", choice, List.of(SAVE, "Cancel")).equals(SAVE);
+        return dialogs.confirm("Create report", choice, SAVE);
     }
 
     private void save(Opened reviewed, Format format, Supplier<Optional<Opened>> earlier) {

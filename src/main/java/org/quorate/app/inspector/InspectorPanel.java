@@ -69,8 +69,9 @@ import org.quorate.rules.CheckResult;
 /// Shows what is selected and lets it be edited; without a selection, the design itself.
 public final class InspectorPanel implements Panel {
 
-    /// sections that stay folded or open when the selection changes
-    private static final Set<String> REMEMBERED = Set.of("Parameters", "Operations", "Meta attributes", "Utilization", "Corosync", "SBD", "Scenarios");
+    /// the components whose sections stay folded or open when the selection changes
+    private static final Set<String> REMEMBERED = Set.of("instanceAttributes", "operationSet", "metaAttributes", "utilization",
+            "corosync", "sbd", "scenarios");
     /// so many differences have room beside each other
     private static final int COLUMNS = 2;
     /// A larger selection gets no row per object; the Table view shows those.
@@ -291,7 +292,7 @@ public final class InspectorPanel implements Panel {
             }
         }
         body.lookupAll(".section").stream().filter(FoldingSection.class::isInstance).map(FoldingSection.class::cast)
-                .forEach(section -> section.fold(folded.getOrDefault(section.title(), section.isFolded())));
+                .forEach(section -> section.fold(folded.getOrDefault(section.getUserData(), section.isFolded())));
         anchor.release();
         scroll.setVvalue(0);
     }
@@ -305,8 +306,9 @@ public final class InspectorPanel implements Panel {
 
     private void rememberFold(ActionEvent event) {
         if (event.getTarget() instanceof Node heading && heading.getParent() != null
-                && heading.getParent().getParent() instanceof FoldingSection section && REMEMBERED.contains(section.title())) {
-            folded.put(section.title(), section.isFolded());
+                && heading.getParent().getParent() instanceof FoldingSection section && section.getUserData() instanceof String component
+                && REMEMBERED.contains(component)) {
+            folded.put(component, section.isFolded());
         }
     }
 

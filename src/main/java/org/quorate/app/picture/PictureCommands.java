@@ -66,7 +66,7 @@ public final class PictureCommands {
         PictureChoice choice =
                 new PictureChoice(!selection.isEmpty(), shown.overlay().get(), shown.view().get() instanceof HardwarePicture);
         String heading = "Export a picture" + (store.found().isPresent() ? " of the design, with all changes since the import" : "");
-        if (dialogs.choose(heading, choice, List.of("Save…", "Cancel")).equals("Save…")) {
+        if (dialogs.confirm(heading, choice, "Save…")) {
             PictureFormat format = choice.format();
             ExportOptions chosen = choice.options(selected(), shown.findings().get());
             ExportOptions options = chosen.withLook(chosen.look().withSeen(session.facts().observed()).withView(shown.view().get()));

@@ -27,6 +27,8 @@ import org.quorate.text.Names;
 /// it holds.
 public final class RecoveryOffer {
 
+    private static final String RESTORE = "Restore";
+    private static final String DISCARD = "Discard";
     private static final int NAMED = 8;
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm").withZone(ZoneId.systemDefault());
 
@@ -67,7 +69,7 @@ public final class RecoveryOffer {
     private void tell(RecoveryFolder.Unreadable lost) {
         String text = "Unsaved changes%s cannot be restored: %s\n\nFix this file in a text editor, then restart Quorate to restore it:\n%s"
                 .formatted(lost.original().map(file -> " to " + file.getFileName()).orElse(""), lost.why(), lost.file());
-        if (dialogs.choose("Quorate did not close properly.", text, List.of("Not now", "Discard")).equals("Discard")) {
+        if (dialogs.choose("Quorate did not close properly.", text, List.of("Not now", DISCARD)).equals(DISCARD)) {
             folder.forget(lost.id());
         }
     }
@@ -95,9 +97,9 @@ public final class RecoveryOffer {
         String warning = leftover.original().filter(Files::notExists).isPresent() ? "\n\n" + leftover.name() + " has been deleted or moved since."
                 : isChanged(leftover) ? "\n\n" + leftover.name() + " has changed on disk since. When you save, Quorate asks which version to keep." : "";
         String next = following.isEmpty() ? "" : "\n\nNext, you can restore " + Names.listed(following.stream().map(other -> other.nameAfter(leftover)).distinct().toList(), 3) + ".";
-        switch (dialogs.choose("Quorate did not close properly.", text(leftover) + warning + next, List.of("Restore", "Discard", "Not now"))) {
-            case "Restore" -> restoreSomewhere(leftover);
-            case "Discard" -> folder.forget(leftover);
+        switch (dialogs.choose("Quorate did not close properly.", text(leftover) + warning + next, List.of(RESTORE, DISCARD, "Not now"))) {
+            case RESTORE -> restoreSomewhere(leftover);
+            case DISCARD -> folder.forget(leftover);
             default -> { }
         }
     }

@@ -60,7 +60,7 @@ public final class PlanChoice {
         VBox content = new VBox(14, Labels.wrapped("Describe the cluster. You can change everything on the canvas later.", "muted"),
                 new HBox(28, form, outcome));
         look();
-        while (dialogs.choose("Plan racks and nodes", content, List.of(DRAW, "Cancel")).equals(DRAW)) {
+        while (dialogs.confirm("Plan racks and nodes", content, DRAW)) {
             try {
                 return Optional.of(Distributions.applied(PlannedCluster.of(form.plan()), distribution.getValue()));
             } catch (IllegalArgumentException refused) {

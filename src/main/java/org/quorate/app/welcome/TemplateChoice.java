@@ -53,7 +53,7 @@ public final class TemplateChoice {
         HBox content = new HBox(16, list, form);
         content.setPrefWidth(780);
         content.setMinWidth(Region.USE_PREF_SIZE);
-        return dialogs.choose("New design from template", content, java.util.List.of(CREATE, "Cancel")).equals(CREATE)
+        return dialogs.confirm("New design from template", content, CREATE)
                 ? Optional.of(create(list.getSelectionModel().getSelectedItem(), counts)) : Optional.empty();
     }
 
@@ -63,7 +63,7 @@ public final class TemplateChoice {
         form.setPrefWidth(420);
         Map<String, Spinner<Integer>> counts = new LinkedHashMap<>();
         show(template, form, counts);
-        return dialogs.choose(Words.title(template), form, java.util.List.of(CREATE, "Cancel")).equals(CREATE)
+        return dialogs.confirm(Words.title(template), form, CREATE)
                 ? Optional.of(create(template, counts)) : Optional.empty();
     }
 

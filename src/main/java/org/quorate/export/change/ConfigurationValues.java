@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
+import org.quorate.export.change.ObjectKey.Type;
 
 /// A configuration as objects with named values, without ids and order where these mean nothing. Two configurations with the same
 /// values mean the same.
@@ -26,10 +27,16 @@ public final class ConfigurationValues {
     private static final Map<String, String> SETS =
             Map.of("instance_attributes", "", "cluster_property_set", "", "meta_attributes", "meta ", "utilization",
                     "utilization ");
-    private static final Map<String, String> KINDS = kinds();
-    private static final Map<String, String> SECTIONS =
-            Map.of("crm_config", "cluster properties", "rsc_defaults", "resource defaults", "op_defaults",
-                    "operation defaults");
+    private static final Map<String, Type> KINDS = Map.ofEntries(Map.entry("primitive", Type.RESOURCE), Map.entry("group", Type.GROUP),
+            Map.entry("clone", Type.CLONE), Map.entry("master", Type.CLONE), Map.entry("bundle", Type.BUNDLE),
+            Map.entry("template", Type.TEMPLATE), Map.entry("tag", Type.TAG), Map.entry("alert", Type.ALERT),
+            Map.entry("recipient", Type.RECIPIENT), Map.entry("acl_role", Type.ACL_ROLE), Map.entry("acl_target", Type.ACL_USER),
+            Map.entry("acl_group", Type.ACL_GROUP), Map.entry("rsc_location", Type.CONSTRAINT), Map.entry("rsc_order", Type.CONSTRAINT),
+            Map.entry("rsc_colocation", Type.CONSTRAINT), Map.entry("rsc_ticket", Type.CONSTRAINT));
+    private static final Map<String, Type> SECTIONS =
+            Map.of("crm_config", Type.PROPERTIES, "rsc_defaults", Type.RESOURCE_DEFAULTS, "op_defaults", Type.OPERATION_DEFAULTS);
+    private static final ValueKey AGENT = ValueKey.of("agent");
+    private static final ValueKey SERVER = ValueKey.of("server");
     private static final Map<String, Integer> UNITS =
             Map.of("", 1000, "s", 1000, "sec", 1000, "ms", 1, "msec", 1, "m", 60_000, "min", 60_000, "h", 3_600_000,
                     "hr", 3_600_000);
@@ -40,88 +47,65 @@ public final class ConfigurationValues {
     private static final Map<String, String> ROLES = Map.of("Master", "Promoted", "Slave", "Unpromoted");
     private static final Pattern TIME = Pattern.compile("(\\d{1,15})\\s*([a-z]+)?");
 
-    private final Map<String, Map<String, String>> objects = new LinkedHashMap<>();
+    private final Map<ObjectKey, Map<ValueKey, String>> objects = new LinkedHashMap<>();
 
     private ConfigurationValues() {
     }
 
-    private static Map<String, String> kinds() {
-        Map<String,
-                String> kinds = new LinkedHashMap<>(
-                        Map.of("primitive", "resource", "group", "group", "clone", "clone", "master", "clone", "bundle", "bundle",
-                                "template", "template", "tag", "tag", "alert", "alert", "recipient", "recipient"));
-        kinds.putAll(Map.of("acl_role", "ACL role", "acl_target", "ACL user", "acl_group", "ACL group", "rsc_location", "constraint",
-                "rsc_colocation", "constraint",
-                "rsc_order", "constraint", "rsc_ticket", "constraint"));
-        return Map.copyOf(kinds);
-    }
-
     /// @param configuration `<configuration>`
     /// @return objects such as `resource web`, each with its values by their names, such as `monitor every 10s timeout`
-    public static Map<String, Map<String, String>> of(XmlElement configuration) {
+    public static Map<ObjectKey, Map<ValueKey, String>> of(XmlElement configuration) {
         ConfigurationValues values = new ConfigurationValues();
-        configuration.children().forEach(section -> section.children().forEach(part -> values.read(part, title(section.name(), part), "")));
+        configuration.children().forEach(section -> section.children().forEach(part -> values.read(part, key(section.name(), part), "")));
         return values.told();
     }
 
     /// The same of one object, with those within it.
-    public static Map<String, Map<String, String>> of(String section, XmlElement part) {
+    public static Map<ObjectKey, Map<ValueKey, String>> of(String section, XmlElement part) {
         ConfigurationValues values = new ConfigurationValues();
-        values.read(part, title(section, part), "");
+        values.read(part, key(section, part), "");
         return values.told();
     }
 
-    /// What an object of a section is called.
-    public static String title(String section, XmlElement part) {
+    public static ObjectKey key(String section, XmlElement part) {
         if (SECTIONS.containsKey(section)) {
-            return SECTIONS.get(section);
+            return SECTIONS.get(section).key();
         }
         if (part.name().equals("fencing-level")) {
-            return "fencing level %s of %s".formatted(part.attribute("index").orElse("None"),
+            return Type.FENCING_LEVEL.key("%s of %s".formatted(part.attribute("index").orElse("None"),
                     TARGET.stream().flatMap(key -> part.attribute(key).stream()).filter(text -> !text.isEmpty())
-                            .collect(Collectors.joining("=")));
+                            .collect(Collectors.joining("="))));
         }
-        return titled(part);
+        String name = part.attribute("uname").filter(text -> !text.isEmpty()).or(() -> part.attribute("id")).orElse("None");
+        return KINDS.containsKey(part.name()) ? KINDS.get(part.name()).key(name) : Type.OTHER.key(part.name() + " " + name);
     }
 
-    private static String titled(XmlElement part) {
-        return KINDS.getOrDefault(part.name(), part.name()) + " "
-                + part.attribute("uname").filter(name -> !name.isEmpty()).or(() -> part.attribute("id")).orElse("None");
-    }
-
-    /// Whether a title is that of a section as a whole.
-    static boolean isOfWhole(String title) {
-        return SECTIONS.containsValue(title);
-    }
-
-    /// Constraints that are the same but for their ids: the title of the old one to that of the new one.
-    public static Map<String, String> twins(Map<String, Map<String, String>> before, Map<String, Map<String, String>> after) {
-        Map<String, String> twins = new LinkedHashMap<>();
-        before.forEach((title, values) -> {
-            if (title.startsWith("constraint ") && !after.containsKey(title)) {
-                after.entrySet().stream().filter(other -> other.getKey().startsWith("constraint ") && !before.containsKey(other.getKey())
+    /// Constraints that are the same but for their ids: the key of the old one to that of the new one.
+    public static Map<ObjectKey, ObjectKey> twins(Map<ObjectKey, Map<ValueKey, String>> before, Map<ObjectKey, Map<ValueKey, String>> after) {
+        Map<ObjectKey, ObjectKey> twins = new LinkedHashMap<>();
+        before.forEach((key, values) -> {
+            if (key.type() == Type.CONSTRAINT && !after.containsKey(key)) {
+                after.entrySet().stream().filter(other -> other.getKey().type() == Type.CONSTRAINT && !before.containsKey(other.getKey())
                         && !twins.containsValue(other.getKey()) && other.getValue().equals(values)).findFirst()
-                        .ifPresent(other -> twins.put(title, other.getKey()));
+                        .ifPresent(other -> twins.put(key, other.getKey()));
             }
         });
         return twins;
     }
 
     /// without an address that is the node's name anyway
-    private Map<String, Map<String, String>> told() {
-        objects.forEach((name, own) -> {
-            if (own.containsKey("meta remote-addr") && own.get("meta remote-addr").equals(own.get("meta remote-node"))) {
-                own.remove("meta remote-addr");
-            }
-            if ("ocf:pacemaker:remote".equals(own.get("agent")) && name.equals("resource " + own.get("server"))) {
-                own.remove("server");
+    private Map<ObjectKey, Map<ValueKey, String>> told() {
+        objects.forEach((object, own) -> {
+            own.remove(ValueKey.of("meta remote-addr"), own.get(ValueKey.of("meta remote-node")));
+            if ("ocf:pacemaker:remote".equals(own.get(AGENT))) {
+                own.remove(SERVER, object.name());
             }
         });
         return objects;
     }
 
-    private void read(XmlElement part, String name, String label) {
-        Map<String, String> own = objects.computeIfAbsent(name, _ -> new LinkedHashMap<>());
+    private void read(XmlElement part, ObjectKey name, String label) {
+        Map<ValueKey, String> own = objects.computeIfAbsent(name, _ -> new LinkedHashMap<>());
         if (SETS.containsKey(part.name())) {
             set(part, own, label + SETS.get(part.name()));
             return;
@@ -131,40 +115,40 @@ public final class ConfigurationValues {
                         "target-attribute", "target-value") : List.of("id", "uname"));
         String within = label;
         if (part.name().equals("primitive")) {
-            own.put("agent", Stream.of("class", "provider", "type").flatMap(key -> Optional.ofNullable(values.remove(key)).stream())
+            own.put(AGENT, Stream.of("class", "provider", "type").flatMap(key -> Optional.ofNullable(values.remove(key)).stream())
                     .collect(Collectors.joining(":")));
         } else if (part.name().equals("op")) {
             within = operation(values);
         }
         String prefix = within;
-        values.forEach((key, value) -> put(own, prefix + key, value));
+        values.forEach((key, value) -> put(own, new ValueKey(prefix, key, ""), value));
         List<String> members = new ArrayList<>();
         for (XmlElement child : part.children()) {
             if (KINDS.containsKey(child.name())) {
-                read(child, KINDS.get(child.name()) + " " + child.attribute("id").orElse("None"), "");
+                read(child, key("", child), "");
             }
             if (KINDS.containsKey(child.name()) || child.name().equals("obj_ref") || child.name().equals("role")) {
                 members.add(child.attribute("id").orElse(""));
             } else if (SETS.containsKey(child.name()) || child.name().equals("op") || child.name().equals("operations")) {
                 read(child, name, prefix);
             } else {
-                put(own, prefix + child.name(), text(child));
+                put(own, new ValueKey(prefix, child.name(), ""), text(child));
             }
         }
         if (!members.isEmpty()) {
-            own.put(prefix + "members", String.join(" ", members));
+            own.put(new ValueKey(prefix, "members", ""), String.join(" ", members));
         }
     }
 
-    private static void set(XmlElement part, Map<String, String> own, String label) {
+    private static void set(XmlElement part, Map<ValueKey, String> own, String label) {
         String rule = part.children().stream().filter(child -> child.name().equals("rule")).map(child -> " if " + text(child))
                 .collect(Collectors.joining());
         String score = part.attribute("score").filter(text -> !text.equals("0")).map(text -> " (score " + text + ")").orElse("");
-        part.attribute("id-ref").filter(id -> !id.isEmpty()).ifPresent(id -> put(own, label + "shared", id));
+        part.attribute("id-ref").filter(id -> !id.isEmpty()).ifPresent(id -> put(own, new ValueKey(label, "shared", ""), id));
         part.children().stream().filter(child -> child.name().equals("nvpair")).forEach(pair -> {
             String name = pair.attribute("name").filter(text -> !text.isEmpty()).orElse("shared");
             if (!part.name().equals("cluster_property_set") || !RUN_TIME.contains(name)) {
-                put(own, label + name + rule + score,
+                put(own, new ValueKey(label, name, rule + score),
                         pair.attribute("value").filter(text -> !text.isEmpty()).or(() -> pair.attribute("id-ref")).orElse(""));
             }
         });
@@ -195,10 +179,10 @@ public final class ConfigurationValues {
     }
 
     /// Under a name that is taken already, a second value has a number.
-    private static void put(Map<String, String> own, String label, String value) {
-        String free = label;
+    private static void put(Map<ValueKey, String> own, ValueKey key, String value) {
+        ValueKey free = key;
         for (int count = 2; own.containsKey(free); count++) {
-            free = label + " (" + count + ")";
+            free = new ValueKey(key.scope(), key.option(), key.qualifier() + " (" + count + ")");
         }
         own.put(free, value);
     }

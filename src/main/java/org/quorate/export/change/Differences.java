@@ -15,6 +15,7 @@ import org.quorate.designfile.ElementEntries;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.export.change.ObjectChange.Part;
+import org.quorate.export.change.ObjectKey.Type;
 import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
@@ -27,8 +28,6 @@ import org.quorate.model.Topology;
 /// the cluster by kind and name.
 public final class Differences {
 
-    private static final String SBD = "sbd";
-
     private final List<ObjectChange> found = new ArrayList<>();
 
     private Differences() {
@@ -38,15 +37,15 @@ public final class Differences {
     ///
     /// @param values by which it is compared
     /// @param said   the same as they are told
-    private record Thing(String title, Optional<ElementId> element, Map<String, String> values, Map<String, String> said) {
+    private record Thing(String title, Optional<ElementId> element, Map<ValueKey, String> values, Map<ValueKey, String> said) {
 
-        Thing(String title, Optional<ElementId> element, Map<String, String> values) {
-            this(title, element, values, values);
+        Thing(ObjectKey key, Optional<ElementId> element, Map<ValueKey, String> values) {
+            this(key.title(), element, values, values);
         }
 
-        ObjectChange changed(Part part, Kind kind, List<ValueChange> changes) {
-            boolean isOfAlert = title.startsWith("alert ") || title.startsWith("recipient ");
-            return new ObjectChange(part, kind, title, element, changes.stream().map(value -> value.masked(part, isOfAlert)).toList());
+        ObjectChange changed(ObjectKey key, Part part, Kind kind, List<ValueChange> changes) {
+            boolean isOfAlert = key.type() == Type.ALERT || key.type() == Type.RECIPIENT;
+            return new ObjectChange(part, kind, key, title, element, changes.stream().map(value -> value.masked(part, isOfAlert)).toList());
         }
     }
 
@@ -56,8 +55,8 @@ public final class Differences {
         differences.add(Part.MACHINE_ROOM, room(before.topology()), room(after.topology()));
         differences.found.addAll(HardwareLinks.between(before.topology(), after.topology()));
         differences.add(Part.COROSYNC, corosync(before, after), corosync(after, before));
-        Map<String, Thing> old = cib(before.topology());
-        Map<String, Thing> now = cib(after.topology());
+        Map<ObjectKey, Thing> old = cib(before.topology());
+        Map<ObjectKey, Thing> now = cib(after.topology());
         ConfigurationValues.twins(values(old), values(now)).forEach((one, other) -> {
             old.remove(one);
             now.remove(other);
@@ -68,40 +67,40 @@ public final class Differences {
 
     /// Whether it is about SBD's own settings, which stand neither in the CIB nor in corosync.conf.
     public static boolean isOfSbd(ObjectChange change) {
-        return change.part() == Part.COROSYNC && change.title().equals(SBD);
+        return change.key().type() == Type.SBD;
     }
 
-    private static Map<String, Map<String, String>> values(Map<String, Thing> things) {
-        Map<String, Map<String, String>> values = new LinkedHashMap<>();
-        things.forEach((title, thing) -> values.put(title, thing.values()));
+    private static Map<ObjectKey, Map<ValueKey, String>> values(Map<ObjectKey, Thing> things) {
+        Map<ObjectKey, Map<ValueKey, String>> values = new LinkedHashMap<>();
+        things.forEach((key, thing) -> values.put(key, thing.values()));
         return values;
     }
 
-    private void add(Part part, Map<String, Thing> before, Map<String, Thing> after) {
-        Set<String> keys = new LinkedHashSet<>(after.keySet());
+    private void add(Part part, Map<ObjectKey, Thing> before, Map<ObjectKey, Thing> after) {
+        Set<ObjectKey> keys = new LinkedHashSet<>(after.keySet());
         keys.addAll(before.keySet());
-        for (String key : keys) {
+        for (ObjectKey key : keys) {
             Thing old = before.get(key);
             Thing now = after.get(key);
             List<ValueChange> values = ValueChange.between(old == null ? Map.of() : old.values(), now == null ? Map.of() : now.values())
-                    .stream().map(value -> new ValueChange(value.name(), said(old, value), said(now, value))).toList();
+                    .stream().map(value -> new ValueChange(value.key(), said(old, value), said(now, value))).toList();
             if (now == null && old != null) {
-                found.add(old.changed(part, Kind.REMOVED, values));
+                found.add(old.changed(key, part, Kind.REMOVED, values));
             } else if (now != null && (old == null || !values.isEmpty())) {
-                found.add(now.changed(part, old == null ? Kind.ADDED : Kind.CHANGED, values));
+                found.add(now.changed(key, part, old == null ? Kind.ADDED : Kind.CHANGED, values));
             }
         }
     }
 
     private static Optional<String> said(@Nullable Thing thing, ValueChange value) {
-        return Optional.ofNullable(thing).map(each -> each.said().get(value.name()));
+        return Optional.ofNullable(thing).map(each -> each.said().get(value.key()));
     }
 
-    private static Map<String, Thing> room(Topology topology) {
-        Map<String, Thing> things = new LinkedHashMap<>();
-        topology.all(PhysicalElement.class).forEach(element -> things.put(element.id().value(),
-                new Thing(Term.of(element).one() + " " + element.name(), Optional.of(element.id()), ElementEntries.of(element),
-                        ElementEntries.named(element, topology))));
+    private static Map<ObjectKey, Thing> room(Topology topology) {
+        Map<ObjectKey, Thing> things = new LinkedHashMap<>();
+        topology.all(PhysicalElement.class).forEach(element -> things.put(Type.HARDWARE.key(element.id().value()),
+                new Thing(Term.of(element).one() + " " + element.name(), Optional.of(element.id()), ValueKey.byKey(ElementEntries.of(element)),
+                        ValueKey.byKey(ElementEntries.named(element, topology)))));
         return things;
     }
 
@@ -115,33 +114,34 @@ public final class Differences {
                 .export(design.withTopology(topology.withElements(topology.elements().without(unreached))), ExportOptions.DEFAULT).text();
     }
 
-    private static Map<String, Thing> corosync(Design design, Design other) {
+    private static Map<ObjectKey, Thing> corosync(Design design, Design other) {
         String conf = conf(design);
-        Map<String, Thing> things = new LinkedHashMap<>();
+        Map<ObjectKey, Thing> things = new LinkedHashMap<>();
         if (!conf.isEmpty()) {
-            things.put("corosync.conf", new Thing("corosync.conf", Optional.empty(), CorosyncValues.of(conf)));
+            things.put(Type.COROSYNC.key(), new Thing(Type.COROSYNC.key(), Optional.empty(), ValueKey.byKey(CorosyncValues.of(conf))));
         }
-        SbdValues.of(design.topology(), other.topology()).ifPresent(values -> things.put(SBD, new Thing(SBD, Optional.empty(), values)));
+        SbdValues.of(design.topology(), other.topology()).map(ValueKey::byKey)
+                .ifPresent(values -> things.put(Type.SBD.key(), new Thing(Type.SBD.key(), Optional.empty(), values)));
         return things;
     }
 
-    private static Map<String, Thing> cib(Topology topology) {
+    private static Map<ObjectKey, Thing> cib(Topology topology) {
         CibOutline outline = CibOutline.of(topology, NodeIds.of(topology));
-        Map<String, Optional<ElementId>> elements = new LinkedHashMap<>();
+        Map<ObjectKey, Optional<ElementId>> elements = new LinkedHashMap<>();
         outline.configuration().children().forEach(section -> section.children().forEach(part -> {
-            elements.putIfAbsent(ConfigurationValues.title(section.name(), part), outline.origin(part));
+            elements.putIfAbsent(ConfigurationValues.key(section.name(), part), outline.origin(part));
             part.all().filter(each -> each != part).forEach(each -> within(outline, elements, each));
         }));
-        Map<String, Thing> things = new LinkedHashMap<>();
-        ConfigurationValues.of(outline.configuration()).forEach((title, values) -> {
-            if (!values.equals(Map.of("type", "remote")) && !(values.isEmpty() && ConfigurationValues.isOfWhole(title))) {
-                things.put(title, new Thing(title, elements.getOrDefault(title, Optional.empty()), values));
+        Map<ObjectKey, Thing> things = new LinkedHashMap<>();
+        ConfigurationValues.of(outline.configuration()).forEach((key, values) -> {
+            if (!values.equals(Map.of(ValueKey.of("type"), "remote")) && !(values.isEmpty() && key.name().isEmpty())) {
+                things.put(key, new Thing(key, elements.getOrDefault(key, Optional.empty()), values));
             }
         });
         return things;
     }
 
-    private static void within(CibOutline outline, Map<String, Optional<ElementId>> elements, XmlElement part) {
-        outline.origin(part).ifPresent(id -> elements.putIfAbsent(ConfigurationValues.title("", part), Optional.of(id)));
+    private static void within(CibOutline outline, Map<ObjectKey, Optional<ElementId>> elements, XmlElement part) {
+        outline.origin(part).ifPresent(id -> elements.putIfAbsent(ConfigurationValues.key("", part), Optional.of(id)));
     }
 }

@@ -10,7 +10,7 @@ import org.quorate.model.ElementId;
 /// @param title   its kind and name: `resource web`, `fencing level 1 of node1`, `host node1`
 /// @param element in the design that has it, the later one first; empty: the cluster as a whole
 /// @param values  what differs; of a new object all that it has
-public record ObjectChange(Part part, Kind kind, String title, Optional<ElementId> element, List<ValueChange> values) {
+public record ObjectChange(Part part, Kind kind, ObjectKey key, String title, Optional<ElementId> element, List<ValueChange> values) {
 
     public ObjectChange {
         values = List.copyOf(values);

@@ -1,11 +1,9 @@
 package org.quorate.export.change;
 
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.quorate.agents.SecretParameters;
 import org.quorate.cib.SecretPlaceholder;
 
@@ -13,28 +11,26 @@ import org.quorate.cib.SecretPlaceholder;
 ///
 /// @param before empty: it is new
 /// @param after  empty: it is gone
-public record ValueChange(String name, Optional<String> before, Optional<String> after) {
+public record ValueChange(ValueKey key, Optional<String> before, Optional<String> after) {
+
+    public String name() {
+        return key.label();
+    }
 
     /// Those of one object, the new order first.
-    public static List<ValueChange> between(Map<String, String> before, Map<String, String> after) {
-        Set<String> names = new LinkedHashSet<>(after.keySet());
-        names.addAll(before.keySet());
-        Map<String, ValueChange> changes = new LinkedHashMap<>();
-        for (String name : names) {
-            if (!Optional.ofNullable(before.get(name)).equals(Optional.ofNullable(after.get(name)))) {
-                changes.put(name, new ValueChange(name, Optional.ofNullable(before.get(name)), Optional.ofNullable(after.get(name))));
-            }
-        }
-        return List.copyOf(changes.values());
+    public static List<ValueChange> between(Map<ValueKey, String> before, Map<ValueKey, String> after) {
+        return Stream.concat(after.keySet().stream(), before.keySet().stream()).distinct()
+                .map(key -> new ValueChange(key, Optional.ofNullable(before.get(key)), Optional.ofNullable(after.get(key))))
+                .filter(value -> !value.before.equals(value.after)).toList();
     }
 
     /// The same without a password that somebody could read.
     ValueChange masked(ObjectChange.Part part, boolean isOfAlert) {
-        // in a CIB its name may stand behind that of an operation or a kind of set, and before a rule or a number
-        String parameter = part == ObjectChange.Part.CIB ? name.replaceFirst("( if .*| \\(\\d+\\))$", "").replaceFirst("^.* ", "") : name;
+        // Outside the CIB the section counts: the token of totem is no secret.
+        String parameter = part == ObjectChange.Part.CIB ? key.option() : key.scope() + key.option();
         Optional<String> old = before.map(value -> masked(parameter, value, isOfAlert));
         Optional<String> now = after.map(value -> masked(parameter, value, isOfAlert));
-        return new ValueChange(name, old, old.equals(now) ? now.map(text -> text.replace("(secret)", "(new secret)")) : now);
+        return new ValueChange(key, old, old.equals(now) ? now.map(text -> text.replace("(secret)", "(new secret)")) : now);
     }
 
     private String masked(String parameter, String value, boolean isOfAlert) {

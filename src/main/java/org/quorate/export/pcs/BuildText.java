@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.export.pcs.command.PcsPlan.Part;
-import org.quorate.export.pcs.command.PropertySteps;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.Secrets;
 import org.quorate.export.pcs.command.Spelling;
@@ -80,7 +79,7 @@ record BuildText(List<Part> parts, Optional<ChangeScriptGuards> change, Optional
     }
 
     private static boolean waitsForWatchdogs(Step step) {
-        return step instanceof Step.Insert insert && insert.reason().equals(PropertySteps.BEFORE_SBD);
+        return step instanceof Step.Insert insert && insert.needsSbd();
     }
 
     private List<Step> steps() {

@@ -3,6 +3,7 @@ package org.quorate.export.pcs;
 import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import org.quorate.export.WatchdogNotice;
 import org.quorate.export.change.CorosyncValues;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.export.change.ObjectKey;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.export.pcs.CorosyncCommands.Command;
@@ -44,6 +46,7 @@ import org.quorate.finding.LeftOut;
 import org.quorate.model.Bundle;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
@@ -64,7 +67,8 @@ public final class ChangeScript {
 
     private final Design after;
     private final ExportOptions options;
-    private final List<LeftOut> byHand;
+    private final List<LeftOut> byHand = new ArrayList<>();
+    private final Map<LeftOut, List<ElementId>> origins = new HashMap<>();
     private final PcsVersion version;
     private final PcsPlan whole;
     private final List<Part> parts;
@@ -101,14 +105,13 @@ public final class ChangeScript {
         spelling = Spelling.plain(secrets, version);
         join = joining.isEmpty() ? Optional.empty() : Optional.of(new JoinText(first, joining, entries(old, now, joining.keySet()),
                 whole.setup().flatMap(Setup::sbd).map(PcsPlan.Watchdogs::enable).orElse(List.of()), spelling));
-        byHand = new ArrayList<>(
-                changes.stream().filter(change -> change.part() == ObjectChange.Part.MACHINE_ROOM)
-                        .map(change -> new LeftOut(change.element(), told(change))).toList());
-        changes.stream().filter(Differences::isOfSbd).forEach(change -> byHand.add(LeftOut.of(told(change) + ". " + sbd(change, old))));
-        corosync.stream().filter(Command::byHand)
-                .forEach(command -> byHand
-                        .add(LeftOut.of("corosync.conf: %s (now %s)%s".formatted(String.join(" ", command.words()), command.now(),
-                                command.live() ? "" : ", on every node, while the whole cluster is stopped"))));
+        changes.stream().filter(change -> change.part() == ObjectChange.Part.MACHINE_ROOM)
+                .forEach(change -> addManual(change.key(), new LeftOut(change.element(), told(change))));
+        changes.stream().filter(Differences::isOfSbd)
+                .forEach(change -> addManual(change.key(), LeftOut.of(told(change) + ". " + sbd(change, old))));
+        corosync.stream().filter(Command::byHand).forEach(command -> addManual(ObjectKey.Type.COROSYNC.key(),
+                LeftOut.of("corosync.conf: %s (now %s)%s".formatted(String.join(" ", command.words()), command.now(),
+                        command.live() ? "" : ", on every node, while the whole cluster is stopped"))));
         if (needsKey(after) && !needsKey(before)) {
             byHand.add(LeftOut.of("Corosync now needs a key and does not start without it. First check that every node "
                     + "has the same %s (corosync-keygen creates one)".formatted(
@@ -118,6 +121,11 @@ public final class ChangeScript {
                 .forEach(node -> byHand.add(LeftOut.of(node.id(),
                         "The addresses of " + node.name() + " are unknown. In the join function, add an addr= for each link")));
         byHand.addAll(turnover.remotes().manualSteps());
+    }
+
+    private void addManual(ObjectKey object, LeftOut step) {
+        byHand.add(step);
+        origins.put(step, List.of(step.element().orElseGet(object::anchor)));
     }
 
     private static boolean needsKey(Design design) {
@@ -137,7 +145,7 @@ public final class ChangeScript {
     /// Source: pcs 0.11 lib/corosync/config_facade.py (`update_quorum_device`), lib/env.py (`_push_corosync_conf_live`)
     public static boolean restartsQuorumDevice(Design before, Design after) {
         return corosync(before, after, List.of()).commands().stream()
-                .anyMatch(command -> String.join(" ", command.words()).startsWith("quorum device update"));
+                .anyMatch(command -> command.calls("quorum", "device", "update"));
     }
 
     /// Changes of corosync.conf that a running cluster does not take, in words.
@@ -341,7 +349,8 @@ public final class ChangeScript {
         text.paragraph(WatchdogNotice.unchecked(after.topology(), ExportOptions.DEFAULT));
         text.list("This change requires stopping the whole cluster:", order.map(StopOrder::sentence).stream().toList());
         text.shortcomings(options.findings(), List.of());
-        text.list("Manual steps:", byHand.stream().map(LeftOut::message).toList());
+        text.paragraph(byHand.isEmpty() ? List.of() : List.of("Manual steps:"));
+        byHand.stream().distinct().forEach(step -> text.item(step.message(), origins.getOrDefault(step, List.of())));
         text.lines("""
 
                 # shellcheck disable=SC2016,SC2088,SC2317    # values of the design are not meant to expand

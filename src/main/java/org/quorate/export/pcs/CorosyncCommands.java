@@ -41,6 +41,14 @@ final class CorosyncCommands {
         Command {
             words = List.copyOf(words);
         }
+
+        boolean calls(String... subcommand) {
+            return !byHand && Collections.indexOfSubList(words, List.of(subcommand)) == 0;
+        }
+
+        boolean setsTwoNode(String value) {
+            return words.contains(TWO_NODE + "=" + value);
+        }
     }
 
     /// @param stops whether the cluster has to be stopped for it
@@ -83,8 +91,8 @@ final class CorosyncCommands {
         names.removeAll(Set.of(TWO_NODE, VOTES));
         names.forEach(this::value);
         boolean two = PcsDefaults.twoNode(nodes.size(), Map.of("auto_tie_breaker", want.getOrDefault("quorum auto_tie_breaker", "0")), has);
-        derived(VOTES, "", runs("quorum device .*"), "ffsplit".equals(want.get("quorum device net algorithm")) ? "1" : "");
-        derived(TWO_NODE, "0", !joining.isEmpty() || runs("(cluster node|quorum) .*"), two ? "1" : "0");
+        derived(VOTES, "", runs("quorum", "device"), "ffsplit".equals(want.get("quorum device net algorithm")) ? "1" : "");
+        derived(TWO_NODE, "0", !joining.isEmpty() || runs("cluster", "node") || runs("quorum"), two ? "1" : "0");
     }
 
     /// The options that differ, by their own names as lines of the file have them, with all values that the two give to that name.
@@ -102,8 +110,8 @@ final class CorosyncCommands {
         return name.substring(name.lastIndexOf(' ') + 1);
     }
 
-    private boolean runs(String pattern) {
-        return commands.stream().anyMatch(command -> !command.byHand() && String.join(" ", command.words()).matches(pattern));
+    private boolean runs(String... subcommand) {
+        return commands.stream().anyMatch(command -> command.calls(subcommand));
     }
 
     /// @param none    what its absence means

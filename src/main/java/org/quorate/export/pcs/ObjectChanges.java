@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.export.change.ConfigurationValues;
+import org.quorate.export.change.ObjectKey;
+import org.quorate.export.change.ValueKey;
 import org.quorate.export.pcs.Side.Item;
 import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.PcsVersion;
@@ -35,56 +37,56 @@ final class ObjectChanges {
     private final Side before;
     private final Side after;
     private final PcsVersion version;
-    private final Set<String> gone = new LinkedHashSet<>();
-    private final Set<String> made = new LinkedHashSet<>();
+    private final Set<ObjectKey> gone = new LinkedHashSet<>();
+    private final Set<ObjectKey> made = new LinkedHashSet<>();
 
     /// @param lost names of resources and nodes that are gone at some time
     ObjectChanges(Side before, Side after, Set<String> lost, PcsVersion version) {
         this.version = version;
         this.before = before;
         this.after = after;
-        Map<String, Map<String, String>> old = values(before);
-        Map<String, Map<String, String>> now = values(after);
-        Map<String, String> twins = ConfigurationValues.twins(old, now);
-        before.objects().forEach((title, item) -> {
-            Item other = after.objects().get(title);
-            if (!item.isOfResources() && !twins.containsKey(title) && (other == null || !other.values().equals(item.values()))) {
-                gone.add(title);
+        Map<ObjectKey, Map<ValueKey, String>> old = values(before);
+        Map<ObjectKey, Map<ValueKey, String>> now = values(after);
+        Map<ObjectKey, ObjectKey> twins = ConfigurationValues.twins(old, now);
+        before.objects().forEach((key, item) -> {
+            Item other = after.objects().get(key);
+            if (!item.isOfResources() && !twins.containsKey(key) && (other == null || !other.values().equals(item.values()))) {
+                gone.add(key);
             }
         });
-        after.objects().forEach((title, item) -> {
-            if (!item.isOfResources() && !twins.containsValue(title) && (gone.contains(title) || !before.objects().containsKey(title))) {
-                made.add(title);
+        after.objects().forEach((key, item) -> {
+            if (!item.isOfResources() && !twins.containsValue(key) && (gone.contains(key) || !before.objects().containsKey(key))) {
+                made.add(key);
             }
         });
         loseWith(lost, twins);
     }
 
-    private static Map<String, Map<String, String>> values(Side side) {
-        Map<String, Map<String, String>> values = new LinkedHashMap<>();
-        side.objects().forEach((title, item) -> values.put(title, item.values().getOrDefault(title, Map.of())));
+    private static Map<ObjectKey, Map<ValueKey, String>> values(Side side) {
+        Map<ObjectKey, Map<ValueKey, String>> values = new LinkedHashMap<>();
+        side.objects().forEach((key, item) -> values.put(key, item.values().getOrDefault(key, Map.of())));
         return values;
     }
 
     /// what refers to something that is gone for a moment goes with it
-    private void loseWith(Set<String> lost, Map<String, String> twins) {
+    private void loseWith(Set<String> lost, Map<ObjectKey, ObjectKey> twins) {
         Set<String> names = new HashSet<>(lost);
-        before.objects().forEach((title, item) -> {
-            if (gone.contains(title)) {
+        before.objects().forEach((key, item) -> {
+            if (gone.contains(key)) {
                 names.add(item.id());
             }
         });
         boolean grew = true;
         while (grew) {
             grew = false;
-            for (Map.Entry<String, Item> each : before.objects().entrySet()) {
+            for (Map.Entry<ObjectKey, Item> each : before.objects().entrySet()) {
                 if (!each.getValue().isOfResources() && !gone.contains(each.getKey())
                         && each.getValue().references().stream().anyMatch(names::contains)) {
                     gone.add(each.getKey());
                     names.add(each.getValue().id());
-                    String title = twins.getOrDefault(each.getKey(), each.getKey());
-                    if (after.objects().containsKey(title)) {
-                        made.add(title);
+                    ObjectKey key = twins.getOrDefault(each.getKey(), each.getKey());
+                    if (after.objects().containsKey(key)) {
+                        made.add(key);
                     }
                     grew = true;
                 }
@@ -96,7 +98,7 @@ final class ObjectChanges {
     List<Step> removals() {
         List<Step> steps = new ArrayList<>();
         List<Item> constraints = new ArrayList<>();
-        for (Item item : gone.stream().map(title -> before.objects().get(title)).sorted(Comparator.comparingInt(ObjectChanges::rank))
+        for (Item item : gone.stream().map(key -> before.objects().get(key)).sorted(Comparator.comparingInt(ObjectChanges::rank))
                 .toList()) {
             ClusterElement element = item.element().flatMap(id -> before.topology().find(id, ClusterElement.class)).orElse(null);
             if (element instanceof Constraint) {
@@ -154,7 +156,7 @@ final class ObjectChanges {
     /// What is new, or there again, in the parts of the whole script.
     List<Part> parts() {
         Set<ElementId> wanted = new HashSet<>();
-        after.objects().forEach((title, item) -> item.element().filter(_ -> made.contains(title)).ifPresent(wanted::add));
+        after.objects().forEach((key, item) -> item.element().filter(_ -> made.contains(key)).ifPresent(wanted::add));
         return after.plan().parts().stream()
                 .map(part -> part.withSteps(part.steps().stream().filter(step -> step.from().stream().anyMatch(wanted::contains)).toList()))
                 .filter(part -> !part.steps().isEmpty()).toList();

@@ -12,9 +12,7 @@ import org.quorate.export.ExportResult;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.PcsPlan.Setup;
-import org.quorate.export.pcs.command.PcsPlanner;
 import org.quorate.export.pcs.command.PcsVersion;
-import org.quorate.export.pcs.command.PropertySteps;
 import org.quorate.export.pcs.command.Roles;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.Spelling;
@@ -122,7 +120,7 @@ final class PlainScript {
                 plan.nodes());
         text.inside(forming.cluster(), plan.nodes());
         forming.watchdogTimeout().ifPresent(command -> text.inside(List.of(command)));
-        text.parts(parts(true).stream().filter(part -> part.title().equals(PcsPlanner.REMOTE_NODES)).toList(),
+        text.parts(parts(true).stream().filter(Part::addsRemoteNodes).toList(),
                 new Spelling("pcs", "", "# %s", true, plan.secrets(), version), INDENTATION);
         text.line("}");
     }
@@ -135,8 +133,8 @@ final class PlainScript {
 
     /// Remote nodes are made while nothing runs yet, so that no service starts elsewhere in the meantime.
     private boolean isEarly(Part part, Step step) {
-        return plan.setup().isPresent() && part.title().equals(PcsPlanner.REMOTE_NODES) && !(step instanceof Step.Insert)
-                || step instanceof Step.Insert insert && insert.reason().equals(PropertySteps.BEFORE_SBD)
+        return plan.setup().isPresent() && part.addsRemoteNodes() && !(step instanceof Step.Insert)
+                || step instanceof Step.Insert insert && insert.needsSbd()
                         && plan.setup().flatMap(Setup::sbd).isPresent();
     }
 }

@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
+import org.quorate.export.change.ObjectKey;
+import org.quorate.export.change.ValueKey;
 import org.quorate.export.pcs.Side.Item;
 import org.quorate.export.pcs.command.PcsVersion;
 import org.quorate.export.pcs.command.Step;
@@ -63,8 +65,8 @@ final class ResourceChanges {
     /// Templates that are new or other ones, before there are resources made from them.
     List<Step> templates() {
         List<Step> steps = new ArrayList<>();
-        after.objects().forEach((title, item) -> {
-            Item old = before.objects().get(title);
+        after.objects().forEach((key, item) -> {
+            Item old = before.objects().get(key);
             if (item.isTemplate() && old == null) {
                 steps.addAll(after.pieces().insert(RESOURCES, item.id(), TEMPLATES, item.element().stream().toList()));
             } else if (item.isTemplate() && old != null && !old.values().equals(item.values())) {
@@ -86,8 +88,8 @@ final class ResourceChanges {
         return Set.copyOf(lost);
     }
 
-    private static Map<String, Map<String, String>> values(List<Item> items) {
-        Map<String, Map<String, String>> values = new LinkedHashMap<>();
+    private static Map<ObjectKey, Map<ValueKey, String>> values(List<Item> items) {
+        Map<ObjectKey, Map<ValueKey, String>> values = new LinkedHashMap<>();
         items.forEach(item -> values.putAll(item.values()));
         return values;
     }

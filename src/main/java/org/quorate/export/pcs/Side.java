@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
 import org.quorate.export.change.ConfigurationValues;
+import org.quorate.export.change.ObjectKey;
+import org.quorate.export.change.ValueKey;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.pcs.command.CibPieces;
 import org.quorate.export.pcs.command.PcsPlan;
@@ -24,14 +26,14 @@ import org.quorate.model.Topology;
 /// @param plan    of the whole configuration
 /// @param cib     its configuration as XML
 /// @param objects those of the sections that are lists of objects, by what they are called
-record Side(Topology topology, PcsPlan plan, CibElements cib, Map<String, Item> objects) {
+record Side(Topology topology, PcsPlan plan, CibElements cib, Map<ObjectKey, Item> objects) {
 
     private static final Set<String> WITHOUT_NAMES = Set.of("crm_config", "rsc_defaults", "op_defaults", "nodes");
 
     /// An object with all that stands in it.
     ///
     /// @param values by the names of the objects in it
-    record Item(String section, XmlElement xml, Map<String, Map<String, String>> values, Optional<ElementId> element) {
+    record Item(String section, XmlElement xml, Map<ObjectKey, Map<ValueKey, String>> values, Optional<ElementId> element) {
 
         String id() {
             return xml.attribute("id").orElse("");
@@ -61,10 +63,10 @@ record Side(Topology topology, PcsPlan plan, CibElements cib, Map<String, Item> 
     }
 
     static Side of(Topology topology, PcsPlan plan, CibElements cib) {
-        Map<String, Item> objects = new LinkedHashMap<>();
+        Map<ObjectKey, Item> objects = new LinkedHashMap<>();
         configuration(cib).children().stream().filter(section -> !WITHOUT_NAMES.contains(section.name()))
                 .forEach(section -> section.children()
-                        .forEach(part -> objects.put(ConfigurationValues.title(section.name(), part), new Item(section.name(), part,
+                        .forEach(part -> objects.put(ConfigurationValues.key(section.name(), part), new Item(section.name(), part,
                                 ConfigurationValues.of(section.name(), part), cib.origin().apply(part)))));
         return new Side(topology, plan, cib, objects);
     }

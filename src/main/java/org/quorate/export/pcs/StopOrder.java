@@ -24,7 +24,7 @@ record StopOrder(boolean pushFirst, String reason) {
         if (joins && stopped.stream().anyMatch(command -> !command.byHand())) {
             return Optional.of(new StopOrder(false, "new nodes join before the push, and need the new corosync.conf"));
         }
-        if (sets(stopped, "quorum two_node=1")) {
+        if (stopped.stream().anyMatch(command -> command.setsTwoNode("1"))) {
             return Optional.of(new StopOrder(true,
                     "with two_node each node may fence the other, so the new fence devices and delays must be in place first"));
         }
@@ -32,16 +32,12 @@ record StopOrder(boolean pushFirst, String reason) {
             return Optional
                     .of(new StopOrder(true, "pcs rewrites corosync.conf when nodes join, and they run no resources until the push"));
         }
-        if (sets(stopped, "quorum two_node=0")) {
+        if (stopped.stream().anyMatch(command -> command.setsTwoNode("0"))) {
             return Optional.of(new StopOrder(false,
                     "with two_node each node may fence the other, so fence devices and delays must not change until two_node is disabled"));
         }
         return stopped.isEmpty() ? Optional.empty()
                 : Optional.of(new StopOrder(false, "the new configuration must not run with the old corosync.conf"));
-    }
-
-    private static boolean sets(List<Command> commands, String value) {
-        return commands.stream().anyMatch(command -> command.words().contains(value));
     }
 
     String sentence() {

@@ -7,14 +7,16 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectChange.Part;
+import org.quorate.export.change.ObjectKey;
 import org.quorate.export.change.ValueChange;
+import org.quorate.export.change.ValueKey;
 import org.quorate.text.Titles;
 
 class ValueWordsTest {
 
     private static String words(Part part, String before, String now) {
-        ValueChange value = new ValueChange("value", Optional.of(before), Optional.of(now));
-        return ValueWords.of(new ObjectChange(part, ObjectChange.Kind.CHANGED, "it", Optional.empty(), List.of(value)), value);
+        ValueChange value = new ValueChange(ValueKey.of("value"), Optional.of(before), Optional.of(now));
+        return ValueWords.of(new ObjectChange(part, ObjectChange.Kind.CHANGED, ObjectKey.Type.OTHER.key("it"), "it", Optional.empty(), List.of(value)), value);
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +44,7 @@ class ConfigurationValuesTest {
         List<Map<String, Map<String, String>>> expected = new ObjectMapper().readValue(outcome.output(), new TypeReference<>() {});
         assertThat(expected).hasSize(files.size()).hasSizeGreaterThan(10);
         for (int i = 0; i < files.size(); i++) {
-            assertThat(ConfigurationValues.of(configuration(files.get(i)))).as(files.get(i).toString()).isEqualTo(expected.get(i));
+            assertThat(labelled(ConfigurationValues.of(configuration(files.get(i))))).as(files.get(i).toString()).isEqualTo(expected.get(i));
         }
     }
 
@@ -65,5 +66,10 @@ class ConfigurationValuesTest {
     private static XmlElement configuration(Path file) throws IOException, UnusableFileException {
         return XmlText.parse(Files.readString(file)).children().stream().filter(child -> child.name().equals("configuration")).findFirst()
                 .orElseThrow();
+    }
+
+    private static Map<String, Map<String, String>> labelled(Map<ObjectKey, Map<ValueKey, String>> objects) {
+        return objects.entrySet().stream().collect(Collectors.toMap(object -> object.getKey().title(), object -> object.getValue()
+                .entrySet().stream().collect(Collectors.toMap(value -> value.getKey().label(), Map.Entry::getValue))));
     }
 }

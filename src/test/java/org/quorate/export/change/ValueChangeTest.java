@@ -2,11 +2,14 @@ package org.quorate.export.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
+import org.quorate.cib.XmlText;
+import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 
 class ValueChangeTest {
@@ -30,14 +33,19 @@ class ValueChangeTest {
 
     @Test
     void theTokenOfCorosyncIsNoSecret() {
-        ValueChange token = new ValueChange("totem token", Optional.of("3000"), Optional.of("5000"));
+        ValueChange token = new ValueChange(ValueKey.of("totem token"), Optional.of("3000"), Optional.of("5000"));
         assertThat(token.masked(ObjectChange.Part.COROSYNC, false)).isEqualTo(token);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"token", "meta token", "token (2)", "monitor every 10s token", "token if score=0 (expression value=a)"})
-    void aSecretIsKnownWhereverItsParameterStands(String name) {
-        assertThat(new ValueChange(name, Optional.of("hunter2"), Optional.of("hunter3")).masked(ObjectChange.Part.CIB, false).toString())
-                .doesNotContain("hunter");
+    @ValueSource(strings = {"<meta_attributes>%s</meta_attributes>", "<instance_attributes>%s%<s</instance_attributes>",
+            "<instance_attributes score='10'>%s</instance_attributes>", "<instance_attributes><rule score='0'/>%s</instance_attributes>",
+            "<op name='monitor' interval='10s'><instance_attributes>%s</instance_attributes></op>"})
+    void aSecretIsKnownInEverySet(String set) throws UnusableFileException {
+        String xml = "<primitive id='db'>" + set.formatted("<nvpair name='token' value='hunter2'/>") + "</primitive>";
+        var values = ConfigurationValues.of("resources", XmlText.parse(xml)).getOrDefault(ObjectKey.Type.RESOURCE.key("db"), Map.of());
+
+        assertThat(ValueChange.between(Map.of(), values).stream().map(value -> value.masked(ObjectChange.Part.CIB, false)).toList())
+                .asString().contains("(secret)").doesNotContain("hunter");
     }
 }

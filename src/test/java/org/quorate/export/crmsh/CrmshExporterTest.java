@@ -26,6 +26,8 @@ import org.quorate.export.DesignsToExport;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.change.ConfigurationValues;
+import org.quorate.export.change.ObjectKey;
+import org.quorate.export.change.ValueKey;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.finding.LeftOut;
 import org.quorate.finding.UnusableFileException;
@@ -149,11 +151,11 @@ class CrmshExporterTest {
         assertThat(values(loaded)).as(text + outcome.said()).isEqualTo(values(exported));
     }
 
-    private static Map<String, Map<String, String>> values(String cib) throws UnusableFileException {
+    private static Map<ObjectKey, Map<ValueKey, String>> values(String cib) throws UnusableFileException {
         XmlElement configuration =
                 XmlText.parse(cib).children().stream().filter(child -> child.name().equals("configuration")).findFirst().orElseThrow();
         return ConfigurationValues.of(configuration).entrySet().stream()
-                .filter(object -> !object.getValue().isEmpty() && !object.getValue().equals(Map.of("type", "remote")))
+                .filter(object -> !object.getValue().isEmpty() && !object.getValue().equals(Map.of(ValueKey.of("type"), "remote")))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 }

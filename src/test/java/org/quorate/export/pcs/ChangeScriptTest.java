@@ -25,6 +25,8 @@ import org.quorate.cib.XmlText;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.change.ConfigurationValues;
 import org.quorate.export.change.Differences;
+import org.quorate.export.change.ObjectKey;
+import org.quorate.export.change.ValueKey;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Bundle;
@@ -395,7 +397,7 @@ class ChangeScriptTest {
     }
 
     /// without what pcs leaves behind: sections without content, and sets without values
-    private static Map<String, Map<String, String>> values(String cib) throws UnusableFileException {
+    private static Map<ObjectKey, Map<ValueKey, String>> values(String cib) throws UnusableFileException {
         XmlElement configuration =
                 XmlText.parse(cib).children().stream().filter(child -> child.name().equals("configuration")).findFirst().orElseThrow();
         return ConfigurationValues.of(configuration).entrySet().stream().filter(object -> !object.getValue().isEmpty())

@@ -33,35 +33,46 @@ public record Form<R extends Record>(Class<R> type, List<Section> sections, Func
     /// @param applies  whether the section says something of a record
     /// @param isFolded whether it is folded at first
     /// @param count    the number of a record's entries, for the heading; 0 is not shown
-    public record Section(String title, List<Field> fields, Predicate<Record> applies, boolean isFolded, ToIntFunction<Record> count) {
+    public record Section(Kind kind, String title, List<Field> fields, Predicate<Record> applies, boolean isFolded,
+            ToIntFunction<Record> count) {
 
         public Section {
             fields = List.copyOf(fields);
         }
 
-        Section(String title, List<Field> fields) {
-            this(title, fields, _ -> true, false, _ -> 0);
+        Section(Kind kind, String title, List<Field> fields) {
+            this(kind, title, fields, _ -> true, false, _ -> 0);
         }
 
         public Section when(Predicate<Record> newApplies) {
-            return new Section(title, fields, newApplies, isFolded, count);
+            return new Section(kind, title, fields, newApplies, isFolded, count);
         }
 
         public Section folded() {
-            return new Section(title, fields, applies, true, count);
+            return new Section(kind, title, fields, applies, true, count);
         }
 
         public Section counting(ToIntFunction<Record> newCount) {
-            return new Section(title, fields, applies, isFolded, newCount);
+            return new Section(kind, title, fields, applies, isFolded, newCount);
         }
     }
 
     public static <R extends Record> Form<R> of(Class<R> type, Field... fields) {
-        return new Form<>(type, List.of(new Section("", List.of(fields))));
+        return new Form<>(type, List.of(new Section(Kind.OTHER, "", List.of(fields))));
+    }
+
+    public enum Kind { GENERAL, ADVANCED, OTHER }
+
+    public static Section general(Field... fields) {
+        return new Section(Kind.GENERAL, "General", List.of(fields));
+    }
+
+    public static Section advanced(Field... fields) {
+        return new Section(Kind.ADVANCED, "Advanced", List.of(fields));
     }
 
     public static Section section(String title, Field... fields) {
-        return new Section(title, List.of(fields));
+        return new Section(Kind.OTHER, title, List.of(fields));
     }
 
     /// The form of an object that is shown below another one. Only the first object has a "General" section with a name; this object's name
@@ -70,20 +81,20 @@ public record Form<R extends Record>(Class<R> type, List<Section> sections, Func
         List<Field> rare = new ArrayList<>();
         List<Section> rest = new ArrayList<>();
         for (Section section : sections) {
-            if (section.title().equals("General")) {
+            if (section.kind() == Kind.GENERAL) {
                 Map<Boolean, List<Field>> fields = section.fields().stream()
                         .collect(Collectors.partitioningBy(field -> field.component().equals("name")));
                 fields.get(true).stream().filter(field -> !rare.contains(field)).forEach(rare::add);
                 if (!fields.get(false).isEmpty()) {
-                    rest.add(new Section("", fields.get(false)).when(section.applies()));
+                    rest.add(new Section(Kind.OTHER, "", fields.get(false)).when(section.applies()));
                 }
-            } else if (section.title().equals("Advanced")) {
+            } else if (section.kind() == Kind.ADVANCED) {
                 rare.addAll(section.fields());
             } else {
                 rest.add(section);
             }
         }
-        rest.add(new Section("Advanced", rare).folded());
+        rest.add(advanced(rare.toArray(Field[]::new)).folded());
         return new Form<>(type, rest, words);
     }
 

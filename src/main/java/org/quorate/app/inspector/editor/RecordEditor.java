@@ -80,7 +80,7 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
     static <R extends Record> RecordEditor<R> details(Form<R> form, FormContext context, Changes<R> changes) {
         RecordEditor<R> editor = new RecordEditor<>(changes);
         Predicate<Field> detail = field -> !field.inRow();
-        editor.add(new Form.Section("", form.fields().filter(detail).toList()), context);
+        editor.add(new Form.Section(Form.Kind.OTHER, "", form.fields().filter(detail).toList()), context);
         return editor;
     }
 
@@ -109,6 +109,7 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
         int first = bound.size();
         section.fields().forEach(field -> rows.add(field.label(), field.help(), bind(field, context)));
         FoldingSection folding = new FoldingSection(section.title(), rows);
+        folding.setUserData(section.fields().size() == 1 ? section.fields().getFirst().component() : "");
         parts.add(new Part(section, section.title().isEmpty() ? rows : section.isFolded() ? folding.folded() : folding,
                 List.copyOf(bound.subList(first, bound.size()))));
         node.getChildren().setAll(parts.stream().map(Part::region).toList());

@@ -34,14 +34,14 @@ final class AdministrationForms {
 
     private static Form<Tag> tag() {
         return new Form<>(Tag.class, List.of(
-                section("General", ClusterForms.NAME),
+                Form.general(ClusterForms.NAME),
                 section("Tagged objects", Field.of("references", "", Editors.names("object", Suggestions::taggable))),
                 ClusterForms.RAW));
     }
 
     private static Form<AclRole> role() {
         return new Form<>(AclRole.class, List.of(
-                section("General", ClusterForms.NAME, Field.of("description", "Description", Editors.optionalText("none")).help(ClusterForms.DESCRIPTION)),
+                Form.general(ClusterForms.NAME, Field.of("description", "Description", Editors.optionalText("none")).help(ClusterForms.DESCRIPTION)),
                 section("Permissions (most specific applies)", Field.of("permissions", "", ListEditor.of(new ListEditor.Items<>(
                         FoldedEditor.of(RecordEditor.of(permission()), Summary::of), "permission",
                         context -> Optional.of(new AclRole.Permission(Optional.empty(), "read", Optional.of("/cib"), Optional.empty(), Optional.empty(), Optional.empty(),
@@ -65,21 +65,21 @@ final class AdministrationForms {
 
     private static Form<AclTarget> target() {
         return new Form<>(AclTarget.class, List.of(
-                section("General", ClusterForms.NAME),
+                Form.general(ClusterForms.NAME),
                 section("Roles", Field.of("roles", "", Editors.names("role", Suggestions::roles))),
                 ClusterForms.RAW));
     }
 
     private static Form<AclGroup> group() {
         return new Form<>(AclGroup.class, List.of(
-                section("General", ClusterForms.NAME),
+                Form.general(ClusterForms.NAME),
                 section("Roles", Field.of("roles", "", Editors.names("role", Suggestions::roles))),
                 ClusterForms.RAW));
     }
 
     private static Form<Alert> alert() {
         return new Form<>(Alert.class, List.of(
-                section("General", ClusterForms.NAME,
+                Form.general(ClusterForms.NAME,
                         Field.of("path", "Alert agent", Editors.required("A path")).help("Path of the program that Pacemaker calls for each event. Install it on every node."),
                         Field.of("description", "Description", Editors.optionalText("none")).help(ClusterForms.DESCRIPTION)),
                 section("Recipients", Field.of("recipients", "", ListEditor.ofRecords("recipient", recipient(),

@@ -32,7 +32,7 @@ final class BundleForms {
 
     private static Form<Bundle> bundle() {
         return new Form<>(Bundle.class, List.of(
-                section("General", ClusterForms.NAME,
+                Form.general(ClusterForms.NAME,
                         Field.of("child", "Resource inside the container", Editors.naming(Codec.TEXT.optional(), "none (container only)", Suggestions::primitives))
                                 .help("Resource that runs inside each replica. If set, each replica is a guest node."),
                         Field.of("description", "Description", Editors.optionalText("none")).help(ClusterForms.DESCRIPTION)),

@@ -73,11 +73,11 @@ final class ClusterForms {
 
     private static Form<ClusterNode> node() {
         return new Form<>(ClusterNode.class, List.of(
-                section("General", NAME,
+                Form.general(NAME,
                         Field.of("addresses", "Corosync addresses", Editors.texts("address")).help("One IP address or host name per Corosync link, in link order")),
                 sets("Node attributes", "attributes", SetForms.sets("standby", "maintenance")),
                 sets("Capacity (utilization)", "utilization", SetForms.sets("cpu", "memory", "hv_memory")),
-                section("Advanced",
+                Form.advanced(
                         Field.of("machine", "Host or VM", Controls.reference("unknown", Host.class, VirtualMachine.class)).help("Host or virtual machine on which this node runs"),
                         Field.of("nodeId", "Node ID", Editors.optionalText("assigned on export")).help("Corosync nodeid. It must not change while the node is in the cluster."),
                         Field.of("votes", "Quorum votes", Editors.optional(Codec.number(0, 255, ""), "1 (default)")).help("Number of quorum votes of this node"),
@@ -89,7 +89,7 @@ final class ClusterForms {
 
     private static Form<RemoteNodeEntry> entry() {
         return new Form<>(RemoteNodeEntry.class, List.of(
-                section("General", NAME),
+                Form.general(NAME),
                 section("Node attributes", Field.of("attributes", "", SetForms.sets("standby", "maintenance"))),
                 section("Capacity (utilization)", Field.of("utilization", "", SetForms.sets("cpu", "memory"))),
                 RAW));
@@ -97,7 +97,7 @@ final class ClusterForms {
 
     private static Form<QuorumDevice> quorumDevice() {
         return new Form<>(QuorumDevice.class, List.of(
-                section("General", NAME,
+                Form.general(NAME,
                         Field.of("place", "Location", Controls.reference("unknown", Site.class, Rack.class, Machine.class)).help("Location of the qnetd host"),
                         Field.of("model", "Quorum device model", Editors.suggesting(Codec.required("A model"), "net", "net")).help("Corosync supports only net, which connects to a qnetd host")),
                 section("qnetd", Field.of("net", "", CorosyncOptions.of("quorum.device.net"))),
@@ -108,18 +108,18 @@ final class ClusterForms {
     private static Form<Primitive> primitive() {
         EditorType<List<NvSet>> parameters = KnownParameters.headed("parameter", KnownOptions::parameters, SetForms.sets(FENCE));
         return new Form<>(Primitive.class, List.of(
-                section("General", NAME, AGENT).when(record -> !isFenceDevice(record)),
+                Form.general(NAME, AGENT).when(record -> !isFenceDevice(record)),
                 sets("Parameters", "instanceAttributes", parameters).when(record -> !isFenceDevice(record)),
                 sets("", "instanceAttributes", parameters).when(ClusterForms::isFenceDevice),
                 section("Device power and network", Field.of("wiring", "", OptionalEditor.of(RecordEditor.of(wiring()), "power and network data",
                         context -> Optional.of(new Primitive.Wiring(Optional.empty(), Optional.empty(), Optional.empty()))))).when(ClusterForms::isFenceDevice),
-                section("General", NAME, AGENT).when(ClusterForms::isFenceDevice),
+                Form.general(NAME, AGENT).when(ClusterForms::isFenceDevice),
                 section("Operations", Field.of("operationSet", "", SetForms.operations()))
                         .counting(record -> ((Primitive) record).operations().size()).folded(),
                 sets("Meta attributes", "metaAttributes", KnownParameters.of("meta attribute", KnownOptions::meta, SetForms.sets(META))).folded(),
                 sets("Utilization", "utilization", SetForms.sets("cpu", "memory", "hv_memory")).when(record -> !isFenceDevice(record)).folded(),
                 section("Typical times", Field.of("times", "", RecordEditor.of(times()))).when(record -> !isFenceDevice(record)).folded(),
-                section("Advanced",
+                Form.advanced(
                         Field.of("template", "Resource template", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::templates))
                                 .help("The resource inherits the template's agent, and every setting that the resource does not override"),
                         Field.of("description", "Description", Editors.optionalText("none")).help(DESCRIPTION),
@@ -167,7 +167,7 @@ final class ClusterForms {
 
     private static Form<Template> template() {
         return new Form<>(Template.class, List.of(
-                section("General", NAME,
+                Form.general(NAME,
                         Field.of("agent", "Agent", AgentEditor.type()).help("Agent of every primitive that uses this template"),
                         Field.of("description", "Description", Editors.optionalText("none")).help(DESCRIPTION)),
                 section("Parameters", Field.of("instanceAttributes", "", KnownParameters.of("parameter", KnownOptions::parameters, SetForms.sets()))),
@@ -179,24 +179,24 @@ final class ClusterForms {
 
     private static Form<Group> group() {
         return new Form<>(Group.class, List.of(
-                section("General", NAME),
+                Form.general(NAME),
                 section("Members (in start order)", Field.of("members", "", Editors.names("member", Suggestions::primitives))),
                 sets("Meta attributes", "metaAttributes", KnownParameters.of("meta attribute",
                         (owner, catalogue) -> OptionCatalogue.GROUP_META.all(), SetForms.sets(META))).folded(),
-                section("Advanced", Field.of("description", "Description", Editors.optionalText("none")).help(DESCRIPTION),
+                Form.advanced(Field.of("description", "Description", Editors.optionalText("none")).help(DESCRIPTION),
                         Field.of("instanceAttributes", "Group parameters", SetForms.sets()).help("Parameters that the members inherit")).folded(),
                 RAW));
     }
 
     private static Form<Clone> copies() {
         return new Form<>(Clone.class, List.of(
-                section("General", NAME),
+                Form.general(NAME),
                 section("Replicas", Field.of("replicas", "", ListEditor.ofRecords("replica", replica(), _ -> Optional.of(Replica.on("")),
                         replica -> !replica.node().isBlank())))
                         .when(record -> record instanceof Clone clone && (clone.isPromotable() || !clone.replicas().isEmpty())),
                 sets("Clone meta attributes", "metaAttributes", KnownParameters.of("meta attribute",
                         (owner, catalogue) -> OptionCatalogue.CLONE_META.all(), SetForms.sets())).folded(),
-                section("Advanced",
+                Form.advanced(
                         Field.of("child", "Cloned resource", Editors.naming(Codec.required("A resource"), "", Suggestions::clonable)).help("Primitive or group to clone"),
                         Field.of("master", "", Controls.flag("Legacy <master> syntax")).help("Old syntax for a promotable clone. Pacemaker 3.0 does not support it."),
                         Field.of("description", "Description", Editors.optionalText("none")).help(DESCRIPTION),
@@ -216,7 +216,7 @@ final class ClusterForms {
 
     private static Form<FencingLevel> level() {
         return new Form<>(FencingLevel.class, List.of(
-                section("General", NAME),
+                Form.general(NAME),
                 section("Fencing level",
                         Field.of("target", "Nodes to fence", target()).help("Nodes that this fencing level applies to"),
                         Field.of("index", "Level", Editors.suggesting(Codec.required("A level"), "1", "1", "2", "3")).help("Pacemaker tries the levels in ascending order until one succeeds"),

@@ -52,7 +52,7 @@ final class ConstraintForms {
 
     private static Form<LocationConstraint> location() {
         return new Form<>(LocationConstraint.class, List.of(
-                section("General", ClusterForms.NAME),
+                Form.general(ClusterForms.NAME),
                 section("Resource", Field.of("subject", "", subject()),
                         Field.of("role", "Only in role", Editors.suggesting(Codec.TEXT.optional(), "any", ROLES)).help(ROLE)),
                 section("Placement", Field.of("place", "", place()),
@@ -130,7 +130,7 @@ final class ConstraintForms {
 
     private static Form<ColocationConstraint> colocation() {
         return new Form<>(ColocationConstraint.class, List.of(
-                section("General", ClusterForms.NAME),
+                Form.general(ClusterForms.NAME),
                 section("Colocation",
                         resource("resource", "Resource"),
                         Field.of("role", "Only in role", Editors.suggesting(Codec.TEXT.optional(), "any", ROLES)).help(ROLE),
@@ -154,7 +154,7 @@ final class ConstraintForms {
 
     private static Form<ColocationSetConstraint> colocationSets() {
         return new Form<>(ColocationSetConstraint.class, List.of(
-                section("General", ClusterForms.NAME),
+                Form.general(ClusterForms.NAME),
                 section("Colocation", colocationScore(), influence(),
                         Field.of("sets", "Colocated resource sets", ResourceSetForms.ofColocation())
                                 .help("Each set is colocated with the next set. In a sequential set, each member is colocated with the previous member.")),
@@ -163,7 +163,7 @@ final class ConstraintForms {
 
     private static Form<OrderConstraint> order() {
         return new Form<>(OrderConstraint.class, List.of(
-                section("General", ClusterForms.NAME),
+                Form.general(ClusterForms.NAME),
                 section("Ordering",
                         Field.of("firstAction", "Action to wait for", Editors.suggesting(Codec.TEXT.optional(), "start (default)", ACTIONS)).help("Action of the first resource that must complete first"),
                         resource("first", "First resource"),
@@ -185,7 +185,7 @@ final class ConstraintForms {
 
     private static Form<OrderSetConstraint> orderSets() {
         return new Form<>(OrderSetConstraint.class, List.of(
-                section("General", ClusterForms.NAME),
+                Form.general(ClusterForms.NAME),
                 section("Ordering", kind(), symmetrical(),
                         Field.of("sets", "Resource sets (in start order)", ResourceSetForms.ofOrder())
                                 .help("Sets start one after another. So do the members of a sequential set.")),
@@ -194,7 +194,7 @@ final class ConstraintForms {
 
     private static Form<TicketConstraint> ticket() {
         return new Form<>(TicketConstraint.class, List.of(
-                section("General", ClusterForms.NAME),
+                Form.general(ClusterForms.NAME),
                 section("Ticket",
                         Field.of("ticket", "Required ticket", Editors.naming(Codec.required("A ticket"), "", Suggestions::tickets))
                                 .help("The resource runs only while the site holds this ticket. A ticket manager, such as Booth, grants and revokes it."),

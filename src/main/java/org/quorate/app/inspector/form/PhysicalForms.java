@@ -47,11 +47,11 @@ final class PhysicalForms {
     }
 
     private static Form<Site> site() {
-        return new Form<>(Site.class, List.of(section("General", NAME)));
+        return new Form<>(Site.class, List.of(Form.general(NAME)));
     }
 
     private static Form<SiteLink> siteLink() {
-        return new Form<>(SiteLink.class, List.of(section("General", NAME),
+        return new Form<>(SiteLink.class, List.of(Form.general(NAME),
                 section("Connection",
                         Field.of("from", "First site", Controls.required(Site.class)),
                         Field.of("to", "Second site", Controls.required(Site.class)),
@@ -59,12 +59,12 @@ final class PhysicalForms {
     }
 
     private static Form<Rack> rack() {
-        return new Form<>(Rack.class, List.of(section("General", NAME),
+        return new Form<>(Rack.class, List.of(Form.general(NAME),
                 section("Location", Field.of("site", "Site", Controls.reference("unknown", Site.class)))));
     }
 
     private static Form<PowerFeed> feed() {
-        return new Form<>(PowerFeed.class, List.of(section("General", NAME),
+        return new Form<>(PowerFeed.class, List.of(Form.general(NAME),
                 section("Power",
                         Field.of("site", "Site", Controls.reference("unknown", Site.class)),
                         Field.of("letter", "Feed letter", Editors.optionalText("none")).help("Short label of this power feed in diagrams"),
@@ -73,7 +73,7 @@ final class PhysicalForms {
     }
 
     private static Form<Pdu> pdu() {
-        return new Form<>(Pdu.class, List.of(section("General", NAME),
+        return new Form<>(Pdu.class, List.of(Form.general(NAME),
                 section("Power",
                         Field.of("rack", "Rack", Controls.reference("unknown", Rack.class)),
                         Field.of("feed", "Power feed", Controls.feed("unknown")),
@@ -91,7 +91,7 @@ final class PhysicalForms {
             }
             return text.strip();
         }, text -> text, "");
-        return new Form<>(Network.class, List.of(section("General", NAME),
+        return new Form<>(Network.class, List.of(Form.general(NAME),
                 section("Network",
                         Field.of("purpose", "Network purpose", Controls.choice(List.of(Network.Purpose.values()), purpose -> purpose.name().toLowerCase(java.util.Locale.ROOT))),
                         Field.of("subnet", "Subnet", Editors.optional(subnet, "unknown")),
@@ -100,14 +100,14 @@ final class PhysicalForms {
     }
 
     private static Form<Switch> networkSwitch() {
-        return new Form<>(Switch.class, List.of(section("General", NAME),
+        return new Form<>(Switch.class, List.of(Form.general(NAME),
                 section("Location", Field.of("place", "Location", Controls.reference("unknown", Rack.class, Site.class))),
                 section("Networks", Field.of("networks", "", Editors.references("network", Network.class))),
                 section("Power", Field.of("supplies", "", supplies()))));
     }
 
     private static Form<Host> host() {
-        return new Form<>(Host.class, List.of(section("General", NAME),
+        return new Form<>(Host.class, List.of(Form.general(NAME),
                 section("Location", Field.of("place", "Location", Controls.reference("unknown", Rack.class, Site.class))),
                 section("Power", Field.of("supplies", "", supplies())),
                 section("Network", Field.of("ports", "", ports())),
@@ -122,7 +122,7 @@ final class PhysicalForms {
     }
 
     private static Form<VirtualMachine> virtualMachine() {
-        return new Form<>(VirtualMachine.class, List.of(section("General", NAME),
+        return new Form<>(VirtualMachine.class, List.of(Form.general(NAME),
                 section("Location",
                         Field.of("host", "Host", Controls.reference("chosen by cluster or cloud", Host.class))
                                 .help("Host that runs this VM. Set it only if the cluster does not manage the VM."),
@@ -139,7 +139,7 @@ final class PhysicalForms {
     }
 
     private static Form<SharedStorage> storage() {
-        return new Form<>(SharedStorage.class, List.of(section("General", NAME),
+        return new Form<>(SharedStorage.class, List.of(Form.general(NAME),
                 section("Storage",
                         Field.of("place", "Location", Controls.reference("unknown", Rack.class, Site.class)),
                         Field.of("protocol", "Protocol", Editors.suggesting(Codec.TEXT.optional(), "unknown", "iSCSI", "FC", "NFS", "SAS"))),

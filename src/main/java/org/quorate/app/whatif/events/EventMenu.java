@@ -103,7 +103,7 @@ public final class EventMenu {
 
     private void split() {
         SplitGroups groups = new SplitGroups(session.facts());
-        if (dialogs.choose("Split the cluster network", new SplitForm(groups), List.of("Split", "Cancel")).equals("Split") && groups.isSplit()) {
+        if (dialogs.confirm("Split the cluster network", new SplitForm(groups), "Split") && groups.isSplit()) {
             chosen.accept(groups.event());
         }
     }

@@ -14,7 +14,7 @@ import org.quorate.simulate.sweep.SweepResult;
 /// Weak points that answer one question.
 ///
 /// @param title the question; the same for the same question of another sweep
-record WeakPointGroup(String title, List<WeakPoint> points) {
+record WeakPointGroup(String title, List<WeakPoint> points, boolean isOfSingleFailures) {
 
     static final String SINGLE = "Single points of failure";
     static final String LATENT = "Failures that prevent later fencing";
@@ -26,13 +26,13 @@ record WeakPointGroup(String title, List<WeakPoint> points) {
     /// The single points of failure, the worst first; then, of a sweep of more than those, the smallest sets by what they take along.
     static List<WeakPointGroup> of(SweepResult result, Function<Part, Culprit> naming) {
         List<WeakPointGroup> groups = new ArrayList<>();
-        groups.add(new WeakPointGroup(SINGLE, WeakPoint.single(result, naming)));
+        groups.add(new WeakPointGroup(SINGLE, WeakPoint.single(result, naming), true));
         if (result.failures().stream().anyMatch(failure -> failure.failed().size() > 1)) {
             groups.add(sets("Smallest combinations that lose quorum", Gravity.QUORUM, result.quorum(), naming));
             add(groups, "Combinations that prevent fencing of %s", Gravity.FENCING, result.fencing(), naming);
             add(groups, "Combinations that leave %s stopped", Gravity.SERVICES, result.services(), naming);
         } else {
-            Optional.of(WeakPoint.latent(result, naming)).filter(points -> !points.isEmpty()).ifPresent(points -> groups.add(new WeakPointGroup(LATENT, points)));
+            Optional.of(WeakPoint.latent(result, naming)).filter(points -> !points.isEmpty()).ifPresent(points -> groups.add(new WeakPointGroup(LATENT, points, false)));
         }
         return groups;
     }
@@ -47,6 +47,6 @@ record WeakPointGroup(String title, List<WeakPoint> points) {
     }
 
     private static WeakPointGroup sets(String title, Gravity gravity, List<List<Part>> sets, Function<Part, Culprit> naming) {
-        return new WeakPointGroup(title, sets.stream().map(parts -> new WeakPoint(parts.stream().map(naming).toList(), gravity, Toll.UNTOLD)).toList());
+        return new WeakPointGroup(title, sets.stream().map(parts -> new WeakPoint(parts.stream().map(naming).toList(), gravity, Toll.UNTOLD)).toList(), false);
     }
 }

@@ -31,7 +31,7 @@ sealed interface WeakPointLine {
             boolean open = !closed.contains(group.title());
             lines.add(new Head(group, open));
             if (open && group.points().isEmpty()) {
-                lines.add(new None(group.title().equals(WeakPointGroup.SINGLE) ? "No single failure loses quorum, leaves a service stopped or blocks recovery." : "No such failures found."));
+                lines.add(new None(group.isOfSingleFailures() ? "No single failure loses quorum, leaves a service stopped or blocks recovery." : "No such failures found."));
             }
             if (open) {
                 AlikePoints.of(group.points()).forEach(alike -> add(lines, alike, unfolded.contains(alike)));

@@ -108,7 +108,7 @@ public final class WeakPointsPanel implements Panel {
             groups = found;
             closed.clear();
             unfolded.clear();
-            groups.stream().filter(group -> group.points().size() > MANY && !group.title().equals(WeakPointGroup.SINGLE)).forEach(group -> closed.add(group.title()));
+            groups.stream().filter(group -> group.points().size() > MANY && !group.isOfSingleFailures()).forEach(group -> closed.add(group.title()));
             count.set(groups.isEmpty() ? 0 : groups.getFirst().points().size());
             list.getItems().setAll(WeakPointLine.of(groups, closed, unfolded));
         }

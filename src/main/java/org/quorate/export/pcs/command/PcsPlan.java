@@ -3,7 +3,6 @@ package org.quorate.export.pcs.command;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-
 import org.quorate.analysis.Preparation;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.ElementId;
@@ -70,13 +69,17 @@ public record PcsPlan(String clusterName, List<Member> nodes, Optional<Setup> se
     /// Steps under one heading.
     ///
     /// @param section of the CIB, to which they contribute
-    public record Part(String section, String title, List<Step> steps) {
+    public record Part(String section, String title, List<Step> steps, boolean addsRemoteNodes) {
+        public Part(String section, String title, List<Step> steps) {
+            this(section, title, steps, false);
+        }
+
         public Part {
             steps = List.copyOf(steps);
         }
 
         public Part withSteps(List<Step> newSteps) {
-            return new Part(section, title, newSteps);
+            return new Part(section, title, newSteps, addsRemoteNodes);
         }
     }
 

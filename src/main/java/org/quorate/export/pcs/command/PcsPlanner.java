@@ -39,7 +39,6 @@ import org.quorate.model.Unmodelled;
 /// Resources keep the order of the document, because the order decides between nodes that are otherwise equal. What
 /// refers to resources comes after them: node entries, fencing levels, tags, constraints, the rest.
 public final class PcsPlanner {
-    public static final String REMOTE_NODES = "Remote nodes";
 
     /// sections whose objects have a place among the parts
     private static final Set<String> TYPED = Set.of("resources", "constraints", "fencing-topology", "tags", "acls", "alerts");
@@ -120,25 +119,26 @@ public final class PcsPlanner {
                 default -> List.of();
             };
             if (!steps.isEmpty()) {
-                append(parts, title(element), steps);
+                append(parts, element, steps);
             }
         }
         return parts;
     }
 
-    private static void append(List<Part> parts, String title, List<Step> steps) {
+    private static void append(List<Part> parts, ClusterElement element, List<Step> steps) {
+        String title = title(element);
         if (!parts.isEmpty() && parts.getLast().title().equals(title)) {
             Part last = parts.removeLast();
             parts.add(last.withSteps(Stream.concat(last.steps().stream(), steps.stream()).toList()));
         } else {
-            parts.add(new Part("resources", title, steps));
+            parts.add(new Part("resources", title, steps, element instanceof Primitive primitive && primitive.isRemoteConnection()));
         }
     }
 
     private static String title(ClusterElement element) {
         return switch (element) {
             case Primitive primitive when primitive.isFenceDevice() -> "Fence devices";
-            case Primitive primitive when primitive.isRemoteConnection() -> REMOTE_NODES;
+            case Primitive primitive when primitive.isRemoteConnection() -> "Remote nodes";
             case Primitive primitive when primitive.guestNode().isPresent() -> "Guest node VMs";
             default -> "Resources";
         };

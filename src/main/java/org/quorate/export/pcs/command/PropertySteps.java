@@ -20,8 +20,6 @@ public final class PropertySteps {
     static final Set<String> RUN_TIME = ConfigurationValues.RUN_TIME;
 
     public static final String WATCHDOG_TIMEOUT = "stonith-watchdog-timeout";
-    /// why that property is no word of pcs
-    public static final String BEFORE_SBD = WATCHDOG_TIMEOUT + " before SBD is running";
 
     /// The properties that pcs knows, from the metadata of Pacemaker 2.1's daemons.
     private static final Set<String> KNOWN = Set.of("batch-limit", "cluster-delay", "cluster-ipc-limit", "cluster-recheck-interval",
@@ -68,13 +66,14 @@ public final class PropertySteps {
             steps.add(say(List.of("property", "set"), Pairs.of(List.of(set.withPairs(sayable)))));
         }
         set.pairs().forEach(pair -> limit(pair).ifPresent(reason ->
-                steps.add(new Step.Insert("crm_config", cib.pair("crm_config", index, pair.name()), reason, List.of()))));
+                steps.add(new Step.Insert("crm_config", cib.pair("crm_config", index, pair.name()), reason, List.of(),
+                        pair.name().equals(WATCHDOG_TIMEOUT)))));
         return steps;
     }
 
     public static Optional<String> limit(Nv pair) {
         return first(PcsLimits.pairs(List.of(pair), "properties"),
-                when(pair.name().equals(WATCHDOG_TIMEOUT), BEFORE_SBD),
+                when(pair.name().equals(WATCHDOG_TIMEOUT), pair.name() + " before SBD is running"),
                 when(!KNOWN.contains(pair.name()), "the property " + pair.name()));
     }
 

@@ -47,7 +47,7 @@ public record Spelling(String pcs, String insert, String heading, boolean escape
             case Step.Say _, Step.Create _ -> command(pcs, arguments(step));
             case Step.Forced forced ->
                     Stream.concat(Stream.of("# " + ShellQuoting.comment(forced.reason())), command(pcs, arguments(step)).stream()).toList();
-            case Step.Insert(var section, var xml, var reason, _) -> xml(insert, section, xml, reason);
+            case Step.Insert(var section, var xml, var reason, _, _) -> xml(insert, section, xml, reason);
             case Step.Replace(var section, var xml, var reason, _) -> xml("replace_xml %s %s", section, xml, reason);
             case Step.Drop(var section, var xml, var reason, _) -> xml("drop_xml %s %s", section, xml, reason);
         };
@@ -64,7 +64,7 @@ public record Spelling(String pcs, String insert, String heading, boolean escape
             case Step.Say(var words, _) -> guarded(words);
             case Step.Create(var words, _) -> withoutDefaults(words);
             case Step.Forced(var words, _, _) -> Stream.concat(Stream.of("--force"), guarded(words).stream()).toList();
-            case Step.Insert(var section, var xml, _, _) -> List.of(section, xml);
+            case Step.Insert(var section, var xml, _, _, _) -> List.of(section, xml);
             case Step.Replace(var section, var xml, _, _) -> List.of(section, xml);
             case Step.Drop(var section, var xml, _, _) -> List.of(section, xml);
         };

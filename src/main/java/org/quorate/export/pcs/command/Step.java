@@ -1,7 +1,6 @@
 package org.quorate.export.pcs.command;
 
 import java.util.List;
-
 import org.quorate.model.ElementId;
 
 /// One step of building the configuration on the work copy.
@@ -59,7 +58,12 @@ public sealed interface Step {
     /// An element of the CIB that pcs has no words for, put into a section with cibadmin.
     ///
     /// @param reason what pcs has no words for
-    record Insert(String section, String xml, String reason, List<ElementId> from) implements Step {
+    /// @param needsSbd whether it sets the watchdog timeout, which pcs accepts only while SBD runs
+    record Insert(String section, String xml, String reason, List<ElementId> from, boolean needsSbd) implements Step {
+        public Insert(String section, String xml, String reason, List<ElementId> from) {
+            this(section, xml, reason, from, false);
+        }
+
         public Insert {
             from = List.copyOf(from);
         }
