@@ -54,6 +54,8 @@ public enum Verb {
     LIKE(1),
     /// a property of a parameter that names targets; only in the built-in catalogue
     TARGET_LIST(2, List.of("single", "binding", "node:vm", "node=vm")),
+    /// the address that it routes to its node; only in the built-in catalogue
+    ROUTES(1),
     /// the SNMP version that a fence agent uses by default; only in the built-in catalogue
     SNMP(1, List.of("1", "2c", "3", "unset"));
 
@@ -91,6 +93,6 @@ public enum Verb {
 
     /// The verbs of the profile format.
     static List<String> ofProfiles() {
-        return Stream.of(values()).filter(verb -> verb != TARGET_LIST && verb != SNMP).map(Verb::word).toList();
+        return Stream.of(values()).filter(verb -> verb != TARGET_LIST && verb != SNMP && verb != ROUTES).map(Verb::word).toList();
     }
 }

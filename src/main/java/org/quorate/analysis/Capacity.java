@@ -134,7 +134,7 @@ public final class Capacity {
     }
 
     /// The virtual machines and services that find no place on these nodes when each takes the first node with room, those of high
-    /// priority and great demand first.
+    /// priority and great demand first. This is an estimate for sizing; where the strategy uses utilization, the scheduler decides.
     ///
     /// @param allowed whether a virtual machine may run on a node
     public List<Primitive> homeless(Collection<Node> hosts, BiPredicate<Primitive, Node> allowed) {

@@ -81,7 +81,7 @@ public final class Facts {
         locations = new Lazy<>(() -> new Locations(resources(), preferences()));
         fencePaths = new Lazy<>(() -> new FencePaths(topology, fencing(), fenceTimeouts(), locations(), new WatchdogWait(this)));
         guests = new Lazy<>(() -> new Guests(remotes(), resources(), locations()));
-        fenceDelays = new Lazy<>(() -> new FenceDelays(topology, version(), fencing(), nodes(), votes()));
+        fenceDelays = new Lazy<>(() -> new FenceDelays(topology, version(), fencing(), nodes(), votes(), fencePaths()));
         fenceTimeouts = new Lazy<>(() -> new FenceTimeouts(topology, version(), sbd()));
         fencingMatrix = new Lazy<>(() -> FencingMatrix.of(fencing(), fencePaths(), nodes(), resources(), locations()));
         links = new Lazy<>(() -> Links.of(topology, software, nodes()));

@@ -1,13 +1,16 @@
 package org.quorate.analysis;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.FenceFailure.Kind;
@@ -37,7 +40,8 @@ public final class FenceAvailability {
     private final Fencing fencing;
     private final FencePaths paths;
     private final FencingMatrix matrix;
-    private final List<Node> members;
+    private final Facts facts;
+    private final Map<BitSet, List<Node>> survivors = new ConcurrentHashMap<>();
     private final WatchdogWait watchdog;
     private final Outage healthy;
     private final Map<String, List<Try>> tries = new ConcurrentHashMap<>();
@@ -48,7 +52,7 @@ public final class FenceAvailability {
         fencing = facts.fencing();
         paths = facts.fencePaths();
         matrix = facts.fencingMatrix();
-        members = facts.nodes().clusterNodes();
+        this.facts = facts;
         watchdog = new WatchdogWait(facts);
         healthy = facts.faultTree().outage(List.of());
     }
@@ -102,7 +106,7 @@ public final class FenceAvailability {
     private record Need(Predicate<Outage> holds, FenceFailure otherwise) {
     }
 
-    /// Whether the cluster nodes that survive an outage can fence a node, by its [#outlook].
+    /// Whether the largest partition after an outage can fence a node, by its [#outlook].
     public boolean canFence(Node node, Outage outage) {
         return outlook(node, survivors(outage), outage).possible();
     }
@@ -123,8 +127,13 @@ public final class FenceAvailability {
         return outage.works(node) && !canFence(node, outage) && canFence(node) && !survivors(outage).stream().allMatch(node::equals);
     }
 
+    /// The nodes of the partitions with the most votes.
     private List<Node> survivors(Outage outage) {
-        return members.stream().filter(outage::works).toList();
+        ToIntFunction<Set<Node>> votes = nodes -> nodes.stream().mapToInt(node -> facts.votes().nodes().getOrDefault(node.name(), 0)).sum();
+        return survivors.computeIfAbsent(outage.numbers(), _ -> {
+            List<Set<Node>> all = facts.links().partitions(outage, facts.votes());
+            return all.stream().filter(each -> votes.applyAsInt(each) == votes.applyAsInt(all.getFirst())).flatMap(Set::stream).toList();
+        });
     }
 
     /// Whether a device has an address, and its hardware for a target responds to a cluster node during an outage.

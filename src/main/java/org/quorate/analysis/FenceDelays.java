@@ -1,9 +1,9 @@
 package org.quorate.analysis;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
@@ -18,8 +18,10 @@ public final class FenceDelays {
     private final Fencing fencing;
     private final Nodes nodes;
     private final Votes votes;
+    private final FencePaths paths;
 
-    FenceDelays(Topology topology, PacemakerVersion version, Fencing fencing, Nodes nodes, Votes votes) {
+    FenceDelays(Topology topology, PacemakerVersion version, Fencing fencing, Nodes nodes, Votes votes, FencePaths paths) {
+        this.paths = paths;
         this.topology = topology;
         this.version = version;
         this.fencing = fencing;
@@ -82,40 +84,60 @@ public final class FenceDelays {
     public boolean isRace() {
         List<Node> members = nodes.clusterNodes();
         return members.size() == 2 && votes.twoNode() && fencing.isEnabled() && byPriority() == 0
-                && members.stream().allMatch(node -> fencing.covering(node.name()).findAny().isPresent())
-                && !isRandom(members) && first(members.getFirst()) == first(members.getLast());
+                && tie().isPresent();
     }
 
-    private boolean isRandom(List<Node> members) {
-        return members.stream().anyMatch(node -> {
-            Predicate<FenceDevice> waits = device -> max(device) > base(device, node.name());
-            // without levels any of them may be the first
-            return fencing.levels(node.name()).isEmpty() ? tried(node).allMatch(waits) : tried(node).anyMatch(waits);
-        });
+    /// The delay before a node is fenced, in ms. The bounds differ if a part of it is random.
+    public record Wait(long least, long most) {
+    }
+
+    /// The delay until these devices fence a node. Each device waits before its attempt, so the levels that fail first count too.
+    ///
+    /// Source: daemons/fenced/fenced_commands.c (`schedule_stonith_command`)
+    public Wait until(List<String> devices, Node node) {
+        Stream<String> failed = attempts(node).takeWhile(step -> step.level().isPresent() && !step.devices().equals(devices))
+                .map(step -> step.devices().getFirst());
+        List<FenceDevice> all = Stream.concat(failed, devices.stream()).flatMap(name -> fencing.device(name).stream()).toList();
+        return new Wait(all.stream().mapToLong(device -> base(device, node.name())).sum(),
+                all.stream().mapToLong(device -> Math.max(max(device), base(device, node.name()))).sum());
+    }
+
+    /// The first fixed delay that two nodes have in common at the same fencing level.
+    private Optional<Wait> tie() {
+        List<Wait> one = waits(nodes.clusterNodes().getFirst());
+        List<Wait> other = waits(nodes.clusterNodes().getLast());
+        return IntStream.range(0, Math.min(one.size(), other.size())).filter(level -> one.get(level).equals(other.get(level)))
+                .mapToObj(one::get).filter(wait -> wait.least() == wait.most()).findFirst();
+    }
+
+    /// The delay of each level. Without levels any device can be the first, so the shortest delay counts.
+    private List<Wait> waits(Node node) {
+        Stream<Wait> waits = racing(node).map(step -> until(step.devices(), node));
+        return !fencing.levels(node.name()).isEmpty() ? waits.toList()
+                : waits.min(Comparator.comparingLong(Wait::least).thenComparingLong(Wait::most)).stream().toList();
     }
 
     /// How long both wait in a race, in ms.
     public long inRace() {
-        return first(nodes.clusterNodes().getFirst());
+        return tie().map(Wait::least).orElse(0L);
     }
 
     /// The devices that may fence a node at once.
     public Stream<FenceDevice> prompt(Node node) {
-        return tried(node).filter(device -> Math.max(max(device), base(device, node.name())) == 0);
+        return racing(node).filter(step -> until(step.devices(), node).most() == 0)
+                .flatMap(step -> step.devices().stream()).flatMap(name -> fencing.device(name).stream());
     }
 
-    /// The wait before a node is dead: of any device, or of all those of its first level, one after the other.
-    private long first(Node node) {
-        LongStream delays = tried(node).mapToLong(device -> base(device, node.name()));
-        return fencing.levels(node.name()).isEmpty() ? delays.min().orElse(0) : delays.sum();
+    /// The steps whose agents another node calls. The fencer skips the others without a delay.
+    private Stream<Fencing.Step> attempts(Node node) {
+        return fencing.steps(node.name()).stream().filter(step -> !step.devices().isEmpty()
+                && step.devices().stream().allMatch(name -> paths.isCalled(name, node)));
     }
 
-    /// The devices that may be the first to fence a node: with levels, those of the first one; without, the watchdog only if it is alone.
-    private Stream<FenceDevice> tried(Node node) {
-        if (!fencing.levels(node.name()).isEmpty()) {
-            return fencing.steps(node.name()).getFirst().devices().stream().flatMap(name -> fencing.device(name).stream());
-        }
-        List<FenceDevice> all = fencing.covering(node.name()).toList();
-        return all.stream().filter(device -> all.size() == 1 || device.agent() != FenceAgent.WATCHDOG);
+    /// The attempts that can fence a running node. The watchdog counts only if it is alone.
+    private Stream<Fencing.Step> racing(Node node) {
+        List<Fencing.Step> all = attempts(node).toList();
+        return all.stream().filter(step -> step.devices().stream().flatMap(name -> fencing.device(name).stream())
+                .noneMatch(device -> device.agent() == FenceAgent.KDUMP || device.agent() == FenceAgent.WATCHDOG && all.size() > 1));
     }
 }

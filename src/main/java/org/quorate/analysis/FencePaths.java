@@ -70,6 +70,12 @@ public final class FencePaths {
         return isMissing ? Verdict.of(Cause.NO_ADDRESS, device.name() + " has no address") : Verdict.WORKS;
     }
 
+    /// Whether another node calls a device to fence a node, with whatever result.
+    boolean isCalled(String name, Node node) {
+        return fencing.device(name).filter(device -> device.enabled() && device.reach(node.name()) != FenceDevice.Reach.NO
+                && execution(device, node).isPossible()).isPresent();
+    }
+
     private static Verdict plug(FenceDevice device, Node node) {
         return FencePlug.missed(device, node.name()).filter(_ -> device.reach(node.name()) != FenceDevice.Reach.NO)
                 .map(plug -> Verdict.of(Cause.WRONG_PLUG, "%s can identify %s only by %s"

@@ -21,6 +21,7 @@ import org.quorate.compose.fencing.Coverage.Failure;
 import org.quorate.compose.fencing.Coverage.Status;
 import org.quorate.compose.fencing.PlannedLevel;
 import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 /// The verdict above the coverage columns, and the times and notes below them.
 final class CoveragePane {
@@ -71,13 +72,13 @@ final class CoveragePane {
     void show(Forecast forecast) {
         Coverage coverage = forecast.coverage();
         int nodes = coverage.cells().size();
-        long unfenced = coverage.nodesWith(Status.NOT_FENCED);
-        long unknown = coverage.nodesWith(Status.UNKNOWN);
-        if (unfenced > 0) {
+        List<String> unfenced = coverage.nodesWith(Status.NOT_FENCED);
+        long unknown = coverage.nodesWith(Status.UNKNOWN).size();
+        if (!unfenced.isEmpty()) {
             long cases = Stream.of(Failure.values())
                     .filter(failure -> coverage.column(failure).anyMatch(cell -> cell.status() == Status.NOT_FENCED)).count();
-            showVerdict("error", "mdi2s-shield-alert", "Fencing fails in " + cases + " of " + Failure.values().length + " cases",
-                    "for " + unfenced + " of " + Count.of(nodes, "node"));
+            showVerdict("error", "mdi2s-shield-alert", "Fencing fails for " + unfenced.size() + " of " + Count.of(nodes, "node"),
+                    "%s, in %d of %d cases".formatted(Names.listed(unfenced, 2), cases, Failure.values().length));
         } else if (unknown > 0) {
             showVerdict("unknown", "mdi2h-help-circle-outline", "Coverage of " + Count.of(unknown, "node") + " is not fully known",
                     "Click a grey cell to see what is missing.");

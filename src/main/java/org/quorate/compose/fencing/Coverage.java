@@ -85,8 +85,9 @@ public record Coverage(Map<Node, List<Cell>> cells) {
         return cells.values().stream().map(row -> row.get(Failure.ALL.indexOf(failure)));
     }
 
-    /// The number of nodes that have a status in any failure.
-    public long nodesWith(Status status) {
-        return cells.values().stream().filter(row -> row.stream().anyMatch(cell -> cell.status() == status)).count();
+    /// The names of the nodes that have a status in any failure.
+    public List<String> nodesWith(Status status) {
+        return cells.entrySet().stream().filter(row -> row.getValue().stream().anyMatch(cell -> cell.status() == status))
+                .map(row -> row.getKey().name()).toList();
     }
 }

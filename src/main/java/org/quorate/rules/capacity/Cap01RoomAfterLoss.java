@@ -11,14 +11,14 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
 import org.quorate.finding.Severity;
 import org.quorate.model.Element;
-import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.headroom.CapacityShortage;
 import org.quorate.text.Names;
 
 final class Cap01RoomAfterLoss implements Rule {
@@ -40,39 +40,30 @@ final class Cap01RoomAfterLoss implements Rule {
 
     @Override
     public Optional<String> missing(Facts facts) {
-        return facts.capacity().isKnown() ? facts.capacity().unsizedText().filter(_ -> check(facts).findAny().isEmpty())
-                : Optional.of(
-                        "The design does not specify the capacity of every cluster node and the utilization of the virtual machines.");
+        return CapacityShortage.of(facts).missing().filter(_ -> check(facts).findAny().isEmpty());
     }
 
     @Override
     public Stream<Problem> check(Facts facts) {
         List<Node> nodes = facts.nodes().clusterNodes();
-        Map<Node, List<Primitive>> homeless = new LinkedHashMap<>();
+        Map<Node, List<? extends Resource>> homeless = new LinkedHashMap<>();
         nodes.forEach(lost -> {
-            List<Primitive> without = without(facts, nodes, lost);
+            List<? extends Resource> without =
+                    CapacityShortage.of(facts).after(facts.failureDomains().outage(List.of(lost.machine().orElse(lost.element()))));
             if (!without.isEmpty()) {
                 homeless.put(lost, without);
             }
         });
         return nodes.size() < 2 ? Stream.empty() : homeless.entrySet().stream()
                 .max(Comparator.comparingInt(entry -> entry.getValue().size())).stream()
-                .map(worst -> problem(worst.getKey(), worst.getValue(), homeless.keySet()));
+                .map(worst -> problem(facts, worst.getKey(), worst.getValue(), homeless.keySet()));
     }
 
-    private static List<Primitive> without(Facts facts, List<Node> nodes, Node lost) {
-        Outage outage = facts.failureDomains().outage(lost.machine().stream().toList());
-        List<Node> left = nodes.stream().filter(node -> !node.equals(lost) && outage.works(node)).toList();
-        // that a machine may run nowhere else is a matter of DOM-07
-        return facts.capacity().homeless(left, facts.locations()::allows).stream()
-                .filter(vm -> left.stream().anyMatch(node -> facts.locations().allows(vm, node))).toList();
-    }
-
-    private static Problem problem(Node lost, List<Primitive> homeless, Set<Node> all) {
+    private static Problem problem(Facts facts, Node lost, List<? extends Resource> homeless, Set<Node> all) {
         Problem problem = Problem.of("If %s fails, the remaining nodes do not have enough capacity for %s."
                 .formatted(lost.name(), Names.first(homeless.stream().map(Element::name).toList(), 3)),
-                Stream.concat(Stream.of(lost.element()), homeless.stream().map(Primitive::id)).toList())
-                .because("Resources that do not fit stay stopped.");
+                Stream.concat(Stream.of(lost.element()), homeless.stream().map(Resource::id)).toList())
+                .because(CapacityShortage.of(facts).consequence());
         Problem told = all.size() == 1 ? problem
                 : problem.because("Capacity is also insufficient if one of these nodes fails: %s.".formatted(all.stream()
                 .filter(node -> !node.equals(lost)).map(Node::name).collect(Collectors.joining(", "))));

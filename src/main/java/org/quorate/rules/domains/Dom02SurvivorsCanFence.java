@@ -19,6 +19,8 @@ import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.simulate.prevention.Precautions;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.text.Names;
 
 final class Dom02SurvivorsCanFence implements Rule {
@@ -71,7 +73,8 @@ final class Dom02SurvivorsCanFence implements Rule {
     public Stream<Problem> check(Facts facts) {
         Map<FailureDomain, List<Node>> stuck = new LinkedHashMap<>();
         if (facts.fencing().isEnabled()) {
-            facts.failureDomains().all().forEach(domain -> stuck.put(domain, stuck(facts, facts.failureDomains().outage(domain))));
+            WhatIf whatIf = WhatIf.of(facts);
+            facts.failureDomains().all().forEach(domain -> stuck.put(domain, stuck(whatIf, facts.failureDomains().outage(domain))));
         }
         // one remedy for all: a cluster has watchdogs or has none
         List<Node> all = facts.nodes().all().stream().filter(node -> stuck.values().stream().anyMatch(nodes -> nodes.contains(node))).toList();
@@ -85,16 +88,16 @@ final class Dom02SurvivorsCanFence implements Rule {
                         .formatted(domain, Names.listed(stuck.stream().map(Node::name).toList())),
                 Stream.concat(Stream.of(domain.element()), stuck.stream().map(Node::element)).toList())
                 .because("Every fencing method fails too, so the cluster does not recover the resources that ran there.");
-        for (Edit edit : Precautions.forFencing(facts, outage, all, changed -> stuck(changed, changed.faultTree().outage(outage.failed())).isEmpty())) {
+        for (Edit edit : Precautions.forFencing(facts, outage, all,
+                changed -> stuck(changed.keep(WhatIf.class, "", () -> WhatIf.of(changed)), changed.faultTree().outage(outage.failed())).isEmpty())) {
             problem = problem.choice(edit);
         }
         return problem;
     }
 
-    /// Nobody waits for fencing where no cluster node is left.
-    private static List<Node> stuck(Facts facts, Outage outage) {
-        return facts.nodes().clusterNodes().stream().noneMatch(outage::works) ? List.of()
-                : facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST && !outage.works(node))
-                .filter(node -> facts.fencing().isCovered(node) && !facts.fenceAvailability().canFence(node, outage)).toList();
+    /// Other rules report a loss of quorum, and nodes that can never be fenced.
+    private static List<Node> stuck(WhatIf whatIf, Outage outage) {
+        return whatIf.plan(whatIf.running(), outage).duties().stream().filter(duty -> duty.isLost() && !duty.outlook().possible())
+                .map(FencingPlan.Duty::target).filter(whatIf.facts().fenceAvailability()::canFence).toList();
     }
 }

@@ -6,15 +6,15 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.finding.Severity;
 import org.quorate.model.Element;
-import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.headroom.CapacityShortage;
 import org.quorate.text.Names;
 
 final class Dom11RoomAfterDomainLoss implements Rule {
@@ -36,9 +36,7 @@ final class Dom11RoomAfterDomainLoss implements Rule {
 
     @Override
     public Optional<String> missing(Facts facts) {
-        return facts.capacity().isKnown() ? facts.capacity().unsizedText().filter(_ -> check(facts).findAny().isEmpty())
-                : Optional.of(
-                        "The design does not specify the capacity of every cluster node and the utilization of the virtual machines.");
+        return CapacityShortage.of(facts).missing().filter(_ -> check(facts).findAny().isEmpty());
     }
 
     @Override
@@ -50,16 +48,15 @@ final class Dom11RoomAfterDomainLoss implements Rule {
     /// only domains that take several hosts and leave some: a single host is the concern of CAP-01
     private static Stream<Problem> problem(Facts facts, FailureDomain domain) {
         Outage outage = facts.failureDomains().outage(domain);
-        List<Node> left = facts.nodes().clusterNodes().stream().filter(outage::works).toList();
-        int lost = facts.nodes().clusterNodes().size() - left.size();
-        List<Primitive> homeless = lost < 2 || left.isEmpty() ? List.of() : facts.capacity().homeless(left, facts.locations()::allows);
+        long lost = facts.nodes().clusterNodes().stream().filter(node -> !outage.works(node)).count();
+        List<? extends Resource> homeless = lost < 2 ? List.of() : CapacityShortage.of(facts).after(outage);
         if (homeless.isEmpty()) {
             return Stream.empty();
         }
         Problem problem = Problem.of("If %s fails, the remaining nodes do not have enough capacity for %s."
                 .formatted(domain, Names.first(homeless.stream().map(Element::name).toList(), 3)),
-                Stream.concat(Stream.of(domain.element()), homeless.stream().map(Primitive::id)).toList())
-                .because("Resources that do not fit stay stopped.");
+                Stream.concat(Stream.of(domain.element()), homeless.stream().map(Resource::id)).toList())
+                .because(CapacityShortage.of(facts).consequence());
         return Stream.of(homeless.stream().anyMatch(vm -> Capacity.priority(vm) > 0) ? problem.as(Severity.ERROR) : problem);
     }
 }

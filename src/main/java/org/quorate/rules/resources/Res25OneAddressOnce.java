@@ -7,12 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.Asset;
+import org.quorate.agents.Verb;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Ownership;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.ElementId;
+import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
@@ -37,7 +39,13 @@ final class Res25OneAddressOnce implements Rule {
                 new ArrayList<>(owned.owners().stream().map(owner -> new User(owner.name(), owner.id())).toList())));
         // two nodes with one address are a matter of other rules
         nodes(facts).distinct().forEach(node -> Optional.ofNullable(users.get(node.getKey())).ifPresent(same -> same.add(node.getValue())));
-        return users.entrySet().stream().filter(entry -> entry.getValue().size() > 1)
+        // a cloud's route and the address on the node form a pair, so routes conflict only with each other
+        Map<String, List<User>> routes = new LinkedHashMap<>();
+        facts.topology().all(Primitive.class).forEach(each -> facts.agent(each).value(Verb.ROUTES).ifPresent(address ->
+                routes.computeIfAbsent(Addresses.plain(address), _ -> new ArrayList<>()).add(new User(each.name(), each.id()))));
+        // resources that move together can serve one routing table each
+        routes.values().removeIf(same -> same.stream().skip(1).allMatch(each -> facts.colocations().areTied(same.getFirst().name(), each.name())));
+        return Stream.concat(users.entrySet().stream(), routes.entrySet().stream()).filter(entry -> entry.getValue().size() > 1)
                 .map(entry -> Problem.of("%s have the same IP address (%s)."
                         .formatted(Names.listed(entry.getValue().stream().map(User::name).toList()), entry.getKey()),
                         entry.getValue().stream().map(User::element).toList())

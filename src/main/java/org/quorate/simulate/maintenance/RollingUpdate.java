@@ -145,7 +145,7 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
             if (!other.equals(node) && other.kind() != Node.Kind.GUEST && number.isPresent()) {
                 BitSet failed = new BitSet();
                 failed.set(number.getAsInt());
-                FencingPlan plan = whatIf.plan(out.after(), failed);
+                FencingPlan plan = whatIf.plan(out.after(), facts.faultTree().outage(failed));
                 if (plan.winner().stream().noneMatch(winner -> plan.membership().votes().get(winner).quorate())) {
                     endsQuorum.add(other.name());
                 }

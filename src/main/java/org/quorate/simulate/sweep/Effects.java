@@ -119,7 +119,7 @@ final class Effects {
     }
 
     private Effect compute(BitSet failed) {
-        FencingPlan plan = whatIf.plan(start, failed);
+        FencingPlan plan = whatIf.plan(start, facts.faultTree().outage(failed));
         BitSet unfenceable = new BitSet();
         if (findsUnfenceable && plan.isQuorate()) {
             List<Node> executors = whatIf.fencingStage().nodes(plan.membership().partitions().get(plan.winner().getAsInt()));

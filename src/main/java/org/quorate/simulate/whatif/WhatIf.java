@@ -1,7 +1,6 @@
 package org.quorate.simulate.whatif;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.Members;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
 import org.quorate.analysis.Resources;
 import org.quorate.analysis.WatchdogWait;
 import org.quorate.model.Host;
@@ -184,9 +184,9 @@ public final class WhatIf {
         return fencingStage;
     }
 
-    /// Predicts membership and fencing when exactly these parts of the fault tree have failed. Nothing is placed.
-    public FencingPlan plan(ClusterCondition before, BitSet failed) {
-        Failures failures = Failures.of(before, facts.faultTree().outage(failed));
+    /// Predicts membership and fencing after exactly this outage. Nothing is placed.
+    public FencingPlan plan(ClusterCondition before, Outage outage) {
+        Failures failures = Failures.of(before, outage);
         return fencingStage.after(failures, membershipStage.after(failures));
     }
 
@@ -194,6 +194,11 @@ public final class WhatIf {
     /// so is what waits for an attribute that an agent sets.
     public Assignment place(ClusterCondition before, Situation situation) {
         return placementStage.decide(before, situation).assignment();
+    }
+
+    /// Predicts what becomes of each instance, without a timeline.
+    public List<Fate> fates(FencingPlan plan) {
+        return placementStage.after(List.of(), plan, List.of()).allFates();
     }
 
     /// What nobody says and some outcomes were predicted with all the same.

@@ -16,13 +16,14 @@ class Dom10FallbackIsIndependentTest {
     private final Dom10FallbackIsIndependent rule = new Dom10FallbackIsIndependent();
 
     private static Designs twoLevels(String pduSwitch) {
-        return Designs.cluster().hosts(1).feed("A").pdu("pdu1", "A").network("mgmt", Network.Purpose.MANAGEMENT).network("mgmt2",
+        return Designs.cluster().hosts(2).feed("A").pdu("pdu1", "A").network("mgmt", Network.Purpose.MANAGEMENT).network("mgmt2",
                 Network.Purpose.MANAGEMENT)
                 .switches("msw1", "mgmt").switches("msw2", "mgmt2").controller("host1", "10.8.0.1", "mgmt", "msw1")
                 .change(Pdu.class, "pdu1", pdu -> Components.with(pdu, "address", Optional.of("10.8.1.1"))
                         .withPort(Optional.of(new Port(Designs.id(pduSwitch.equals("msw1") ? "mgmt"
                                 : "mgmt2"), Optional.of(Designs.id(pduSwitch)), Optional.empty()))))
-                .fenceAt("ipmi1", "fence_ipmilan", "node1").fenceAt("pdu", "fence_apc_snmp", "node1").param("pdu", "ip", "10.8.1.1")
+                .fence("ipmi1", "fence_ipmilan", "node1").param("ipmi1", "ip", "10.8.0.1")
+                .fence("pdu", "fence_apc_snmp", "node1").param("pdu", "ip", "10.8.1.1")
                 .level("node1", 1, "ipmi1").level("node1", 2, "pdu");
     }
 

@@ -44,7 +44,7 @@ class LoneNodesTest {
     private static Situation after(WhatIf whatIf, Facts facts, List<Part> parts) {
         BitSet failed = new BitSet();
         parts.forEach(part -> failed.set(facts.faultTree().number(part).orElseThrow()));
-        return whatIf.plan(whatIf.running(), failed).situation();
+        return whatIf.plan(whatIf.running(), whatIf.facts().faultTree().outage(failed)).situation();
     }
 
     private static List<Part> machines(Facts facts) {

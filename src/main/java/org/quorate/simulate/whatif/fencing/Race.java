@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAvailability;
-import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.FenceDelays;
 import org.quorate.analysis.Members;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
@@ -59,13 +59,10 @@ public final class Race {
             for (Node target : other == self ? List.<Node>of() : members.nodes(partitions.get(other))) {
                 FenceAvailability.Outlook outlook = facts.fenceAvailability().outlook(target, shooters, outage);
                 if (outlook.possible() && !facts.fencing().isPretence(outlook.devices())) {
-                    long base = outlook.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
-                            .mapToLong(device -> facts.fenceDelays().base(device, target.name())).max().orElse(0);
+                    FenceDelays.Wait wait = facts.fenceDelays().until(outlook.devices(), target);
                     long priority = priorityDelay(target, shooters.size(), running);
-                    long max = outlook.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
-                            .mapToLong((FenceDevice device) -> facts.fenceDelays().max(device)).max().orElse(0);
-                    least = Math.min(least, base + priority);
-                    most = Math.min(most, Math.max(base, max) + priority);
+                    least = Math.min(least, wait.least() + priority);
+                    most = Math.min(most, wait.most() + priority);
                 }
             }
         }

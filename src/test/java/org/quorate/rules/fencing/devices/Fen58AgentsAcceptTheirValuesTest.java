@@ -36,6 +36,6 @@ class Fen58AgentsAcceptTheirValuesTest {
     }
 
     private static Designs device() {
-        return Designs.cluster().nodes(2).fence("f", "fence_ipmilan", "node1");
+        return Designs.cluster().nodes(2).fenceAt("f", "fence_ipmilan", "node1");
     }
 }
