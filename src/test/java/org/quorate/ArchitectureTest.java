@@ -26,9 +26,17 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.quorate.analysis.ClusterSoftware;
+import org.quorate.analysis.PacemakerVersion;
 import org.quorate.model.AgentName;
+import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
+import org.quorate.model.Info;
 import org.quorate.model.Sbd;
+import org.quorate.model.TargetVersions;
+import org.quorate.model.Topology;
+import org.quorate.profile.Profiles;
+import org.quorate.rules.Checker;
 
 /// The shape of the code, as docs/architecture.md draws it.
 @AnalyzeClasses(packages = "org.quorate", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -79,7 +87,8 @@ class ArchitectureTest {
             .whereLayer("export").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "layout", "drawing")
             .whereLayer("diff").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "rules", "export")
             .whereLayer("report").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "rules", "export", "diff")
-            .whereLayer("lesson").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "template", "rules")
+            .whereLayer("lesson").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "template", "rules",
+                    "profile")
             .whereLayer("lab").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "export")
             .whereLayer("app").mayNotBeAccessedByAnyLayer()
             .whereLayer("cli").mayOnlyBeAccessedByLayers("start");
@@ -96,6 +105,26 @@ class ArchitectureTest {
             .and().doNotHaveSimpleName("PlannedLevel")
             .should().accessTargetWhere(target(name("<init>")).and(target(owner(assignableTo(FencingLevel.class).or(assignableTo(Sbd.class))))))
             .orShould().accessTargetWhere(target(name("stonith")).and(target(owner(assignableTo(AgentName.class)))));
+
+    @ArchTest
+    static final ArchRule ONLY_PROFILES_CREATES_CHECKERS = noClasses().that().doNotBelongToAnyOf(Profiles.class, Checker.class)
+            .should().accessTargetWhere(target(name("<init>")).and(target(owner(assignableTo(Checker.class)))));
+
+    @ArchTest
+    static final ArchRule ONE_READER_OF_TARGET_VERSIONS = noClasses().that()
+            .resideOutsideOfPackages("org.quorate.model", "org.quorate.importing")
+            .and().doNotBelongToAnyOf(ClusterSoftware.class, PacemakerVersion.class)
+            .should().accessTargetWhere(target(name("pacemaker").or(name("pcs")))
+                    .and(target(owner(assignableTo(Info.class).or(assignableTo(TargetVersions.class))))))
+            .because("Facts.software() also reads dc-version and the platforms");
+
+    @ArchTest
+    static final ArchRule TRIALS_KEEP_THE_VERSION = noClasses().that()
+            .resideInAnyPackage("org.quorate.analysis..", "org.quorate.simulate..", "org.quorate.rules..", "org.quorate.diff..",
+                    "org.quorate.report..", "org.quorate.export..")
+            .should().accessField(Design.class, "EMPTY").orShould().accessField(Topology.class, "EMPTY")
+            .orShould().callConstructorWhere(target(owner(assignableTo(Topology.class).or(assignableTo(Design.class)))))
+            .because("only Design.of and the with methods keep the target versions");
 
     @ArchTest
     static final ArchRule NO_CYCLES = slices().matching("org.quorate.(*)..").should().beFreeOfCycles();

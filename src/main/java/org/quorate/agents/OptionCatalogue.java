@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.quorate.model.OptionHistory;
 
 /// What Pacemaker itself lets one set, with the versions that know it.
 ///
@@ -27,7 +28,8 @@ public enum OptionCatalogue {
     private final class Content {
 
         private final List<Parameter> parameters = MetadataJson.parameters(MetadataJson.read("/agents/options/"
-                + name().toLowerCase(Locale.ROOT).replace('_', '-') + ".json").orElseThrow(), Releases.PACEMAKER);
+                + name().toLowerCase(Locale.ROOT).replace('_', '-') + ".json").orElseThrow(), Releases.PACEMAKER).stream()
+                .map(parameter -> parameter.withHistory(kind())).toList();
         private final Map<String, Parameter> byName = parameters.stream().collect(Collectors.toMap(Parameter::name, each -> each, (first, _) -> first));
     }
 
@@ -49,5 +51,9 @@ public enum OptionCatalogue {
 
     public Optional<Parameter> find(String name) {
         return Optional.ofNullable(content().byName.get(name));
+    }
+
+    private OptionHistory.Kind kind() {
+        return this == CLUSTER_PROPERTIES ? OptionHistory.Kind.PROPERTY : OptionHistory.Kind.META;
     }
 }

@@ -2,7 +2,7 @@ package org.quorate.agents;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import org.quorate.model.OptionHistory;
 
 /// Something that can be set: a parameter of an agent, a meta attribute, a cluster property.
 ///
@@ -15,8 +15,6 @@ import java.util.regex.Pattern;
 /// @param text       what it means, one sentence; empty: not known
 public record Parameter(String name, ParameterType type, List<String> choices, Optional<String> preset, boolean required, boolean unique,
                         boolean deprecated, Optional<String> obsoletes, Releases releases, String text) {
-
-    private static final Pattern LEADING = Pattern.compile("\\G\\.?([0-9]{1,6})");
 
     public Parameter {
         choices = List.copyOf(choices);
@@ -37,28 +35,10 @@ public record Parameter(String name, ParameterType type, List<String> choices, O
         return releases.removed();
     }
 
-    /// Whether a Pacemaker of this version acts on it. `2.1` stands for the last of its line. What an agent of another package knows does not
-    /// depend on that.
-    ///
-    /// @param version of which only leading numbers count; a version without any knows everything
-    public boolean isKnownTo(String version) {
-        List<Integer> asked = numbers(version);
-        return !releases.product().equals(Releases.PACEMAKER) || since().map(Parameter::numbers).filter(first -> compare(asked, first) < 0).isEmpty()
-                && removed().map(Parameter::numbers).filter(end -> compare(asked, end) >= 0).isEmpty();
-    }
-
-    private static List<Integer> numbers(String version) {
-        return LEADING.matcher(version).results().map(number -> Integer.parseInt(number.group(1))).toList();
-    }
-
-    /// by the numbers that both have
-    private static int compare(List<Integer> a, List<Integer> b) {
-        for (int i = 0; i < Math.min(a.size(), b.size()); i++) {
-            if (!a.get(i).equals(b.get(i))) {
-                return a.get(i).compareTo(b.get(i));
-            }
-        }
-        return 0;
+    /// Whether a Pacemaker version may act on it. The parameters of agents from other packages do not depend on that version.
+    public boolean isKnownTo(OptionHistory.Version version) {
+        return !releases.product().equals(Releases.PACEMAKER)
+                || since().filter(version::isBefore).isEmpty() && removed().filter(version::isAtLeast).isEmpty();
     }
 
     /// The same where something cannot do without it, though its agent's metadata do not say so.
@@ -78,5 +58,15 @@ public record Parameter(String name, ParameterType type, List<String> choices, O
     /// These facts, with what only the catalogue can tell: the versions, and its text if it has one.
     Parameter explainedBy(Parameter known) {
         return new Parameter(name, type, choices, preset, required, unique, deprecated, obsoletes, known.releases, known.text.isEmpty() ? text : known.text);
+    }
+
+    /// The same with the versions from the option history.
+    Parameter withHistory(OptionHistory.Kind kind) {
+        List<OptionHistory.Entry> entries = OptionHistory.entries(kind, name, "");
+        if (entries.isEmpty()) {
+            return this;
+        }
+        Releases known = new Releases(Releases.PACEMAKER, entries.getFirst().added(), Optional.empty(), entries.getLast().removed());
+        return new Parameter(name, type, choices, preset, required, unique, deprecated, obsoletes, known, text);
     }
 }

@@ -9,6 +9,7 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
 import org.quorate.model.Distribution;
 import org.quorate.model.Primitive;
+import org.quorate.model.TargetVersions;
 import org.quorate.model.Topology;
 
 /// Decides the versions of Pacemaker, Corosync and pcs. The design's target comes first. `dc-version`, the platforms of the nodes and
@@ -18,11 +19,12 @@ public final class ClusterSoftware {
     /// SUSE adds the date of the sources: 2.1.5+20221208.a3f44794f-150500.4.9
     private static final Pattern SUSE_BUILD = Pattern.compile("[0-9.]+\\+[0-9]{8}\\.");
     private static final Pattern RHEL_BUILD = Pattern.compile("[0-9.]+-[\\w.]*\\.el(\\d+)");
-    private static final Pattern PCS_SERIES = Pattern.compile("0\\.1[0-2]\\b");
+    private static final Pattern PCS_SERIES = Pattern.compile("(?i)(?:pcs[- ]?)?(0\\.1[0-2])\\b");
     private static final Map<String, String> PACEMAKER_BY_PCS = Map.of("0.10", "2", "0.11", "2.1", "0.12", "3.0");
 
     private final Topology topology;
     private final PacemakerVersion pacemaker;
+    private final boolean isDeployed;
     /// `dc-version`, if it identifies a package
     private final Optional<String> build;
     private final Optional<Distribution> distribution;
@@ -33,13 +35,23 @@ public final class ClusterSoftware {
         // the node with the oldest version becomes the DC
         Optional<String> platform = topology.all(ClusterNode.class).flatMap(node -> node.platform().stream()).distinct()
                 .min(Comparator.comparing(ClusterSoftware::ofPlatform, PacemakerVersion::compare));
-        pacemaker = PacemakerVersion.parse(topology.target().pacemaker().orElse(""))
-                .narrowedTo(PacemakerVersion.parse(targetPcsSeries().map(PACEMAKER_BY_PCS::get).orElse("")))
-                .narrowedTo(PacemakerVersion.parse(running.orElse("")))
-                .narrowedTo(ofPlatform(platform.orElse("")))
-                .narrowedTo(PacemakerVersion.ofFeatureSet(topology.cluster().cibAttributes().getOrDefault("crm_feature_set", "")));
+        PacemakerVersion ofDc = PacemakerVersion.parse(running.orElse(""));
+        PacemakerVersion ofCib = PacemakerVersion.ofFeatureSet(topology.cluster().cibAttributes().getOrDefault("crm_feature_set", ""));
+        pacemaker = PacemakerVersion.parse(topology.target().pacemaker().orElse("")).narrowedTo(ofPcs(topology.target().pcs().orElse("")))
+                .narrowedTo(ofDc).narrowedTo(ofPlatform(platform.orElse(""))).narrowedTo(ofCib);
+        isDeployed = topology.cluster().validateWith().isPresent() && pacemaker.equals(ofDc.narrowedTo(ofCib));
         build = running.filter(text -> !text.matches("[0-9.]*"));
         distribution = platform.flatMap(Distribution::find);
+    }
+
+    /// Returns the Pacemaker that comes with a pcs version. The text may also name Pacemaker itself.
+    private static PacemakerVersion ofPcs(String pcs) {
+        Matcher series = PCS_SERIES.matcher(pcs.strip());
+        return PacemakerVersion.parse(series.lookingAt() ? PACEMAKER_BY_PCS.getOrDefault(series.group(1), "") : pcs.strip());
+    }
+
+    private static boolean isPcs(String text) {
+        return PCS_SERIES.matcher(text.strip()).lookingAt();
     }
 
     private static PacemakerVersion ofPlatform(String platform) {
@@ -58,7 +70,7 @@ public final class ClusterSoftware {
 
     /// The pcs version: the design's target, or else the series that comes with the distribution or with Pacemaker.
     public String pcs() {
-        if (targetPcsSeries().isPresent()) {
+        if (topology.target().pcs().filter(ClusterSoftware::isPcs).isPresent()) {
             return topology.target().pcs().orElseThrow();
         }
         if (pacemaker.isAtLeast("3")) {
@@ -71,8 +83,17 @@ public final class ClusterSoftware {
                 .filter(each -> each.pacemaker().startsWith("2.1.")).flatMap(Distribution::pcs).orElse("0.11");
     }
 
-    private Optional<String> targetPcsSeries() {
-        return topology.target().pcs().map(PCS_SERIES::matcher).filter(Matcher::find).map(Matcher::group);
+    /// Whether the configuration is a CIB that was imported from this very version. Any other configuration is converted on export.
+    public boolean isDeployed() {
+        return isDeployed;
+    }
+
+    /// Returns the target versions after `--target`. The design's versions remain where they agree with the option.
+    public TargetVersions overriddenBy(String option) {
+        PacemakerVersion wanted = ofPcs(option).narrowedTo(pacemaker);
+        Optional<String> pcs = isPcs(option) ? Optional.of(option)
+                : topology.target().pcs().filter(own -> ofPcs(own).mayBe(wanted.toString()));
+        return new TargetVersions(Optional.of(wanted.toString()), pcs);
     }
 
     /// Whether Corosync is version 2, which has no knet. It comes with Pacemaker 1 and with SLES 15.

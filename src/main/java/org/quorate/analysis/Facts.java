@@ -19,6 +19,7 @@ import org.quorate.model.Topology;
 public final class Facts {
 
     private final Topology topology;
+    private final Topology configured;
     private final ClusterSoftware software;
     private final AgentDescriptions agents;
     private final List<ClusterNode> strays;
@@ -57,12 +58,14 @@ public final class Facts {
     private final Lazy<Optional<Platform>> platform;
     private final Map<Object, Lazy<?>> further = new ConcurrentHashMap<>();
 
-    private Facts(Topology topology, List<ClusterNode> strays, Topology written, Optional<Observed> observed, boolean wantsFixes) {
+    private Facts(Topology configured, List<ClusterNode> strays, Topology written, Optional<Observed> observed, boolean wantsFixes) {
         this.wantsFixes = wantsFixes;
         this.observed = observed;
         ties = new Lazy<>(() -> Tie.in(written));
+        this.configured = configured;
+        software = new ClusterSoftware(configured);
+        Topology topology = new IgnoredSettings(software).removedFrom(configured);
         this.topology = topology;
-        software = new ClusterSoftware(topology);
         agents = AgentDescriptions.of(topology);
         this.strays = List.copyOf(strays);
         origins = new Lazy<>(() -> Origins.of(topology));
@@ -130,6 +133,11 @@ public final class Facts {
     /// have the ids of the design's; an edit is made to those, not to these.
     public Topology topology() {
         return topology;
+    }
+
+    /// The same with the settings that its Pacemaker version ignores.
+    public Topology withIgnoredSettings() {
+        return configured;
     }
 
     /// The Pacemaker version, however the input specifies it.

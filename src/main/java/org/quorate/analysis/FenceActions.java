@@ -33,8 +33,7 @@ public final class FenceActions {
 
     FenceActions(List<FenceDevice> level, Cluster cluster) {
         devices = level.stream().filter(device -> device.agent() != FenceAgent.PRETENCE).toList();
-        boolean reboots = cluster.property("stonith-action").or(() -> cluster.property("fencing-action"))
-                .filter(Set.of(OFF, "poweroff")::contains).isEmpty();
+        boolean reboots = cluster.commonValue("stonith-action").filter(OFF::equals).isEmpty();
         requested = reboots && level.size() == 1 ? REBOOT : OFF;
     }
 

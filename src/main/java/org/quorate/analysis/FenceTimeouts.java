@@ -44,7 +44,8 @@ public final class FenceTimeouts {
 
     /// How long Pacemaker waits for a device that says nothing else.
     public Limit ofAll() {
-        return new Limit("stonith-timeout", topology.cluster().property("stonith-timeout").flatMap(Durations::millis).orElse(DEFAULT));
+        return new Limit(topology.cluster().spelling("stonith-timeout"),
+                topology.cluster().property("stonith-timeout").flatMap(Durations::millis).orElse(DEFAULT));
     }
 
     /// After what time `fence_sbd` gives up by itself; empty: it does not.

@@ -91,8 +91,7 @@ public final class Fencing {
 
     /// `stonith-enabled` (since 3.0.2 also `fencing-enabled`), true by default.
     public boolean isEnabled() {
-        return topology.cluster().property("stonith-enabled").or(() -> topology.cluster().property("fencing-enabled"))
-                .map(value -> !CibBoolean.isFalse(value)).orElse(true);
+        return topology.cluster().property("stonith-enabled").map(value -> !CibBoolean.isFalse(value)).orElse(true);
     }
 
     /// Why the fencer refuses to register a device: there is one watchdog device, with a fixed name and agent, and a time.

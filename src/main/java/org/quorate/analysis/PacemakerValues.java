@@ -43,7 +43,7 @@ final class PacemakerValues {
     }
 
     static List<Unread> unread(Topology topology, PacemakerVersion version) {
-        PacemakerValues values = new PacemakerValues(FenceDelays.isReadPerNode(version));
+        PacemakerValues values = new PacemakerValues(version.supportsDelayPerNode());
         Cluster cluster = topology.cluster();
         values.look(List.of(), "the cluster", cluster.properties(), OptionCatalogue.CLUSTER_PROPERTIES::find);
         values.look(List.of(), "the resource defaults", cluster.resourceDefaults(), OptionCatalogue.PRIMITIVE_META::find);

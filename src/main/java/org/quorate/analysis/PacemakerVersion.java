@@ -7,11 +7,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.model.CibBoolean;
+import org.quorate.model.OptionHistory;
 import org.quorate.model.TargetVersions;
 import org.quorate.model.Topology;
 
 /// A Pacemaker version as far as it is known: a release such as 2.1.7, a series such as 2.1, or no number at all.
-public record PacemakerVersion(List<Integer> numbers) {
+public record PacemakerVersion(List<Integer> numbers) implements OptionHistory.Version {
 
     public static final PacemakerVersion UNKNOWN = new PacemakerVersion(List.of());
     public static final String FENCE_REMOTE = "fence-remote-without-quorum";
@@ -35,11 +36,7 @@ public record PacemakerVersion(List<Integer> numbers) {
 
     /// Returns the series that a `crm_feature_set` requires. An older feature set is no evidence, because later versions read it too.
     public static PacemakerVersion ofFeatureSet(String featureSet) {
-        PacemakerVersion numbers = parse(featureSet);
-        if (numbers.isAtLeast("3.20")) {
-            return parse("3.0");
-        }
-        return UNKNOWN;
+        return parse(featureSet).isAtLeast("3.20") ? parse("3.0") : UNKNOWN;
     }
 
     PacemakerVersion narrowedTo(PacemakerVersion other) {
@@ -56,13 +53,25 @@ public record PacemakerVersion(List<Integer> numbers) {
     }
 
     /// Whether this is known to be the given release or a later one.
+    @Override
     public boolean isAtLeast(String release) {
         return compare(parse(release)) >= 0;
     }
 
     /// Whether this is known to be older than the given release.
+    @Override
     public boolean isBefore(String release) {
         return !mayBe(release) && !isAtLeast(release);
+    }
+
+    /// Whether this version has a setting, or is too inexact to rule that out.
+    public boolean supports(OptionHistory.Kind kind, String name, String value) {
+        return OptionHistory.missingIn(this, kind, name, value).isEmpty();
+    }
+
+    /// Whether `pcmk_delay_base` can specify a delay for each node. Older versions read such a value as no delay.
+    public boolean supportsDelayPerNode() {
+        return supports(OptionHistory.Kind.PARAMETER, "pcmk_delay_base", "node:1s");
     }
 
     public boolean isKnown() {
@@ -76,7 +85,7 @@ public record PacemakerVersion(List<Integer> numbers) {
     ///
     /// @param property the value of [#FENCE_REMOTE]
     public boolean fencesRemotesWithoutQuorum(Optional<String> property) {
-        boolean isRead = isAtLeast("3.0.1") || mayBe("3.0.1") || mayBe("2.1.10") || (isAtLeast("2.1.10") && !isAtLeast("3"));
+        boolean isRead = supports(OptionHistory.Kind.PROPERTY, FENCE_REMOTE, "");
         return property.filter(_ -> isRead).map(CibBoolean::isTrue).orElseGet(() -> !isAtLeast("3.0.1"));
     }
 

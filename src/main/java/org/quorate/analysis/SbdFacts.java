@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.analysis.Known.Source;
+import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Numbers;
@@ -177,8 +178,7 @@ public final class SbdFacts {
 
     /// The name that it has here.
     public String option() {
-        return topology.cluster().property("fencing-watchdog-timeout").isPresent() ? "fencing-watchdog-timeout"
-                : "stonith-watchdog-timeout";
+        return topology.cluster().spelling(SbdDefaults.WAIT_PROPERTY);
     }
 
     /// Whether Pacemaker waits for watchdogs at all.

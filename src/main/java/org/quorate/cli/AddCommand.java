@@ -67,7 +67,7 @@ final class AddCommand implements Callable<Integer> {
             throw new Refusal("Nothing was added. Use --yes to confirm the changes above.");
         }
         files.write(output == null ? input : output, file.with(addition.design()));
-        BlueprintListing.result("Added", file.design(), addition.design(), streams);
+        BlueprintListing.result("Added", file.design(), addition.design(), file.name(), streams);
         Map<String, String> used = combination.values(values, Optional.of(existing));
         streams.notes().println(Terminal.line("Values used on " + platform + ":"));
         combination.parameters(true)

@@ -17,7 +17,6 @@ import org.quorate.cli.output.Terminal;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
 
 /// Prints blueprints, their parameters and their results.
 final class BlueprintListing {
@@ -48,9 +47,9 @@ final class BlueprintListing {
         lines.stream().map(Terminal::line).forEach(streams.out()::println);
     }
 
-    static void result(String verb, Design before, Design after, Streams streams) {
+    static void result(String verb, Design before, Design after, String file, Streams streams) {
         streams.notes().println(verb + " " + Growth.between(before, after) + ".");
-        Checker checker = new Checker(Rules.standard());
+        Checker checker = ProfileOption.checkerOf(after, file, streams);
         checker.check(after).beyond(checker.check(before)).findings().stream().filter(finding -> finding.severity() != Severity.INFO)
                 .forEach(finding -> streams.err().println(Terminal.line("New finding " + finding.rule() + ": " + finding.message())));
         List<String> tasks = after.info().outside().stream().filter(task -> !before.info().outside().contains(task)).toList();

@@ -162,12 +162,15 @@ final class DesignFiles {
     /// power, and the names of secrets.
     Pair readPair(String before, String after) throws Refusal, IOException, UnusableFileException {
         List<NamedText> old = texts(before);
-        List<Design> both = comparable(before, after, old, texts(after));
-        return new Pair(both.getFirst(), both.getLast(), Importer.status(old));
+        List<NamedText> now = texts(after);
+        List<Design> both = comparable(before, after, old, now);
+        return new Pair(both.getFirst(), both.getLast(), Importer.status(old),
+                DesignText.looksLikeDesign(now.getFirst().text()) ? after : before);
     }
 
     /// @param status how the cluster of the first stands, if its files say so
-    record Pair(Design before, Design after, Optional<XmlElement> status) {
+    /// @param designFile the file that the settings of the second come from
+    record Pair(Design before, Design after, Optional<XmlElement> status, String designFile) {
     }
 
     private List<Design> comparable(String before, String after, List<NamedText> old, List<NamedText> now) throws Refusal, IOException, UnusableFileException {

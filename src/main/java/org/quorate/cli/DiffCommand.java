@@ -12,7 +12,6 @@ import org.quorate.cli.output.Terminal;
 import org.quorate.diff.Comparison;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
 import org.quorate.simulate.Status;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -58,7 +57,8 @@ final class DiffCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Refusal, IOException, UnusableFileException {
         DesignFiles.Pair pair = files.readPair(inputs.get(0), inputs.get(1));
-        Comparison comparison = Comparison.of(pair.before(), pair.after(), Status.of(pair.status()), new Checker(Rules.standard()));
+        Checker checker = ProfileOption.checkerOf(pair.after(), pair.designFile(), streams);
+        Comparison comparison = Comparison.of(pair.before(), pair.after(), Status.of(pair.status()), checker);
         String name = Optional.ofNullable(output).orElse("-");
         if (format == Format.pcs) {
             script(comparison, name);

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +23,7 @@ import org.quorate.export.Exporter;
 import org.quorate.export.HardwarePicture;
 import org.quorate.export.Needs;
 import org.quorate.export.UnknownParts;
+import org.quorate.export.cib.PacemakerTarget;
 import org.quorate.export.formats.Exporters;
 import org.quorate.export.pcs.PcsExporter;
 import org.quorate.export.pcs.Runner;
@@ -38,7 +40,6 @@ import org.quorate.platform.FileNames;
 import org.quorate.report.ReportText;
 import org.quorate.report.Review;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
 import org.quorate.simulate.Status;
 import org.quorate.spreadsheet.CsvText;
 import picocli.CommandLine.Command;
@@ -144,9 +145,11 @@ final class ExportCommand implements Callable<Integer> {
         }
         Exporter exporter = Exporters.named(format).orElseThrow(() -> new Refusal("Format " + format + " does not exist. Use one of: "
                 + String.join(", ", formats())));
-        Design design = files.readOne(inputs).design();
-        List<String> errors = UnknownParts.before(new Checker(Rules.standard()).check(design).errors(), design);
-        ExportOptions options = options(design, errors);
+        DesignFiles.Named named = files.readOne(inputs);
+        Checker checker = checker(named);
+        Design design = checker.described(targeted(named.design()));
+        List<String> errors = UnknownParts.before(checker.check(design).errors(), design);
+        ExportOptions options = options(design, checker, errors);
         RunnerFile runnerFile = runner == null ? null : new RunnerFile(runner);
         ExportResult result = export(exporter, design, runnerFile == null ? options : options.withRunner(runnerFile.fileName()));
         errors.forEach(error -> streams.err().println("error: " + Terminal.line(error)));
@@ -171,6 +174,18 @@ final class ExportCommand implements Callable<Integer> {
         return ExitCode.FINE;
     }
 
+    private Checker checker(DesignFiles.Named named) {
+        return named.checkedBy(ProfileOption.checkerOf(named.design(), named.name(), streams));
+    }
+
+    private Design targeted(Design design) throws Refusal {
+        try {
+            return PacemakerTarget.applied(design, Optional.ofNullable(target));
+        } catch (IllegalArgumentException unknown) {
+            throw new Refusal(unknown.getMessage());
+        }
+    }
+
     /// The words behind `--format`.
     static List<String> formats() {
         return Stream.concat(Exporters.all().stream().map(Exporter::format), Stream.of(PNG, PDF, REPORT, CSV)).toList();
@@ -185,9 +200,11 @@ final class ExportCommand implements Callable<Integer> {
     }
 
     private int picture() throws Refusal, IOException, UnusableFileException {
-        Design design = files.readOne(inputs).design();
+        DesignFiles.Named named = files.readOne(inputs);
+        Checker checker = checker(named);
+        Design design = checker.described(named.design());
         try {
-            ExportOptions options = options(design, List.of());
+            ExportOptions options = options(design, checker, List.of());
             write(format.equals(PNG) ? Picture.png(design, options) : Picture.pdf(design, options));
         } catch (IllegalArgumentException impossible) {
             throw new Refusal(impossible.getMessage());
@@ -210,7 +227,7 @@ final class ExportCommand implements Callable<Integer> {
         DesignFiles.Named named = files.readOne(inputs);
         boolean isImported = named.comments().text().isEmpty();
         String text = isImported ? DesignText.print(named.design(), named.comments()) : named.comments().text();
-        Checker checker = named.checkedBy(new ProfileOption().checkerForPrediction(named.design(), named.name()));
+        Checker checker = checker(named);
         DesignFiles.Earlier earlier = since.isEmpty() ? null : files.readEarlier(since, named.design());
         Review review = Review.of(named.design(), text, Status.of(earlier == null ? named.status() : earlier.status()), checker).importedFrom(isImported
                 ? inputs.stream().map(ExportCommand::fileName).toList() : List.of());
@@ -240,16 +257,16 @@ final class ExportCommand implements Callable<Integer> {
         }
     }
 
-    private ExportOptions options(Design design, List<String> errors) throws Refusal {
-        ExportOptions options = ExportOptions.DEFAULT.withFindings(errors).withSelect(selected(design)).withLook(look(design));
+    private ExportOptions options(Design design, Checker checker, List<String> errors) throws Refusal {
+        ExportOptions options = ExportOptions.DEFAULT.withFindings(errors).withSelect(selected(design)).withLook(look(design, checker));
         options = target == null ? options : options.withTarget(target);
         options = style == null ? options : options.withStyle(style);
         options = build == null ? options : options.withBuild(build);
         return section == null ? options : options.withSection(section);
     }
 
-    private ExportOptions.Look look(Design design) throws Refusal {
-        List<Finding> found = overlay == Overlay.FINDINGS ? new Checker(Rules.standard()).check(design).findings() : List.of();
+    private ExportOptions.Look look(Design design, Checker checker) throws Refusal {
+        List<Finding> found = overlay == Overlay.FINDINGS ? checker.check(design).findings() : List.of();
         try {
             return ExportOptions.Look.PRINT.withColours(theme).withOverlay(overlay, found).withLegend(legend).withScale(scale)
                     .withView(switch (view) {

@@ -20,7 +20,6 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -78,8 +77,8 @@ final class MergeCommand implements Callable<Integer> {
     }
 
     /// Errors of which neither side has any: two new nodes with one id, or a name that one side has taken away and the other one uses.
-    private static List<String> clashes(Design merged, List<Design> sides) {
-        Checker checker = new Checker(Rules.standard());
+    private List<String> clashes(Design merged, List<Design> sides) {
+        Checker checker = ProfileOption.checkerOf(merged, ours, streams);
         Set<String> known = sides.stream().flatMap(side -> errors(checker, side)).flatMap(MergeCommand::points).collect(Collectors.toSet());
         return errors(checker, merged).filter(error -> !points(error).allMatch(known::contains))
                 .map(error -> error.rule() + " " + error.message()).toList();

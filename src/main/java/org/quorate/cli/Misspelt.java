@@ -13,8 +13,6 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.NamedText;
-import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
 
 /// Adds to what is wrong with the form of a design the misspelt names and words in the rest of it, so that one round of corrections
 /// settles both. Other rules wait until the design is whole.
@@ -26,7 +24,7 @@ final class Misspelt {
     static UnusableFileException with(UnusableFileException wrong, NamedText text) {
         Draft draft = DesignText.draft(text.text());
         List<FileProblem> words =
-                draft.rest().stream().flatMap(rest -> new Checker(Rules.standard()).check(rest.design()).findings().stream()
+                draft.rest().stream().flatMap(rest -> ProfileOption.usable(rest.design(), text.name()).check(rest.design()).findings().stream()
                         .filter(finding -> finding.has(Trait.MISSPELLING) && !speaksOf(draft.lost(), finding))
                         .map(finding -> problem(finding, rest.places().of(finding)))).toList();
         return new UnusableFileException(wrong.file(), Stream.concat(wrong.problems().stream(), words.stream())

@@ -82,7 +82,7 @@ final class NewCommand implements Callable<Integer> {
         }
         Design design = combination.create(values);
         files.create(output(), design);
-        BlueprintListing.result("Created", Design.EMPTY, design, streams);
+        BlueprintListing.result("Created", Design.EMPTY, design, "", streams);
         if (Distributions.of(design).isEmpty()) {
             streams.notes().println("No distribution specified. Use --set distribution=NAME to select its versions, agents and paths.");
         }

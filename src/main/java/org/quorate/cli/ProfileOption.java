@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.output.Streams;
+import org.quorate.cli.output.Terminal;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.platform.FileNames;
@@ -36,8 +38,23 @@ final class ProfileOption {
 
     /// The same, but a prediction continues without a broken profile that was not given with the option. `check` reports that profile.
     Checker checkerForPrediction(Design design, String file) throws IOException, UnusableFileException {
-        return profile != null ? checker(Rules.standard(), design, file)
-                : new Profiles(Rules.standard(), Optional.empty(), Places.ofUser().profile()).usable(design, FileNames.path(file));
+        return profile != null ? checker(Rules.standard(), design, file) : usable(design, file);
+    }
+
+    /// Returns the checker of a command without the option. It warns of an unusable profile and continues, because Git runs `diff`
+    /// and `merge` on copies in other folders.
+    static Checker checkerOf(Design design, String file, Streams streams) {
+        try {
+            return new ProfileOption().checker(Rules.standard(), design, file);
+        } catch (IOException | UnusableFileException unusable) {
+            streams.err().println(Terminal.line("warning: The profile cannot be used, so its rules are skipped. " + unusable.getMessage()));
+            return usable(design, file);
+        }
+    }
+
+    /// Returns the checker with the design's profile, or without it if it is unusable.
+    static Checker usable(Design design, String file) {
+        return new Profiles(Rules.standard(), Optional.empty(), Places.ofUser().profile()).usable(design, FileNames.path(file));
     }
 
     /// The rules that count for every design.

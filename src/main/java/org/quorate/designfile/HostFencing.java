@@ -104,8 +104,7 @@ record HostFencing(List<Way> by, String user, String secret, String community) {
         if (hosts.stream().allMatch(each -> each.host().watchdog().isEmpty())) {
             unmet.add("Watchdog fencing is selected, but no host has a watchdog. Add `watchdog: /dev/watchdog` to the hosts.");
         }
-        if (Stream.of(SbdDefaults.WAIT_PROPERTY, "fencing-watchdog-timeout").map(topology.cluster()::property)
-                .allMatch(Optional::isEmpty)) {
+        if (topology.cluster().property(SbdDefaults.WAIT_PROPERTY).isEmpty()) {
             unmet.add("Watchdog fencing needs SBD and a stonith-watchdog-timeout of twice the SBD timeout. In `cluster`, add for example "
                     + "`sbd: {options: {SBD_WATCHDOG_TIMEOUT: 35}}` and "
                     + "`properties: {stonith-watchdog-timeout: 70s, stonith-timeout: 120s}`.");

@@ -16,8 +16,7 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.Scenario;
-import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.profile.Profiles;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.WhatIf;
@@ -95,7 +94,7 @@ public record Draft(List<Scenario> scenarios, List<String> gone) {
     }
 
     private static Set<String> rules(Design design, Facts facts) {
-        return new Checker(Rules.standard()).check(design, facts).findings().stream().filter(finding -> finding.severity() != Severity.INFO)
+        return Profiles.forLessons().check(design, facts).findings().stream().filter(finding -> finding.severity() != Severity.INFO)
                 .sorted(Comparator.comparing(Finding::severity).thenComparing(Finding::rule)).map(Finding::rule)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }

@@ -18,10 +18,10 @@ import org.quorate.lesson.Goals.Wanted;
 import org.quorate.model.Design;
 import org.quorate.model.Equipment;
 import org.quorate.model.Scenario;
+import org.quorate.profile.Profiles;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Harm;
 import org.quorate.rules.RulePage;
-import org.quorate.rules.Rules;
 import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.UnclearEventException;
@@ -44,7 +44,7 @@ public final class Judge {
     private final Lesson lesson;
     private final Design start;
     private final Contents contents;
-    private final Checker checker = new Checker(Rules.standard());
+    private final Checker checker = Profiles.forLessons();
     /// what each rule finds in the start, at first
     private final Map<String, Finding> planted;
     /// of all findings of the start

@@ -39,8 +39,24 @@ public record Cluster(String name, Corosync corosync, Optional<Sbd> sbd, List<Nv
                 parts);
     }
 
+    /// The value of a property, under any of its names.
     public Optional<String> property(String name) {
-        return NvSet.text(properties, name);
+        return NvSet.text(properties, spelling(name));
+    }
+
+    /// The same with a renamed value in the form that all Pacemaker versions read.
+    public Optional<String> commonValue(String name) {
+        return property(name).map(value -> OptionHistory.commonValue(name, value));
+    }
+
+    /// The name under which a property is set, or the given name if it is not set.
+    public String spelling(String name) {
+        for (String spelling : OptionHistory.spellings(name)) {
+            if (NvSet.names(properties, spelling)) {
+                return spelling;
+            }
+        }
+        return name;
     }
 
     public Cluster withName(String newName) {

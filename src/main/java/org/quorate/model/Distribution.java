@@ -1,14 +1,9 @@
 package org.quorate.model;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -78,20 +73,16 @@ public record Distribution(String id, String title, String pacemaker, Optional<S
     }
 
     private static List<Row> read() {
-        try (InputStream stream = Objects.requireNonNull(Distribution.class.getResourceAsStream("/distributions.txt"))) {
-            List<Row> rows = new ArrayList<>();
-            List<String> family = List.of();
-            for (String line : new String(stream.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
-                if (line.startsWith(" ")) {
-                    rows.add(row(family, List.of(line.strip().split(" {2,}"))));
-                } else if (!line.startsWith("#")) {
-                    family = List.of(line.split(", "));
-                }
+        List<Row> rows = new ArrayList<>();
+        List<String> family = List.of();
+        for (String line : DataFile.lines("/distributions.txt")) {
+            if (line.startsWith(" ")) {
+                rows.add(row(family, List.of(line.strip().split(" {2,}"))));
+            } else {
+                family = List.of(line.split(", "));
             }
-            return List.copyOf(rows);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
         }
+        return List.copyOf(rows);
     }
 
     private static Row row(List<String> family, List<String> cells) {

@@ -27,6 +27,11 @@ import org.quorate.rules.Rules;
 /// @param own   where the user's may be
 public record Profiles(Rules standard, Optional<Path> given, Path own) {
 
+    /// Returns the checker for lessons, whose goals must not depend on the learner's profile.
+    public static Checker forLessons() {
+        return new Checker(Rules.standard());
+    }
+
     /// Judges a design. A profile that cannot be used is one more finding.
     public CheckResult check(Design design, Facts facts, Optional<Path> file) {
         try {

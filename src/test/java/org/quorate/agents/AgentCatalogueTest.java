@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.analysis.PacemakerVersion;
 import org.quorate.model.AgentName;
 
 class AgentCatalogueTest {
@@ -64,7 +65,7 @@ class AgentCatalogueTest {
         Parameter signals = catalogue.find(AgentName.ocf("heartbeat", "Filesystem")).orElseThrow().parameter("term_signals").orElseThrow();
         assertThat(signals.releases().product()).isEqualTo("resource-agents");
         assertThat(signals.since()).contains("4.13");
-        assertThat(signals.isKnownTo("2.1.5")).as("whatever the Pacemaker").isTrue();
+        assertThat(signals.isKnownTo(PacemakerVersion.parse("2.1.5"))).as("whatever the Pacemaker").isTrue();
         AgentMetadata sbd = catalogue.find(AgentName.stonith("fence_sbd")).orElseThrow();
         assertThat(sbd.parameter("devices").orElseThrow().releases()).isEqualTo(
                 new Releases("fence-agents", Optional.empty(), Optional.of("4.17"), Optional.empty()));

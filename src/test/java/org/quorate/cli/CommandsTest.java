@@ -32,7 +32,7 @@ class CommandsTest {
         return runWith("", arguments);
     }
 
-    private static Outcome runWith(String input, String... arguments) {
+    static Outcome runWith(String input, String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Streams streams = new Streams(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),

@@ -20,7 +20,7 @@ import org.quorate.model.Pdu;
 import org.quorate.model.PowerSupply;
 
 /// Creates small clusters with random fencing. Consecutive seeds use each [TargetNaming] in turn.
-final class RandomFencing {
+public final class RandomFencing {
 
     private enum Fault { NONE, OMITTED_TARGET, MISSPELT_TARGET, STALE_TARGET, OMITTED_LEVEL, SPLIT_PDUS, INVALID_INDEX }
 
@@ -43,7 +43,7 @@ final class RandomFencing {
         return new RandomFencing(seed, false).create();
     }
 
-    static Design faulty(int seed) {
+    public static Design faulty(int seed) {
         return new RandomFencing(seed, true).create();
     }
 

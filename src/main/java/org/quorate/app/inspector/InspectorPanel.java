@@ -116,7 +116,6 @@ public final class InspectorPanel implements Panel {
         agents = new LiveAgents(InstalledAgents.ofThisMachine(), tasks.background(), tasks.foreground(), show);
         WhenVisible.by(scroll, agents::list).run();
         context = new FormContext(() -> session.design().topology(), go, agents::catalogue,
-                () -> session.design().info(),
                 () -> NewFeed.of(session.design(), session.facts(), List.copyOf(selection.ids())).ifPresent(session::commit), session::facts);
         resources = new ResourceControls(new ResourceContext(session, selection, context));
         explanation = new WhySection(tasks, go);

@@ -2,18 +2,16 @@ package org.quorate.cib.upgrade;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.cib.XmlElement;
+import org.quorate.model.OptionHistory;
 
 /// Resources that Pacemaker 3.0 cannot run, and what speaks of nothing else: those of the classes nagios and upstart, and
 /// bundles of rkt containers.
 ///
 /// Source: xml/upgrade-3.10-4.xsl
 final class GoneResources implements Rewriting.Step {
-
-    private static final Set<String> CLASSES = Set.of("nagios", "upstart");
 
     private final Rewriting rewriting;
     private final Set<String> templates;
@@ -26,7 +24,11 @@ final class GoneResources implements Rewriting.Step {
     }
 
     private static boolean isOfGoneClass(XmlElement agent) {
-        return CLASSES.contains(agent.attribute("class").orElse("").toLowerCase(Locale.ROOT));
+        return isRemoved("class", agent.attribute("class").orElse(""));
+    }
+
+    private static boolean isRemoved(String name, String value) {
+        return OptionHistory.entries(OptionHistory.Kind.RESOURCE, name, value).stream().anyMatch(entry -> entry.removed().isPresent());
     }
 
     /// resources come before constraints, as all sections of a CIB that is written here
@@ -35,7 +37,7 @@ final class GoneResources implements Rewriting.Step {
         return switch (element.name()) {
             case "template", "primitive" -> isOfGoneClass(element) || element.attribute("template").filter(templates::contains).isPresent()
                     ? dropped(element, place, "Pacemaker 3.0 does not support its resource class. Use a systemd or OCF agent") : List.of(element);
-            case "bundle" -> element.children().stream().anyMatch(child -> child.name().equals("rkt"))
+            case "bundle" -> element.children().stream().anyMatch(child -> isRemoved("container", child.name()))
                     ? dropped(element, place, "Pacemaker 3.0 does not support rkt containers. Use podman") : List.of(element);
             case "group", "clone", "master" -> element.children().stream().noneMatch(child -> child.name().matches("primitive|group"))
                     && element.attribute("id").isPresent() && place.isIn("resources|clone|master") && lostContent(element)

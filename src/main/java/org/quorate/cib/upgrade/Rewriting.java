@@ -2,11 +2,13 @@ package org.quorate.cib.upgrade;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
@@ -45,11 +47,19 @@ final class Rewriting {
     private final Map<XmlElement, XmlElement> sources = new IdentityHashMap<>();
     private final List<Upgrade.Change> changes = new ArrayList<>();
     private final Set<String> ids = new HashSet<>();
+    private final Map<String, XmlElement> pairs = new HashMap<>();
     private XmlElement root;
 
     Rewriting(XmlElement root) {
         this.root = root;
         root.all().flatMap(element -> element.attribute("id").stream()).forEach(ids::add);
+        root.all().filter(element -> element.name().equals("nvpair"))
+                .forEach(pair -> pair.attribute("id").ifPresent(id -> pairs.putIfAbsent(id, pair)));
+    }
+
+    /// The pair with an id, as it was before the first step.
+    Optional<XmlElement> pair(String id) {
+        return Optional.ofNullable(pairs.get(id));
     }
 
     XmlElement root() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.quorate.cib.XmlElement;
+import org.quorate.model.OptionHistory;
 
 /// The words of one version of Pacemaker in place of those of another.
 ///
@@ -72,19 +73,13 @@ public record Upgrade(XmlElement configuration, Map<XmlElement, XmlElement> sour
         return of(rewriting);
     }
 
-    /// From schema 4.0 to what Pacemaker 2.1 reads.
-    public static Upgrade to21(XmlElement configuration) {
+    /// With the options and role names that a version supports.
+    public static Upgrade withOptionsOf(OptionHistory.Version version, XmlElement configuration) {
         Rewriting rewriting = new Rewriting(configuration);
-        rewriting.apply(new FencingWords(rewriting));
-        return of(rewriting);
-    }
-
-    /// In the words of Pacemaker 2.0.
-    public static Upgrade to20(XmlElement configuration) {
-        Rewriting rewriting = new Rewriting(configuration);
-        rewriting.apply(new FencingWords(rewriting));
-        rewriting.apply(RoleWords.former(rewriting));
-        rewriting.apply(new Influence(rewriting));
+        if (version.isBefore("2.1")) {
+            rewriting.apply(RoleWords.former(rewriting));
+        }
+        rewriting.apply(new VersionedOptions(rewriting, version));
         return of(rewriting);
     }
 
@@ -92,13 +87,6 @@ public record Upgrade(XmlElement configuration, Map<XmlElement, XmlElement> sour
     public static Upgrade withFormerRoles(XmlElement configuration) {
         Rewriting rewriting = new Rewriting(configuration);
         rewriting.apply(RoleWords.formerWhereListed(rewriting));
-        return of(rewriting);
-    }
-
-    /// For a Pacemaker before 2.1.2, which takes one delay for all that a device fences.
-    public static Upgrade withOneDelay(XmlElement configuration) {
-        Rewriting rewriting = new Rewriting(configuration);
-        rewriting.apply(new DelaysPerNode(rewriting));
         return of(rewriting);
     }
 

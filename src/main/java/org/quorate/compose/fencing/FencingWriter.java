@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.quorate.analysis.Node;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.fencing.FencingDraft;
@@ -182,8 +181,9 @@ final class FencingWriter {
     }
 
     private Design enabled(Design design) {
-        return !setup.has(FencingSetup.Consent.ENABLE_FENCING) ? design : Stream.of("stonith-enabled", "fencing-enabled")
-                .filter(name -> design.topology().cluster().property(name).isPresent())
-                .reduce(design, (each, name) -> Changes.property(each, name, Optional.of("true")), (_, last) -> last);
+        if (!setup.has(FencingSetup.Consent.ENABLE_FENCING) || design.topology().cluster().property("stonith-enabled").isEmpty()) {
+            return design;
+        }
+        return Changes.property(design, design.topology().cluster().spelling("stonith-enabled"), Optional.of("true"));
     }
 }

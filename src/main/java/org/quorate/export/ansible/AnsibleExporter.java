@@ -48,9 +48,8 @@ public final class AnsibleExporter implements Exporter {
             throw new IllegalArgumentException(
                     "A playbook must be exported whole, because the role removes whatever is not listed. Remove --section and --select.");
         }
-        PcsVersion version = PcsVersion.of(options.target(), design.info().pcs());
-        boolean chosen = options.target().isPresent() || design.info().pcs().isPresent();
-        Adapted adapted = chosen ? Adapted.to(version.pacemaker(), design) : new Adapted(design, List.of());
+        Adapted adapted = Adapted.of(design, options.target());
+        PcsVersion version = adapted.version();
         Topology topology = RunTime.without(adapted.design().topology());
         PcsPlan plan = new PcsPlanner(topology, CibElements.of(adapted.design().withTopology(topology), ExportOptions.DEFAULT), version)
                 .plan(adapted.leftOut(), SetupWords::setupForRole);

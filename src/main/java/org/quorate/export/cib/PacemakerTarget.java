@@ -5,6 +5,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.analysis.ClusterSoftware;
+import org.quorate.analysis.Facts;
+import org.quorate.model.Design;
 
 /// The Pacemaker that a CIB is written for: a series such as 2.1, or one release of it.
 ///
@@ -20,8 +23,8 @@ public record PacemakerTarget(String name, String series, int release, String sc
     private static final String PREFIX = "pacemaker-";
     /// `2.1`, `pacemaker-3.0.1`, and the version of a package
     private static final Pattern PACEMAKER = Pattern.compile("(?:pacemaker[- ]?)?([23]\\.[0-9]|3)(?:\\.([0-9]{1,2}))?(?:[-+~].*)?");
-    private static final Pattern PCS = Pattern.compile("(?:pcs[- ]?)?0\\.1([0-9])(?:\\.[0-9]{1,2})?(?:[-+~].*)?");
 
+    private static final Pattern PCS = Pattern.compile("(?:pcs[- ]?)?0\\.1[0-2](?:\\.[0-9]{1,2})?(?:[-+~].*)?");
     /// since which release of a series there is what
     private static final List<PacemakerTarget> SINCE = List.of(since("2.0", 0, "3.1", "3.1.0"), since("2.0", 1, "3.2", "3.1.0"),
             since("2.0", 3, "3.2", "3.2.0"), since("2.0", 4, "3.3", "3.3.0"), since("2.0", 5, "3.5", "3.6.1"),
@@ -36,25 +39,29 @@ public record PacemakerTarget(String name, String series, int release, String sc
         return new PacemakerTarget(PREFIX + series, series, release, PREFIX + schema, featureSet);
     }
 
-    /// @param text as people write it; that of a pcs means the Pacemaker beside it
-    /// @throws IllegalArgumentException if it names none, or more than one
-    static PacemakerTarget of(String text) {
-        return find(text).orElseThrow(() -> new IllegalArgumentException(PCS.matcher(lower(text)).matches()
-                ? text + " can have Pacemaker 2.0 or 2.1. Use pacemaker-2.0 or pacemaker-2.1."
-                : text + " is not a valid target for the cib format. Use pacemaker-2.0, pacemaker-2.1, pacemaker-3.0 "
-                        + "or a release, such as 2.1.7."));
+    /// Returns the version to which an export converts a design; empty if it writes the design unchanged.
+    static Optional<PacemakerTarget> of(Design design, Optional<String> option) {
+        ClusterSoftware software = Facts.of(applied(design, option).topology()).software();
+        boolean converts = option.isPresent() || (software.pacemaker().isKnown() && !software.isDeployed());
+        return converts ? find(software.pacemakerLabel()) : Optional.empty();
     }
 
-    /// Empty where a text names none, or more than one.
-    public static Optional<PacemakerTarget> find(String text) {
-        Matcher pcs = PCS.matcher(lower(text));
-        if (pcs.matches()) {
-            return switch (pcs.group(1)) {
-                case "1" -> find("2.1");
-                case "2" -> find("3.0");
-                default -> Optional.empty();
-            };
+    /// Returns the design with the versions that `--target` specifies.
+    ///
+    /// @throws IllegalArgumentException if the option is no supported version of Pacemaker or pcs
+    public static Design applied(Design design, Optional<String> option) {
+        if (option.isEmpty()) {
+            return design;
         }
+        if (find(option.get()).isEmpty() && !PCS.matcher(lower(option.get())).matches()) {
+            throw new IllegalArgumentException(option.get() + " is not a valid target. Use pcs-0.10, pcs-0.11, pcs-0.12, "
+                    + "pacemaker-2.0, pacemaker-2.1, pacemaker-3.0 or a release, such as 2.1.7.");
+        }
+        return design.withTarget(Facts.of(design.topology()).software().overriddenBy(option.get()));
+    }
+
+    /// Empty where a text names none.
+    public static Optional<PacemakerTarget> find(String text) {
         Matcher named = PACEMAKER.matcher(lower(text));
         if (!named.matches()) {
             return Optional.empty();
@@ -75,10 +82,5 @@ public record PacemakerTarget(String name, String series, int release, String sc
 
     boolean isThree() {
         return series.equals("3.0");
-    }
-
-    /// Whether `pcmk_delay_base` can name a delay for each node.
-    boolean readsDelaysPerNode() {
-        return !series.equals("2.0") && (!series.equals("2.1") || release >= 2);
     }
 }

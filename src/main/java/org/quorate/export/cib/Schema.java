@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.quorate.analysis.PacemakerVersion;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.cib.upgrade.Upgrade;
@@ -32,7 +33,7 @@ record Schema(Map<String, String> attributes, List<LeftOut> leftOut, Optional<Pa
     /// @throws IllegalArgumentException if the target is none that a CIB can be for
     static Schema of(Design design, Optional<String> wanted) {
         Cluster cluster = design.topology().cluster();
-        Optional<PacemakerTarget> known = wanted.map(PacemakerTarget::of).or(() -> design.info().pacemaker().flatMap(PacemakerTarget::find));
+        Optional<PacemakerTarget> known = PacemakerTarget.of(design, wanted);
         List<LeftOut> leftOut = new ArrayList<>();
         Map<String, String> attributes = new LinkedHashMap<>();
         attributes.put("validate-with", schema(cluster, known, leftOut));
@@ -73,12 +74,8 @@ record Schema(Map<String, String> attributes, List<LeftOut> leftOut, Optional<Pa
     Optional<Upgrade> upgrade(XmlElement configuration) {
         return target.map(version -> {
             Upgrade today = newer(FIRST_OF_TODAY, imported) ? Upgrade.to30(configuration) : Upgrade.none(configuration);
-            Upgrade named = today.then(switch (version.series()) {
-                case "3.0" -> Upgrade::to40;
-                case "2.0" -> Upgrade::to20;
-                default -> Upgrade::to21;
-            });
-            return version.readsDelaysPerNode() ? named : named.then(Upgrade::withOneDelay);
+            Upgrade named = today.then(each -> Upgrade.withOptionsOf(PacemakerVersion.parse(version.name()), each));
+            return version.isThree() ? named.then(Upgrade::to40) : named;
         });
     }
 

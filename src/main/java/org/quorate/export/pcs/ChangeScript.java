@@ -35,6 +35,7 @@ import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.PcsPlan.Setup;
 import org.quorate.export.pcs.command.PcsPlanner;
 import org.quorate.export.pcs.command.PcsVersion;
+import org.quorate.export.pcs.command.PropertySteps;
 import org.quorate.export.pcs.command.Roles;
 import org.quorate.export.pcs.command.RunTime;
 import org.quorate.export.pcs.command.ScriptText;
@@ -85,7 +86,7 @@ public final class ChangeScript {
     private ChangeScript(Design before, Design after, List<ObjectChange> changes, ExportOptions options) {
         this.after = after;
         this.options = options;
-        version = PcsVersion.of(options.target(), after.info().pcs());
+        version = Adapted.of(after, options.target()).version();
         Side old = side(before);
         Side now = side(after);
         whole = now.plan();
@@ -197,7 +198,7 @@ public final class ChangeScript {
     }
 
     private static Optional<String> watchdogWait(Topology topology) {
-        return topology.cluster().property(Facts.of(topology).sbd().option()).filter(value -> !value.matches("0*[a-z]*"));
+        return topology.cluster().property(PropertySteps.WATCHDOG_TIMEOUT).filter(value -> !value.matches("0*[a-z]*"));
     }
 
     /// sbd takes no disk without a header. Where the earlier disks are not known, any may be in use.
@@ -214,8 +215,7 @@ public final class ChangeScript {
     }
 
     private Side side(Design design) {
-        boolean chosen = options.target().isPresent() || after.info().pcs().isPresent();
-        Design adapted = chosen ? Adapted.to(version.pacemaker(), design).design() : design;
+        Design adapted = Adapted.like(after, design, options.target()).design();
         Topology exported = RunTime.without(adapted.topology(), after.topology());
         CibElements cib = CibElements.of(adapted.withTopology(exported), ExportOptions.DEFAULT);
         return Side.of(exported, new PcsPlanner(exported, cib, version).plan(List.of()), cib);

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.export.pcs.command.PcsPlan.Setup;
 import org.quorate.export.pcs.command.PcsPlan.Watchdogs;
-import org.quorate.export.pcs.command.PropertySteps;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.export.pcs.command.Spelling;
 
@@ -41,7 +40,7 @@ record FormingText(Setup setup, Spelling spelling) {
     /// pcs takes it only where SBD is enabled.
     Optional<String> watchdogTimeout() {
         return setup.sbd().flatMap(Watchdogs::timeout)
-                .map(timeout -> "pcs property set " + ShellQuoting.word(PropertySteps.WATCHDOG_TIMEOUT + "=" + timeout));
+                .map(timeout -> "pcs property set " + ShellQuoting.word(timeout));
     }
 
     private List<String> command(List<String> words) {

@@ -33,9 +33,8 @@ public final class PcsExporter implements Exporter {
 
     @Override
     public ExportResult export(Design design, ExportOptions options) {
-        PcsVersion version = PcsVersion.of(options.target(), design.info().pcs());
-        boolean chosen = options.target().isPresent() || design.info().pcs().isPresent();
-        Adapted adapted = chosen ? Adapted.to(version.pacemaker(), design) : new Adapted(design, List.of());
+        Adapted adapted = Adapted.of(design, options.target());
+        PcsVersion version = adapted.version();
         Topology exported = RunTime.without(adapted.design().topology());
         PcsPlan plan = plan(adapted.design(), version,
                 Stream.concat(NodeFencing.missing(design.topology(), options.select()).stream(), adapted.leftOut().stream()).toList());
@@ -80,7 +79,7 @@ public final class PcsExporter implements Exporter {
     }
 
     PcsPlan plan(Design design) {
-        return plan(design, PcsVersion.of(Optional.empty(), design.info().pcs()), List.of());
+        return plan(design, Adapted.of(design, Optional.empty()).version(), List.of());
     }
 
     private PcsPlan plan(Design design, PcsVersion version, List<LeftOut> changed) {

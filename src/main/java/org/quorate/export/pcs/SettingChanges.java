@@ -8,6 +8,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.PacemakerVersion;
 import org.quorate.cib.CibIds;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
@@ -33,12 +35,13 @@ final class SettingChanges {
     List<Step> properties() {
         List<NvSet> old = before.topology().cluster().properties();
         List<NvSet> now = after.topology().cluster().properties();
+        PacemakerVersion version = Facts.of(after.topology()).version();
         if (!arePlain(old, now)) {
             return written("crm_config");
         }
         Map<String, String> unsaid = new LinkedHashMap<>();
         Stream.concat(old.stream(), now.stream()).flatMap(set -> set.pairs().stream())
-                .forEach(pair -> PropertySteps.limit(pair).ifPresent(reason -> unsaid.put(pair.name(), reason)));
+                .forEach(pair -> PropertySteps.limit(pair, version).ifPresent(reason -> unsaid.put(pair.name(), reason)));
         List<Step> steps = new ArrayList<>();
         add(steps, List.of("property", "set"), ValueWords.pairs(old, now, unsaid.keySet()));
         unsaid.forEach((name, reason) -> steps.addAll(pairs("crm_config", only(name, before), only(name, after), reason)));

@@ -1,6 +1,7 @@
 package org.quorate.model.edit;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -10,6 +11,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.NvSet;
+import org.quorate.model.OptionHistory;
 import org.quorate.model.Value;
 
 /// Designs with one thing changed: what edits are made of.
@@ -18,9 +20,17 @@ public final class Changes {
     private Changes() {
     }
 
-    /// @param value empty: the property is removed
+    /// Sets or removes a cluster property. Its other name is removed, because it could override the change.
     public static Design property(Design design, String name, Optional<String> value) {
-        return cluster(design, cluster -> cluster.withProperties(NvSet.with(cluster.properties(), name, value.map(Value::of))));
+        return cluster(design, cluster -> {
+            List<NvSet> sets = NvSet.with(cluster.properties(), name, value.map(Value::of));
+            for (String other : OptionHistory.spellings(name)) {
+                if (!other.equals(name) && NvSet.names(sets, other)) {
+                    sets = NvSet.with(sets, other, Optional.empty());
+                }
+            }
+            return cluster.withProperties(sets);
+        });
     }
 
     /// An option of corosync's `quorum` section.

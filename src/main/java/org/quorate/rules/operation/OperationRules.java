@@ -27,6 +27,7 @@ public final class OperationRules {
                 new Ops14NothingStartsTwice(),
                 new Ops15OneValueForAnOption(),
                 new Ops16IpcLimit(),
-                new Ops17NoRuntimeCopies());
+                new Ops17NoRuntimeCopies(),
+                new Ops18SupportedFeatures());
     }
 }

@@ -9,8 +9,14 @@ import org.quorate.agents.OptionCatalogue;
 import org.quorate.agents.Parameter;
 import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.PacemakerVersion;
 import org.quorate.finding.Trait;
+import org.quorate.model.Cluster;
 import org.quorate.model.Nv;
+import org.quorate.model.NvSet;
+import org.quorate.model.OptionHistory;
+import org.quorate.model.edit.Changes;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
@@ -46,12 +52,12 @@ final class Ops02KnownProperties implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         RuntimeWriters writers = new RuntimeWriters(facts.topology());
-        return facts.topology().cluster().properties().stream().flatMap(set -> set.pairs().stream())
+        return facts.withIgnoredSettings().cluster().properties().stream().flatMap(set -> set.pairs().stream())
                 .filter(pair -> !writers.writesProperty(pair.name()))
-                .filter(pair -> !KEPT_BY_AGENTS.matcher(pair.name()).matches()).flatMap(pair -> problem(pair, facts.topology().target().pacemaker()).stream());
+                .filter(pair -> !KEPT_BY_AGENTS.matcher(pair.name()).matches()).flatMap(pair -> problem(pair, facts).stream());
     }
 
-    private static Optional<Problem> problem(Nv pair, Optional<String> release) {
+    private static Optional<Problem> problem(Nv pair, Facts facts) {
         Optional<Parameter> known = OptionCatalogue.CLUSTER_PROPERTIES.find(pair.name());
         if (known.isEmpty()) {
             Problem unknown = Problem.of("No Pacemaker version up to %s has the cluster property %s.".formatted(NEWEST, pair.name()))
@@ -66,35 +72,51 @@ final class Ops02KnownProperties implements Rule {
             }
             return Optional.of(FormerProperty.upgrade(pair)
                     .map(Problem.of("Pacemaker 2.0 and later ignore the cluster property %s.".formatted(pair.name()))
-                            .withCase("removed").at(pair.name())::fix).orElseGet(() -> NearestName.of(pair.name(), names(release))
+                            .withCase("removed").at(pair.name())::fix).orElseGet(() -> NearestName.of(pair.name(), names(facts.version()))
                                     .flatMap(name -> renamed(unknown, pair, name)).orElse(unknown)
                                     .because("Pacemaker silently ignores the setting.")));
         }
-        return release.filter(version -> !known.get().isKnownTo(version)).map(version -> remedied(Problem.of(words(known.get(), version))
-                .withCase("other-version").at(pair.name()), pair,
-                otherWord(known.get()).filter(names(release)::contains)));
+        return OptionHistory.missingIn(facts.version(), OptionHistory.Kind.PROPERTY, pair.name(), pair.text().orElse(""))
+                .map(entry -> ofOtherVersion(pair, entry, facts)).or(() -> overridden(pair, facts.topology().cluster()));
     }
 
-    private static String words(Parameter property, String version) {
-        return property.removed().map(removed -> "Pacemaker %s ignores the cluster property %s, which was removed in %s."
-                .formatted(version, property.name(), removed))
-                .orElseGet(() -> "Pacemaker %s ignores the cluster property %s, which was added in %s."
-                        .formatted(version, property.name(), property.since().orElseThrow()));
+    private static Problem ofOtherVersion(Nv pair, OptionHistory.Entry entry, Facts facts) {
+        String value = pair.text().orElse("");
+        Problem problem = Problem.of("Pacemaker %s ignores the cluster property %s, which was %s."
+                .formatted(facts.version(), entry.setting(value), entry.history(facts.version())))
+                .withCase("other-version").at(pair.name());
+        if (entry.equivalent().isEmpty()) {
+            boolean mayBeBackported = facts.software().isDeployed() && entry.isTooNewFor(facts.version());
+            return mayBeBackported ? problem.because("Your distribution may have backported the setting.").choice(removal(pair))
+                    : problem.fix(removal(pair));
+        }
+        String equivalent = entry.equivalent().get();
+        if (!entry.isOtherName()) {
+            return problem.fix(Remedy.setProperty(pair.name(), equivalent));
+        }
+        boolean isSet = NvSet.names(facts.topology().cluster().properties(), equivalent);
+        return (isSet ? problem : renamed(problem, pair, equivalent).orElse(problem)).fix(removal(pair));
     }
 
-    /// what the property is called in the other versions
-    private static Optional<String> otherWord(Parameter property) {
-        return property.obsoletes().or(() -> OptionCatalogue.CLUSTER_PROPERTIES.all().stream()
-                .filter(other -> other.obsoletes().equals(Optional.of(property.name()))).map(Parameter::name).findFirst());
+    private static Optional<Problem> overridden(Nv pair, Cluster cluster) {
+        String winner = cluster.spelling(pair.name());
+        if (winner.equals(pair.name()) || cluster.property(winner).equals(pair.text())) {
+            return Optional.empty();
+        }
+        return Optional.of(Problem.of("%s and %s are the same cluster property, but have different values.".formatted(pair.name(), winner))
+                .because("A Pacemaker version that supports both names uses %s.".formatted(winner))
+                .withCase("two-names").at(pair.name()).choice(removal(pair)));
     }
 
-    private static List<String> names(Optional<String> release) {
-        return OptionCatalogue.CLUSTER_PROPERTIES.all().stream().filter(property -> release.map(property::isKnownTo).orElse(true))
+    private static List<String> names(PacemakerVersion version) {
+        return OptionCatalogue.CLUSTER_PROPERTIES.all().stream().filter(property -> property.isKnownTo(version))
                 .map(Parameter::name).toList();
     }
 
-    private static Problem remedied(Problem problem, Nv pair, Optional<String> instead) {
-        return instead.flatMap(name -> renamed(problem, pair, name)).orElse(problem).fix(Remedy.removeProperty(pair.name()));
+    /// Keeps the property under its other name.
+    private static Edit removal(Nv pair) {
+        return Edit.of("Remove " + pair.name(), design -> Changes.cluster(design,
+                cluster -> cluster.withProperties(NvSet.with(cluster.properties(), pair.name(), Optional.empty()))));
     }
 
     private static Optional<Problem> renamed(Problem problem, Nv pair, String name) {

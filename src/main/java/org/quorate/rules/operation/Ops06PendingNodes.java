@@ -13,6 +13,7 @@ final class Ops06PendingNodes implements Rule {
 
     private static final String PROPERTY = "node-pending-timeout";
 
+    private static final String SINCE = "2.1.7";
     /// Pacemaker 2.1.7, the first that knows the property, begins with 3.19
     private static final String FEATURE_SETS = "3\\.(19|[2-9]\\d)\\b.*";
 
@@ -28,8 +29,9 @@ final class Ops06PendingNodes implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        boolean known = facts.topology().target().pacemaker().filter(version -> version.startsWith("3.")).isPresent()
-                || facts.topology().cluster().cibAttributes().getOrDefault("crm_feature_set", "").matches(FEATURE_SETS);
+        boolean known = facts.version().mayBe(SINCE)
+                && facts.topology().cluster().cibAttributes().getOrDefault("crm_feature_set", "").matches(FEATURE_SETS)
+                || facts.version().isAtLeast(SINCE);
         boolean limited = facts.topology().cluster().property(PROPERTY).flatMap(Durations::millis).filter(millis -> millis > 0).isPresent();
         return !known || limited || facts.nodes().clusterNodes().size() < 2 || !facts.fencing().isEnabled() ? Stream.empty()
                 : Stream.of(

@@ -3,6 +3,7 @@ package org.quorate.rules.operation;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
+import org.quorate.model.OptionHistory;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
@@ -16,12 +17,15 @@ final class Ops07CutOffNodesPanic implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        boolean panics = facts.topology().cluster().property("fence-reaction").or(() -> facts.topology().cluster().property("fencing-reaction"))
-                .filter("panic"::equals).isPresent();
-        return panics ? Stream.empty() : facts.fencing().devices().stream().filter(device -> device.agent() == FenceAgent.FABRIC).limit(1)
-                .map(device -> Problem.of("%s cuts nodes off from storage, but fence-reaction is stop; expected panic."
-                        .formatted(device.name()), device.primitive().id())
+        String property = facts.topology().cluster().spelling("fence-reaction");
+        if (facts.topology().cluster().property(property).filter("panic"::equals).isPresent()
+                || !facts.version().supports(OptionHistory.Kind.PROPERTY, "fence-reaction", "panic")) {
+            return Stream.empty();
+        }
+        return facts.fencing().devices().stream().filter(device -> device.agent() == FenceAgent.FABRIC).limit(1)
+                .map(device -> Problem.of("%s cuts nodes off from storage, but %s is stop; expected panic."
+                        .formatted(device.name(), property), device.primitive().id())
                         .because("A fenced node only stops Pacemaker, and stays up without access to its storage.")
-                        .choice(Remedy.setProperty("fence-reaction", "panic")));
+                        .choice(Remedy.setProperty(property, "panic")));
     }
 }

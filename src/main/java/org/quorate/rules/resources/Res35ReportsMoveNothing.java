@@ -13,6 +13,7 @@ import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Element;
 import org.quorate.model.Group;
 import org.quorate.model.NvSet;
+import org.quorate.model.OptionHistory;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
@@ -35,8 +36,7 @@ final class Res35ReportsMoveNothing implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        // `critical` came with Pacemaker 2.1
-        boolean mendable = !facts.version().isBefore("2.1");
+        boolean mendable = facts.version().supports(OptionHistory.Kind.META, CRITICAL, "false");
         return Stream.of(facts.topology().all(Group.class).flatMap(group -> inGroup(facts, group)),
                 facts.colocations().all().stream().filter(each -> each.weight() >= Score.LIMIT && each.nodeAttribute().isEmpty())
                         .flatMap(each -> colocated(facts, each).stream()),

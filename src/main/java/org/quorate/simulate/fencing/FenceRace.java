@@ -18,7 +18,6 @@ import org.quorate.model.edit.Edit;
 /// Creates the delays that decide which of two cluster nodes survives a split.
 public final class FenceRace {
 
-    private static final String DELAY_PER_NODE_SINCE = "2.1.2";
     private static final String RANDOM_DELAY = "15s";
 
     private final Facts facts;
@@ -41,8 +40,7 @@ public final class FenceRace {
 
     /// False if the nodes share a device, and their Pacemaker supports only one delay per device.
     public boolean canChooseWinner() {
-        return !facts.version().isBefore(DELAY_PER_NODE_SINCE)
-                || Collections.disjoint(devices(pair.getFirst()), devices(pair.getLast()));
+        return facts.version().supportsDelayPerNode() || Collections.disjoint(devices(pair.getFirst()), devices(pair.getLast()));
     }
 
     public Edit wonBy(Node winner) {

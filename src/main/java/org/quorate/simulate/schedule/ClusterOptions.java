@@ -8,6 +8,7 @@ import org.quorate.analysis.PacemakerVersion;
 import org.quorate.analysis.RuleContext;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.CibBoolean;
+import org.quorate.model.OptionHistory;
 
 /// The cluster properties that placement depends on.
 ///
@@ -34,7 +35,7 @@ record ClusterOptions(Map<String, String> values, NoQuorumPolicy noQuorumPolicy,
         Map<String, String> values = new HashMap<>();
         cib.section("crm_config").ifPresent(section ->
                 sets.addTo(values, section, "cluster_property_set", "cib-bootstrap-options", false, RuleContext.EMPTY));
-        boolean fencing = isTrue(values, true, "stonith-enabled", "stonith_enabled", "fencing-enabled");
+        boolean fencing = isTrue(values, true, "stonith-enabled", "stonith_enabled");
         boolean device = cib.in("resources").stream().flatMap(XmlElement::all).anyMatch(ClusterOptions::isDevice)
                 || isTrue(values, false, "have-watchdog");
         return new ClusterOptions(values, policy(values, fencing, cib), isTrue(values, true, "symmetric-cluster", "symmetric_cluster"), fencing,
@@ -92,7 +93,8 @@ record ClusterOptions(Map<String, String> values, NoQuorumPolicy noQuorumPolicy,
     }
 
     private static Optional<String> get(Map<String, String> values, String... names) {
-        return java.util.stream.Stream.of(names).map(values::get).filter(java.util.Objects::nonNull).findFirst();
+        return java.util.stream.Stream.of(names).flatMap(name -> OptionHistory.spellings(name).stream()).map(values::get)
+                .filter(java.util.Objects::nonNull).findFirst().map(value -> OptionHistory.commonValue(names[0], value));
     }
 
     private static boolean isTrue(Map<String, String> values, boolean otherwise, String... names) {

@@ -22,6 +22,7 @@ import org.quorate.cib.XmlElement;
 import org.quorate.cib.outline.CibOutline;
 import org.quorate.model.Cluster;
 import org.quorate.model.NvSet;
+import org.quorate.model.OptionHistory;
 import org.quorate.model.Score;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
@@ -113,11 +114,13 @@ public final class SchedulingProblem {
         return new XmlElement("cib", attributes, List.of(configuration));
     }
 
-    /// Records the design's Pacemaker version where a running cluster has it.
+    /// Records the Pacemaker version where a running cluster has it, and uses the property names that every crm_simulate reads.
     private static Topology withVersion(Topology topology, PacemakerVersion version) {
         Cluster cluster = topology.cluster();
-        return !version.isKnown() ? topology : topology.withCluster(
-                cluster.withProperties(NvSet.with(cluster.properties(), "dc-version", Optional.of(Value.of(version.toString())))));
+        List<NvSet> sets = cluster.properties().stream().map(set -> set.withPairs(set.pairs().stream()
+                .filter(pair -> cluster.spelling(pair.name()).equals(pair.name())).map(OptionHistory::common).toList())).toList();
+        return topology.withCluster(cluster.withProperties(
+                version.isKnown() ? NvSet.with(sets, "dc-version", Optional.of(Value.of(version.toString()))) : sets));
     }
 
     /// A DC with sbd on its node tells the scheduler that nodes have watchdogs, which are as good as a fence device. Devices that are

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -190,14 +191,15 @@ class CibTargetTest {
     @CsvSource({"pacemaker-2.1, 2.1", "2.1.7, 2.1.7", "2.1.5-9.el9, 2.1.5", "pacemaker-2.0.4, 2.0.4", "Pacemaker 3.0.1, 3.0.1", "3, 3.0",
             "pcs-0.11, 2.1", "0.12.1, 3.0"})
     void aTargetIsWrittenAsPeopleNameIt(String text, String version) {
-        assertThat(PacemakerTarget.of(text).name()).isEqualTo("pacemaker-" + version);
+        assertThat(PacemakerTarget.of(Design.EMPTY, Optional.of(text)).orElseThrow().name()).isEqualTo("pacemaker-" + version);
     }
 
     @ParameterizedTest
-    @CsvSource({"pcs-0.10, Use pacemaker-2.0 or pacemaker-2.1", "1.1.24, is not a valid target", "2.2, is not a valid target",
+    @CsvSource({"pcs-0.13, is not a valid target", "1.1.24, is not a valid target", "2.2, is not a valid target",
             "latest, is not a valid target"})
-    void whatNamesNoPacemakerOrSeveral(String text, String advice) {
-        assertThatIllegalArgumentException().isThrownBy(() -> PacemakerTarget.of(text)).withMessageContaining(advice);
+    void whatNamesNoPacemaker(String text, String advice) {
+        assertThatIllegalArgumentException().isThrownBy(() -> PacemakerTarget.of(Design.EMPTY, Optional.of(text)))
+                .withMessageContaining(advice);
     }
 
     @Test
@@ -215,7 +217,7 @@ class CibTargetTest {
         ExportResult old = new CibExporter().export(design, ExportOptions.DEFAULT.withTarget("2.1.1"));
         assertThat(old.text()).doesNotContain("pcmk_delay_base");
         assertThat(old.leftOut()).extracting(LeftOut::message)
-                .contains("pcmk_delay_base=n1:0s;n2:10s is omitted: Pacemaker before 2.1.2 does not support per-node delays and would not wait.");
+                .contains("pcmk_delay_base=n1:0s;n2:10s is omitted: Pacemaker 2.1.1 does not support it.");
     }
 
     @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
-import org.quorate.export.pcs.command.PcsVersion;
+import org.quorate.export.pcs.command.Adapted;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Bundle;
 import org.quorate.model.CibRule;
@@ -22,6 +22,7 @@ import org.quorate.model.FencingLevel;
 import org.quorate.model.Foreign;
 import org.quorate.model.Info;
 import org.quorate.model.LocationConstraint;
+import org.quorate.model.TargetVersions;
 
 /// The words of each pcs where they differ.
 class PcsVersionTest {
@@ -77,20 +78,15 @@ class PcsVersionTest {
         assertThat(exporter.export(design, ExportOptions.DEFAULT).text()).contains("for pcs 0.12.", "PCS=0.12");
         assertThat(exporter.export(design, ExportOptions.DEFAULT.withTarget("pcs-0.10")).text()).contains("for pcs 0.10.", "PCS=0.10");
         assertThatIllegalArgumentException().isThrownBy(() -> exporter.export(design, ExportOptions.DEFAULT.withTarget("pcs-0.13")))
-                .withMessage("The pcs script target pcs-0.13 does not exist. Use one of: pcs-0.10, pcs-0.11, pcs-0.12");
+                .withMessageContainingAll("pcs-0.13", "pcs-0.10, pcs-0.11, pcs-0.12");
     }
 
     @ParameterizedTest
-    @CsvSource({"pcs-0.10.8, 0.10", "0.11.5, 0.11", "pcs 0.12.1-2, 0.12", "3.0.1, 0.12", "pacemaker-2.0, 0.10"})
+    @CsvSource({"pcs-0.10.8, 0.10", "0.11.5, 0.11", "pcs 0.12.1-2, 0.12", "3.0.1, 0.12", "pacemaker-2.0, 0.10", "2.1.7, 0.11"})
     void aTargetIsWrittenAsPeopleNameIt(String text, String version) {
-        assertThat(PcsVersion.of(Optional.of(text), Optional.empty()).number()).isEqualTo(version);
-        assertThat(PcsVersion.of(Optional.empty(), Optional.of(text)).number()).isEqualTo(version);
-    }
-
-    @Test
-    void pacemaker21HasTwoOfThem() {
-        assertThatIllegalArgumentException().isThrownBy(() -> PcsVersion.of(Optional.of("2.1.7"), Optional.empty()))
-                .withMessageContaining("Use pcs-0.10 or pcs-0.11");
+        assertThat(Adapted.of(design(), Optional.of(text)).version().number()).isEqualTo(version);
+        Design named = design().withTarget(new TargetVersions(Optional.empty(), Optional.of(text)));
+        assertThat(Adapted.of(named, Optional.empty()).version().number()).isEqualTo(version);
     }
 
     @Test

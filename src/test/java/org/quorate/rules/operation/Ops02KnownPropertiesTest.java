@@ -37,7 +37,7 @@ class Ops02KnownPropertiesTest {
     @Test
     void everyPropertyThatIsOfferedIsKnown() {
         Designs cluster = Designs.cluster().nodes(2);
-        OptionCatalogue.CLUSTER_PROPERTIES.all().forEach(property -> cluster.property(property.name(), "1"));
+        OptionCatalogue.CLUSTER_PROPERTIES.all().forEach(property -> cluster.property(property.name(), "0"));
         RuleVerdict.of(rule, cluster).findsNothing();
     }
 
@@ -61,5 +61,11 @@ class Ops02KnownPropertiesTest {
     private static Design forPacemaker(String version, Designs designs) {
         Design design = designs.design();
         return design.withInfo(Components.with(design.info(), "pacemaker", Optional.of(version)));
+    }
+
+    @Test
+    void aBackportToPacemaker1() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).property("dc-version", "1.1.23-1.el7").property("fence-reaction", "panic"))
+                .findsNothing();
     }
 }

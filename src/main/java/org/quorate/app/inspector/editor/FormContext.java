@@ -7,7 +7,6 @@ import org.quorate.agents.AgentCatalogue;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Info;
 import org.quorate.model.Topology;
 
 /// What forms may ask about their surroundings.
@@ -15,19 +14,18 @@ import org.quorate.model.Topology;
 /// @param topology the present one, for lists to choose from
 /// @param go       selects an element
 /// @param agents   the agents that are known at present
-/// @param info     which versions the design is for
 /// @param feed     lets what is shown draw from a new power feed
-public record FormContext(Supplier<Topology> topology, Consumer<ElementId> go, Supplier<AgentCatalogue> agents, Supplier<Info> info, Runnable feed,
+public record FormContext(Supplier<Topology> topology, Consumer<ElementId> go, Supplier<AgentCatalogue> agents, Runnable feed,
         Supplier<Facts> facts) {
 
     /// Knows the agents that come with the program.
     public FormContext(Supplier<Topology> topology, Consumer<ElementId> go) {
-        this(topology, go, AgentCatalogue::bundled, () -> Info.EMPTY);
+        this(topology, go, AgentCatalogue::bundled);
     }
 
     /// Makes nothing new.
-    public FormContext(Supplier<Topology> topology, Consumer<ElementId> go, Supplier<AgentCatalogue> agents, Supplier<Info> info) {
-        this(topology, go, agents, info, () -> { }, () -> Facts.of(topology.get()));
+    public FormContext(Supplier<Topology> topology, Consumer<ElementId> go, Supplier<AgentCatalogue> agents) {
+        this(topology, go, agents, () -> { }, () -> Facts.of(topology.get()));
     }
 
     /// The elements of some types, in the order of the design.

@@ -25,6 +25,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
+import org.quorate.analysis.Facts;
 import org.quorate.app.control.Completion;
 import org.quorate.app.control.Typing;
 import org.quorate.app.control.ValueField;
@@ -48,7 +49,7 @@ public final class TextEditor<T> implements Editor<T> {
     private boolean needed;
     private @Nullable T value;
     private String shown = "";
-    private String prompt;
+    private Supplier<String> prompt;
     private Runnable complete = () -> { };
     private @Nullable Completion completion;
     private List<String> present = List.of();
@@ -60,7 +61,7 @@ public final class TextEditor<T> implements Editor<T> {
         this.codec = codec;
         this.changed = changed;
         this.field = field;
-        this.prompt = prompt;
+        this.prompt = () -> prompt;
         this.wide = wide;
         this.line = line;
         node = new VBox(line);
@@ -106,6 +107,16 @@ public final class TextEditor<T> implements Editor<T> {
             if (suggesting) {
                 editor.suggest(field, () -> suggestions.apply(context.topology().get()));
             }
+            return editor;
+        };
+    }
+
+    /// A field whose default depends on the design.
+    public static EditorType<Optional<String>> derived(Function<Facts, String> preset, String... usual) {
+        EditorType<Optional<String>> line = line(Codec.TEXT.optional(), "", _ -> List.of(usual), true);
+        return (context, changes) -> {
+            TextEditor<Optional<String>> editor = (TextEditor<Optional<String>>) line.create(context, changes);
+            editor.prompt = () -> preset.apply(context.facts().get()) + " (default)";
             return editor;
         };
     }
@@ -177,7 +188,7 @@ public final class TextEditor<T> implements Editor<T> {
         value = newValue;
         if (!typing) {
             shown = text;
-            field.setPromptText(prompt);
+            field.setPromptText(prompt.get());
             if (!text.equals(field.getText())) {
                 field.setText(text);
             }

@@ -66,8 +66,9 @@ final class DesignForms {
                 Field.of("title", "Title", TextEditor.words("none")),
                 Field.of("author", "Author", TextEditor.words("none")),
                 Field.of("revision", "Revision", TextEditor.words("none")),
-                Field.of("pacemaker", "Pacemaker version", Editors.suggesting(Codec.TEXT.optional(), "2.1 (default)", "2.0", "2.1", "2.1.5", "2.1.7", "3.0")),
-                Field.of("pcs", "pcs version", Editors.suggesting(Codec.TEXT.optional(), "0.11 (default)", "0.10", "0.11", "0.12")),
+                Field.of("pacemaker", "Pacemaker version",
+                        TextEditor.derived(facts -> facts.software().pacemakerLabel(), "2.0", "2.1", "2.1.5", "2.1.7", "3.0")),
+                Field.of("pcs", "pcs version", TextEditor.derived(facts -> facts.software().pcs(), "0.10", "0.11", "0.12")),
                 Field.of("notes", "Notes", TextEditor.area("")),
                 Field.of("outside", "To do outside the cluster", Editors.texts("task")))));
     }

@@ -211,7 +211,7 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
     }
 
     private boolean isKnownToTarget(Parameter parameter) {
-        return context.info().get().pacemaker().map(parameter::isKnownTo).orElse(true);
+        return parameter.isKnownTo(context.facts().get().version());
     }
 
     private void add(Parameter parameter) {

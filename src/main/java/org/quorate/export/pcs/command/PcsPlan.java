@@ -111,7 +111,7 @@ public record PcsPlan(String clusterName, List<Member> nodes, Optional<Setup> se
     ///
     /// @param disks   each with the command that initialises it
     /// @param enable  `stonith sbd enable ...`
-    /// @param timeout the property `stonith-watchdog-timeout`, which pcs takes only where SBD is enabled
+    /// @param timeout the setting `stonith-watchdog-timeout=…`, which pcs takes only where SBD is enabled
     public record Watchdogs(Map<String, List<String>> disks, List<String> enable, Optional<String> timeout) {
         public Watchdogs {
             enable = List.copyOf(enable);

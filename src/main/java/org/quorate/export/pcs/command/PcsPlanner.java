@@ -80,7 +80,7 @@ public final class PcsPlanner {
     }
 
     private List<Part> parts() {
-        PropertySteps properties = new PropertySteps(topology.cluster(), cib);
+        PropertySteps properties = new PropertySteps(topology.cluster(), cib, facts.version());
         List<Part> parts = new ArrayList<>();
         parts.add(new Part("crm_config", "Properties and defaults", properties.properties()));
         parts.add(new Part("rsc_defaults", "Properties and defaults", properties.resourceDefaults()));
@@ -201,7 +201,8 @@ public final class PcsPlanner {
     private Stream<LeftOut> leftOut() {
         Stream<LeftOut> devices = topology.all(QuorumDevice.class).skip(1)
                 .map(device -> LeftOut.of(device.id(), "Quorum device " + device.name() + ": a cluster can have only one."));
-        Stream<LeftOut> delays = topology.fenceDevices().filter(device -> version.mayMissDelaysPerNode() && FenceDelays.isPerNode(device))
+        boolean mayMissDelays = version.isSeries010() && !facts.version().isAtLeast("2.1.2");
+        Stream<LeftOut> delays = topology.fenceDevices().filter(device -> mayMissDelays && FenceDelays.isPerNode(device))
                 .map(device -> LeftOut.of(device.id(), "The delays of %s: Pacemaker before 2.1.2 reads pcmk_delay_base=%s as no delay."
                         .formatted(device.name(), device.parameter("pcmk_delay_base").orElseThrow())));
         return Stream.concat(devices, delays);

@@ -9,10 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.quorate.agents.OptionCatalogue;
+import org.quorate.analysis.PacemakerVersion;
 import org.quorate.export.change.ConfigurationValues;
 import org.quorate.model.Cluster;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
+import org.quorate.model.OptionHistory;
 
 /// Cluster properties and defaults in pcs's words.
 public final class PropertySteps {
@@ -21,25 +24,19 @@ public final class PropertySteps {
 
     public static final String WATCHDOG_TIMEOUT = "stonith-watchdog-timeout";
 
-    /// The properties that pcs knows, from the metadata of Pacemaker 2.1's daemons.
-    private static final Set<String> KNOWN = Set.of("batch-limit", "cluster-delay", "cluster-ipc-limit", "cluster-recheck-interval",
-            "concurrent-fencing", "dc-deadtime", "election-timeout", "enable-acl", "enable-startup-probes", "fence-reaction",
-            "join-finalization-timeout", "join-integration-timeout", "load-threshold", "maintenance-mode", "migration-limit",
-            "no-quorum-policy", "node-action-limit", "node-health-base", "node-health-green", "node-health-red",
-            "node-health-strategy", "node-health-yellow", "pe-error-series-max", "pe-input-series-max", "pe-warn-series-max",
-            "placement-strategy", "priority-fencing-delay", "remove-after-stop", "shutdown-escalation", "shutdown-lock",
-            "shutdown-lock-limit", "start-failure-is-fatal", "startup-fencing", "stonith-action", "stonith-enabled",
-            "stonith-max-attempts", "stonith-timeout", "stonith-watchdog-timeout", "stop-all-resources", "stop-orphan-actions",
-            "stop-orphan-resources", "symmetric-cluster", "transition-delay");
+    /// pcs is assumed to know the properties of this version, even if the target is inexact.
+    private static final PacemakerVersion ASSUMED = PacemakerVersion.parse("2.1.5");
 
     /// The set that Pacemaker takes first, and the one that pcs writes to.
     private static final String BOOTSTRAP = "cib-bootstrap-options";
 
     private final Cluster cluster;
     private final CibPieces cib;
+    private final PacemakerVersion version;
 
     /// @param cluster without properties of [#RUN_TIME]
-    PropertySteps(Cluster cluster, CibPieces cib) {
+    PropertySteps(Cluster cluster, CibPieces cib, PacemakerVersion version) {
+        this.version = version;
         this.cluster = cluster;
         this.cib = cib;
     }
@@ -60,21 +57,28 @@ public final class PropertySteps {
     }
 
     private List<Step> said(NvSet set, int index) {
-        List<Nv> sayable = set.pairs().stream().filter(pair -> limit(pair).isEmpty()).toList();
+        List<Nv> sayable = set.pairs().stream().filter(pair -> limit(pair, version).isEmpty()).toList();
         List<Step> steps = new ArrayList<>();
         if (!sayable.isEmpty()) {
             steps.add(say(List.of("property", "set"), Pairs.of(List.of(set.withPairs(sayable)))));
         }
-        set.pairs().forEach(pair -> limit(pair).ifPresent(reason ->
+        set.pairs().forEach(pair -> limit(pair, version).ifPresent(reason ->
                 steps.add(new Step.Insert("crm_config", cib.pair("crm_config", index, pair.name()), reason, List.of(),
-                        pair.name().equals(WATCHDOG_TIMEOUT)))));
+                        OptionHistory.commonName(pair.name()).equals(WATCHDOG_TIMEOUT)))));
         return steps;
     }
 
-    public static Optional<String> limit(Nv pair) {
+    public static Optional<String> limit(Nv pair, PacemakerVersion version) {
         return first(PcsLimits.pairs(List.of(pair), "properties"),
-                when(pair.name().equals(WATCHDOG_TIMEOUT), pair.name() + " before SBD is running"),
-                when(!KNOWN.contains(pair.name()), "the property " + pair.name()));
+                when(OptionHistory.commonName(pair.name()).equals(WATCHDOG_TIMEOUT), pair.name() + " before SBD is running"),
+                when(!isKnown(pair.name(), version), "the property " + pair.name()));
+    }
+
+    /// pcs reads the metadata of Pacemaker's daemons, which do not list legacy names.
+    private static boolean isKnown(String name, PacemakerVersion version) {
+        return OptionCatalogue.CLUSTER_PROPERTIES.find(name)
+                .filter(property -> property.since().map(since -> ASSUMED.isAtLeast(since) || version.isAtLeast(since)).orElse(true))
+                .filter(property -> property.removed().isEmpty() || OptionHistory.commonName(name).equals(name)).isPresent();
     }
 
     List<Step> resourceDefaults() {

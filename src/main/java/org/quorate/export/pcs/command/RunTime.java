@@ -1,14 +1,17 @@
 package org.quorate.export.pcs.command;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.RuntimeValues;
+import org.quorate.analysis.Facts;
 import org.quorate.export.RuntimeNotes;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Cluster;
 import org.quorate.model.Element;
 import org.quorate.model.Nv;
 import org.quorate.model.Primitive;
+import org.quorate.model.TargetVersions;
 import org.quorate.model.Topology;
 import org.quorate.model.Unmodelled;
 
@@ -32,7 +35,10 @@ public final class RunTime {
         Cluster configured = cluster.withProperties(cluster.properties().stream()
                 .map(set -> set.withPairs(set.pairs().stream().filter(pair -> !PropertySteps.RUN_TIME.contains(pair.name())).toList()))
                 .filter(set -> !set.pairs().isEmpty()).toList());
-        return topology.withCluster(configured).withElements(topology.elements().without(connections(topology).map(Element::id).toList()));
+        // the version must outlast dc-version
+        TargetVersions target = new TargetVersions(Optional.of(Facts.of(design).version().toString()), Optional.empty());
+        return topology.withTarget(target).withCluster(configured)
+                .withElements(topology.elements().without(connections(topology).map(Element::id).toList()));
     }
 
     public static List<LeftOut> leftOut(Topology topology) {

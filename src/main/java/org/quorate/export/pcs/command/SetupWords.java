@@ -18,7 +18,6 @@ import org.quorate.finding.LeftOut;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
 import org.quorate.model.Host;
-import org.quorate.model.NvSet;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Sbd;
 import org.quorate.model.Topology;
@@ -241,7 +240,8 @@ public final class SetupWords {
                 + "=" + time.getValue()).toList();
         Map<String, List<String>> disks = new LinkedHashMap<>();
         sbd.disks().forEach(disk -> disks.put(disk, Stream.concat(Stream.of("stonith", "sbd", "device", "setup", "device=" + disk), header.stream()).toList()));
-        return new Watchdogs(disks, enable, NvSet.text(topology.cluster().properties(), PropertySteps.WATCHDOG_TIMEOUT));
+        String property = topology.cluster().spelling(PropertySteps.WATCHDOG_TIMEOUT);
+        return new Watchdogs(disks, enable, topology.cluster().property(property).map(value -> property + "=" + value));
     }
 
     /// The options with known names behind a prefix, taken out of the map, without the prefix.

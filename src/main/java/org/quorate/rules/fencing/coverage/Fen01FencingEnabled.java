@@ -43,7 +43,7 @@ final class Fen01FencingEnabled implements Rule {
         if (facts.fencing().isEnabled()) {
             return Stream.empty();
         }
-        String property = facts.topology().cluster().property("stonith-enabled").isPresent() ? "stonith-enabled" : "fencing-enabled";
+        String property = facts.topology().cluster().spelling("stonith-enabled");
         Problem problem = Problem.of("Fencing is disabled for the whole cluster.").at(property)
                 .because(property + " is false. Resources of an unreachable node can start twice and corrupt shared data.");
         if (!facts.fencing().isKnown() || facts.topology().cluster().unknown().contains(ClusterPart.NODES)) {

@@ -22,7 +22,6 @@ final class Fen37UnfencingNeedsFencing implements Rule {
                 .map(primitive -> Problem.of(primitive.name() + " relies on unfencing, but fencing is disabled.", primitive.id())
                         .atValue("unfencing")
                         .because("Pacemaker skips unfencing, so the shared storage is not protected.")
-                        .fix(Remedy.setProperty(facts.topology().cluster().property("stonith-enabled").isPresent() ? "stonith-enabled"
-                                : "fencing-enabled", "true")));
+                        .fix(Remedy.setProperty(facts.topology().cluster().spelling("stonith-enabled"), "true")));
     }
 }

@@ -69,11 +69,11 @@ final class Fen40DiskTimeouts implements Rule {
                         .fix(ResourceRemedy.setParameter(device.primitive(), limit.option(), Durations.seconds(SbdSetup.proposedDiskTimeout(facts, needed))))));
         boolean counts = devices.isEmpty() || devices.stream().anyMatch(device -> facts.fenceTimeouts().ofPacemaker(device).equals(all));
         return Stream.concat(own, counts && isShort(all, needed)
-                ? Stream.of(reminded(facts, devices, Problem.of("stonith-timeout is %s; expected at least %s (1.2 × the %d s msgwait)."
+                ? Stream.of(reminded(facts, devices, Problem.of(all.option() + " is %s; expected at least %s (1.2 × the %d s msgwait)."
                         .formatted(Durations.seconds(all.millis()), Durations.seconds(SbdSetup.leastDiskTimeout(needed)), needed / 1000))
-                        .at("stonith-timeout")
+                        .at(all.option())
                         .because(TIMES_OUT))
-                        .fix(Remedy.setProperty("stonith-timeout", Durations.seconds(SbdSetup.proposedDiskTimeout(facts, needed))))) : Stream.empty());
+                        .fix(Remedy.setProperty(all.option(), Durations.seconds(SbdSetup.proposedDiskTimeout(facts, needed))))) : Stream.empty());
     }
 
     /// Nothing says how old the agent is where the CIB does not name its Pacemaker.

@@ -29,13 +29,13 @@ public enum QuorumLoss {
     }
 
     public static QuorumLoss of(Facts facts) {
-        String policy = facts.topology().cluster().property("no-quorum-policy").orElse("stop").strip().toLowerCase(Locale.ROOT);
+        String policy = facts.topology().cluster().commonValue("no-quorum-policy").orElse("stop").strip().toLowerCase(Locale.ROOT);
         return switch (policy) {
             case "ignore" -> IGNORE;
             case "freeze" -> FREEZE;
             case "demote" -> DEMOTE;
             // the scheduler takes it for stop where nobody can be fenced
-            case "suicide", "fence" -> facts.fencing().isEnabled() ? SUICIDE : STOP;
+            case "suicide" -> facts.fencing().isEnabled() ? SUICIDE : STOP;
             default -> STOP;
         };
     }

@@ -17,7 +17,6 @@ import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.quorate.agents.AgentCatalogue;
 import org.quorate.app.Frames;
 import org.quorate.app.Stages;
 import org.quorate.app.inspector.editor.Editor;
@@ -29,11 +28,11 @@ import org.quorate.app.inspector.editor.RecordEditor;
 import org.quorate.app.inspector.form.Forms;
 import org.quorate.model.Cluster;
 import org.quorate.model.Components;
+import org.quorate.model.Design;
 import org.quorate.model.Info;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
-import org.quorate.model.Topology;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
@@ -104,7 +103,7 @@ class KnownOptionsTest {
 
     private <R extends Record> void edit(Form<R> form, R record) {
         Frames.after(() -> {
-            FormContext context = new FormContext(() -> Topology.EMPTY, id -> { }, AgentCatalogue::bundled, () -> info);
+            FormContext context = new FormContext(() -> Design.EMPTY.withInfo(info).topology(), id -> { });
             List<R> shown = new ArrayList<>(List.of(record));
             List<Editor<R>> self = new ArrayList<>();
             self.add(RecordEditor.of(form).create(context, change -> {

@@ -30,7 +30,6 @@ import org.quorate.app.inspector.form.Forms;
 import org.quorate.model.AgentName;
 import org.quorate.model.Components;
 import org.quorate.model.ElementId;
-import org.quorate.model.Info;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -52,7 +51,7 @@ class KnownParametersTest {
 
     @Start
     private void start(Stage stage) {
-        FormContext context = new FormContext(() -> Topology.EMPTY, id -> { }, () -> catalogue, () -> Info.EMPTY);
+        FormContext context = new FormContext(() -> Topology.EMPTY, id -> { }, () -> catalogue);
         editor = RecordEditor.of(new Forms().of(Primitive.class)).create(context, change -> {
             shown = change.apply(shown);
             changes.add(shown);

@@ -1,0 +1,110 @@
+package org.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.cli.CommandsTest.run;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.Designs;
+import org.quorate.Versioned;
+import org.quorate.analysis.Facts;
+import org.quorate.designfile.DesignFile;
+import org.quorate.export.ExportOptions;
+import org.quorate.export.ExportResult;
+import org.quorate.export.cib.CibExporter;
+import org.quorate.export.formats.Exporters;
+import org.quorate.finding.Finding;
+import org.quorate.importing.Importer;
+import org.quorate.importing.NamedText;
+import org.quorate.model.Design;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Fixer;
+import org.quorate.rules.Remedy;
+import org.quorate.rules.Rules;
+
+class VersionCasesTest {
+
+    private static String file(String name) {
+        return "src/test/resources/version-cases/" + name + ".yaml";
+    }
+
+    private static Design design(String name) throws Exception {
+        return DesignFile.read(Path.of(file(name))).design();
+    }
+
+    private static List<Finding> findings(Design design, String... rules) {
+        return new Checker(Rules.standard()).check(design, Facts.of(design.topology()), Set.of(rules)::contains).findings();
+    }
+
+    @Test
+    void anOldVersionGetsNoDelayPerNode() throws Exception {
+        Design design = design("version-delay");
+        Design fixed = findings(design, "FEN-28").getFirst().fixes().getFirst().edit().apply(design);
+        assertThat(fixed.topology().fenceDevices()).allMatch(device -> device.parameter("pcmk_delay_max").isPresent());
+
+        Design perNode = findings(Versioned.to("2.1.2", design), "FEN-28").getFirst().fixes().getFirst().edit().apply(design);
+        assertThat(Facts.of(perNode.topology()).fenceDelays().isRace()).isTrue();
+        for (String format : List.of("pcs", "cib", "crmsh", "ansible")) {
+            ExportResult result = Exporters.named(format).orElseThrow().export(perNode, ExportOptions.DEFAULT.withStyle("plain"));
+            assertThat(result.text().lines().filter(line -> !line.startsWith("#"))).noneMatch(line -> line.contains("node1:10s"));
+            assertThat(result.leftOut()).filteredOn(left -> left.message().contains("pcmk_delay_base")).hasSize(1);
+        }
+    }
+
+    @Test
+    void sles15HasCorosync2() throws Exception {
+        assertThat(findings(design("sles15-udpu"), "NET-11", "NET-12")).isEmpty();
+    }
+
+    @Test
+    void rhel10LacksRemovedFeatures() throws Exception {
+        assertThat(findings(design("removed-in-rhel10"), "OPS-02", "OPS-18")).hasSize(4);
+        assertThat(run("export", file("removed-in-rhel10"), "--format", "pcs", "--style", "plain").out())
+                .contains("pcs 0.12", "property set stonith-action=off\n").doesNotContain("nagios:", "upstart:");
+    }
+
+    @Test
+    void rhel92LacksLaterOptions() throws Exception {
+        assertThat(findings(design("too-new-for-rhel92"), "OPS-02")).hasSize(2);
+        assertThat(run("export", file("too-new-for-rhel92"), "--format", "cib").out()).contains("suicide").doesNotContain("node-pending");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.0.2, false", "3.0.1, true"})
+    void theNewNameWinsWhereItIsKnown(String version, boolean isEnabled) throws Exception {
+        Design design = Versioned.to(version, design("both-names"));
+        assertThat(Facts.of(design.topology()).fencing().isEnabled()).isEqualTo(isEnabled);
+        assertThat(findings(design, "OPS-02")).hasSize(1);
+        assertThat(new CibExporter().export(design, ExportOptions.DEFAULT).text()).containsOnlyOnce("name=\"stonith-enabled");
+        Design fixed = new Fixer(new Checker(Rules.standard())).fix(design, List.of("FEN-01", "OPS-02")).design();
+        assertThat(fixed.topology().cluster().property("stonith-enabled")).contains("true");
+    }
+
+    @Test
+    void theTimeoutCountsUnderItsNewName() throws Exception {
+        assertThat(findings(design("timeout-new-name"), "FEN-55")).hasSize(3);
+    }
+
+    @Test
+    void aDeployedCibIsNotConverted() throws Exception {
+        Design design = Designs.cluster().nodes(3).property("fencing-enabled", "false").design();
+        String cib = new CibExporter().export(design, ExportOptions.DEFAULT).text();
+        Design deployed = Remedy.setProperty("dc-version", "2.1.5-a3f44794f94")
+                .apply(Importer.read(List.of(new NamedText("cib.xml", cib)), false).design());
+        for (Design each : List.of(deployed, Versioned.to("2.1", deployed))) {
+            assertThat(Facts.of(each.topology()).fencing().isEnabled()).isTrue();
+            assertThat(new CibExporter().export(each, ExportOptions.DEFAULT).text()).doesNotContain("stonith-enabled");
+        }
+        assertThat(Facts.of(Versioned.to("2.1.5", design).topology()).fencing().isEnabled()).as("the export converts it").isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.1.7-5.el8_10-0f7f88312, 0.10", "2.1.7-5.el9_4-0f7f88312, 0.11", "2.0.5-ba59be7122, 0.10", "3.0.0-3.0.0, 0.12"})
+    void pcsFollowsTheRunningVersion(String running, String pcs) {
+        assertThat(Designs.cluster().nodes(2).property("dc-version", running).facts().software().pcs()).isEqualTo(pcs);
+    }
+}
