@@ -19,10 +19,10 @@ import org.quorate.analysis.Nodes;
 import org.quorate.analysis.Part;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
-import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.sweep.FailureTrials;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Engine;
 
 /// What failures do to one design. Parts are known by the names that people give them, so that they are found again in another design.
@@ -50,9 +50,7 @@ final class Failures {
                 .ifPresent(each -> places.computeIfAbsent(facts.resources().outermost(each).name(), _ -> new HashSet<>()).add(node)));
         trials = new FailureTrials(facts, whatIf);
         trials.candidates().forEach(part -> parts.put(whatIf.words().of(part), part));
-        Set<String> machines = design.topology().all(Primitive.class).filter(resource -> resource.guestNode().isPresent())
-                .map(Primitive::name).collect(Collectors.toSet());
-        services = trials.services().stream().sorted(Comparator.comparing(machines::contains))
+        services = trials.services().stream().sorted(Comparator.comparing(name -> !Services.of(facts).names().contains(name)))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 

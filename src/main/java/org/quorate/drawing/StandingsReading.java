@@ -31,6 +31,7 @@ import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.playback.Snapshot.Progress;
+import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -76,7 +77,7 @@ public final class StandingsReading {
 
     /// Minutes and seconds: `1:05`.
     public static String clock(long millis) {
-        long seconds = (millis + 500) / 1000;
+        long seconds = Downtime.toSeconds(millis);
         return seconds / 60 + (seconds % 60 < 10 ? ":0" : ":") + seconds % 60;
     }
 

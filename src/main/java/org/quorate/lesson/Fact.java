@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
+import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// A fact of a prediction: what questions ask for, and what braces in a text stand for. So no text can disagree with the engine.
@@ -117,7 +118,7 @@ public record Fact(Kind kind, String resource) {
     }
 
     private static String seconds(TimelineStep step) {
-        return Long.toString(Math.round(step.typical() / 1000.0));
+        return Long.toString(Downtime.toSeconds(step.typical()));
     }
 
     /// The answer within a sentence.

@@ -25,6 +25,7 @@ import org.quorate.rules.RulePage;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.prevention.Prevention;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -75,7 +76,7 @@ final class FrontPage {
                 counts.add(Count.of(number, kind.term()));
             }
         }
-        counts.add(Count.of(review.services().size(), "service"));
+        counts.add(Count.of(Services.of(review.facts()).names().size(), "service"));
         return (revision.isBlank() ? "" : "Revision " + revision + " · ") + String.join(", ", counts) + origin();
     }
 

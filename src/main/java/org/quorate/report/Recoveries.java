@@ -128,6 +128,8 @@ final class Recoveries {
         if (slowest.downtime().isEmpty()) {
             details.addAll(lostRedundancy(group));
         }
+        SingleFailure.possiblySlower(group)
+                .ifPresent(each -> details.add("If %s fails, %s.".formatted(words.name(each.part()), each.impact().result())));
         details.addAll(replication(slowest, group));
         String unfenced = whoIsUnfenced(parts(group));
         if (!unfenced.isEmpty()) {

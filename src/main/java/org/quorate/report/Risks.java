@@ -13,16 +13,17 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.Resources;
 import org.quorate.analysis.Verdict;
 import org.quorate.model.Host;
 import org.quorate.model.NvSet;
-import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
 import org.quorate.simulate.sweep.Pinged;
 import org.quorate.simulate.sweep.SingleFailure;
 import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
@@ -183,11 +184,11 @@ final class Risks {
         return !hosts.isEmpty() && hosts.stream().allMatch(host -> host.supplies().isEmpty());
     }
 
-    /// Without the machines that they are in, where there are others.
+    /// Without guest VMs and supporting resources, if services stop too.
     private List<String> services(List<String> lost) {
-        List<String> services = lost.stream()
-                .filter(name -> review.design().topology().named(Primitive.class, name).flatMap(Primitive::guestNode).isEmpty())
-                .toList();
+        Resources resources = review.facts().resources();
+        List<String> services = lost.stream().flatMap(name -> resources.find(name).stream()).map(each -> resources.outermost(each).name())
+                .distinct().filter(Services.of(review.facts()).names()::contains).toList();
         return services.isEmpty() ? lost : services;
     }
 

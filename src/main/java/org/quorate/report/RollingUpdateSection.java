@@ -11,6 +11,7 @@ import org.quorate.model.Clone;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.maintenance.RollingUpdate.Step;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.text.Names;
@@ -94,8 +95,9 @@ final class RollingUpdateSection {
         boolean isLive = step.promoted().isEmpty() && step.moved().stream().allMatch(fate -> fate.turn() == Turn.MIGRATED);
         return Stream.concat(Stream.of(moved).filter(text -> !text.isEmpty()), step.promoted().stream()
                 .map(fate -> "%s is promoted on %s".formatted(fate.resource(), fate.to().orElseThrow()))).collect(Collectors.joining("; "))
-                + (!isLive ? "; interrupted for about %d\u00a0s".formatted(Math.ceilDiv(step.out().settled(), 1000L))
-                        : step.moved().isEmpty() ? "" : " (live migration)");
+                + ServiceImpact.of(review.whatIf(), step.out()).longest()
+                        .map(time -> "; interrupted for about %d\u00a0s%s".formatted(time.seconds(), time.addition()))
+                        .orElse(isLive && !step.moved().isEmpty() ? " (live migration)" : "");
     }
 
     /// `web and ip to node2; db anew on node3`

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.sweep.SingleFailure;
-import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -15,11 +14,15 @@ record ServiceSummary(Review review, Recoveries recoveries) {
 
     private static final int NAMED = 4;
 
-    /// Describes the slowest automatic recovery; empty if no tolerated failure interrupts a service.
+    /// Describes the slowest automatic recovery; empty if no failure interrupts a service.
     String failover() {
-        return SingleFailure
-                .slowest(recoveries.all().stream().filter(each -> each.impact().isRecovered() && each.downtime().isPresent()).toList())
-                .map(slowest -> ("Slowest automatic failover: " + verdict(slowest) + " " + slowest.goals()).strip()).orElse("");
+        List<SingleFailure> failovers = recoveries.all().stream().filter(each -> each.downtime().isPresent()).toList();
+        return SingleFailure.slowest(failovers).map(each -> "Slowest automatic failover: " + withGoals(each)).orElse("")
+                + SingleFailure.possiblySlower(failovers).map(each -> " Possibly slower: " + withGoals(each)).orElse("");
+    }
+
+    private String withGoals(SingleFailure failure) {
+        return (verdict(failure) + " " + failure.goals()).strip();
     }
 
     /// Describes the failures from which the cluster does not recover.
@@ -30,17 +33,21 @@ record ServiceSummary(Review review, Recoveries recoveries) {
             sentences.add("The cluster has no services, so the report cannot predict downtime.");
         } else {
             sentences.addAll(stopped(all));
+            long others = all.stream().filter(each -> !each.impact().stopsServices() && !each.stopped().isEmpty()).count();
+            if (others > 0) {
+                sentences.add(Count.of(others, "failure stops", "failures stop") + " only guest VMs or supporting resources.");
+            }
             review.granted().storage().stream().findFirst().ifPresent(sentences::add);
         }
         List<String> inquorate = all.stream().filter(each -> !each.outcome().isQuorate()).map(this::name).toList();
-        if (inquorate.size() > 1 || !inquorate.isEmpty() && review.services().isEmpty()) {
+        if (inquorate.size() > 1 || all.stream().anyMatch(each -> !each.outcome().isQuorate() && !each.impact().stopsServices())) {
             sentences.add("Single failures that cause loss of quorum: %s.".formatted(Names.listed(inquorate, NAMED)));
         }
         return String.join(" ", sentences);
     }
 
     private List<String> stopped(List<SingleFailure> all) {
-        List<SingleFailure> outages = all.stream().filter(each -> !each.impact().isRecovered()).toList();
+        List<SingleFailure> outages = all.stream().filter(each -> each.impact().stopsServices()).toList();
         Optional<SingleFailure> worst = outages.stream().max(
                 Comparator.comparing((SingleFailure each) -> !each.outcome().isQuorate()).thenComparingInt(each -> each.stopped().size()));
         if (worst.isEmpty()) {
@@ -48,9 +55,8 @@ record ServiceSummary(Review review, Recoveries recoveries) {
         }
         String goal = review.design().topology().intentions().failOver().map(", which misses the goal of failover within %d s"::formatted)
                 .orElse("");
-        boolean hasVms = outages.stream().flatMap(each -> each.impact().stopped().stream()).anyMatch(ServiceImpact.Entry::isGuestVm);
-        return List.of("%d of %s %s %s down until repair%s.".formatted(outages.size(), Count.of(all.size(), "single failure"),
-                Count.form(outages.size(), "leaves", "leave"), hasVms ? "services or guest VMs" : "services", goal),
+        return List.of("%d of %s %s services down until repair%s.".formatted(outages.size(), Count.of(all.size(), "single failure"),
+                Count.form(outages.size(), "leaves", "leave"), goal),
                 "Worst failure: " + verdict(worst.get()));
     }
 

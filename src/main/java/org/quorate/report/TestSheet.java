@@ -10,6 +10,7 @@ import org.quorate.analysis.FencingMatrix;
 import org.quorate.report.AcceptanceTest.Deed;
 import org.quorate.report.AcceptanceTest.Line;
 import org.quorate.report.AcceptanceTest.Stage;
+import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Ranges;
 
 /// The acceptance tests as a table to fill in by hand.
@@ -101,6 +102,6 @@ final class TestSheet {
     }
 
     private static String seconds(long millis) {
-        return Math.ceilDiv(millis, 1000L) + " s";
+        return Downtime.toSeconds(millis) + " s";
     }
 }

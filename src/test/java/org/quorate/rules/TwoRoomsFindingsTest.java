@@ -29,6 +29,7 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.template.Templates;
 
 /// Checks findings, fixes and predictions with the designs that a new user drew for two server rooms.
@@ -121,7 +122,7 @@ class TwoRoomsFindingsTest {
                 findings(design, "DOM-12").stream().map(finding -> finding.fixes().getFirst().edit()).reduce(Edit::then).orElseThrow()
                         .apply(design);
         assertThat(findings(linked, "DOM-12")).isEmpty();
-        assertThat(impact(linked, "san-1").stopped()).extracting(ServiceImpact.Entry::name).contains("filesystem1", "filesystem4", "vm1");
+        assertThat(impact(linked, "san-1").down()).flatExtracting(ServiceResult::down).contains("filesystem1", "filesystem4", "vm1");
     }
 
     @Test

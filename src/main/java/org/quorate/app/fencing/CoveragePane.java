@@ -20,6 +20,7 @@ import org.quorate.compose.fencing.Coverage;
 import org.quorate.compose.fencing.Coverage.Failure;
 import org.quorate.compose.fencing.Coverage.Status;
 import org.quorate.compose.fencing.PlannedLevel;
+import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -119,7 +120,7 @@ final class CoveragePane {
 
     private static String time(Coverage coverage, Failure failure) {
         LongSummaryStatistics seconds = coverage.column(failure).flatMap(cell -> cell.millis().stream())
-                .mapToLong(millis -> Math.round(millis / 1000.0)).summaryStatistics();
+                .mapToLong(Downtime::toSeconds).summaryStatistics();
         return seconds.getCount() == 0 ? "–"
                 : seconds.getMin() + (seconds.getMin() == seconds.getMax() ? "" : "–" + seconds.getMax()) + " s";
     }

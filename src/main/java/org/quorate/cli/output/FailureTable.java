@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.model.Primitive;
 import org.quorate.model.Term;
 import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.event.EventWords;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -74,10 +74,11 @@ record FailureTable(Facts facts, EventWords words, Set<String> services, TextOut
     private String stopped(List<String> lost) {
         List<String> parts = new ArrayList<>();
         List<String> rest = new ArrayList<>(lost);
-        for (boolean vms : List.of(true, false)) {
-            List<String> all = services.stream().filter(name -> isVm(name) == vms).toList();
+        for (Services.Kind kind : List.of(Services.Kind.GUEST_VM, Services.Kind.SERVICE)) {
+            List<String> all = Services.of(facts).units().stream().filter(unit -> unit.kind() == kind).map(Services.Unit::name)
+                    .filter(services::contains).toList();
             if (all.size() >= LEAST_FOR_ALL && lost.containsAll(all)) {
-                parts.add("all %d %s".formatted(all.size(), vms ? "VMs" : "services"));
+                parts.add("all %d %s".formatted(all.size(), kind == Services.Kind.GUEST_VM ? "VMs" : "services"));
                 rest.removeAll(all);
             }
         }
@@ -89,10 +90,5 @@ record FailureTable(Facts facts, EventWords words, Set<String> services, TextOut
 
     private String listed(List<String> names) {
         return Names.first(names, out.isVerbose() ? names.size() : NAMED);
-    }
-
-    private boolean isVm(String name) {
-        return facts.resources().find(name).orElse(null) instanceof Primitive primitive
-                && (primitive.machine().isPresent() || primitive.guestNode().isPresent());
     }
 }

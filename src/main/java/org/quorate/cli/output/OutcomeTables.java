@@ -1,16 +1,20 @@
 package org.quorate.cli.output;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.analysis.FenceFailure;
 import org.quorate.model.FencingLevel;
+import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceImpact.Entry;
+import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.simulate.whatif.placement.Turn;
@@ -19,7 +23,7 @@ import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.text.Names;
 
 /// Prints the tables of one outcome: resources, fencing and timeline.
-record OutcomeTables(Outcome outcome, ServiceImpact impact, TextOutput out) {
+record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextOutput out) {
 
     private static final String NONE = "-";
     private static final int NAMED = 12;
@@ -35,24 +39,33 @@ record OutcomeTables(Outcome outcome, ServiceImpact impact, TextOutput out) {
 
     private void resources() {
         TextTable table = new TextTable("RESOURCE", "BEFORE", "AFTER", "DOWNTIME", "WORST CASE", "REASON");
-        for (Entry entry : impact.changes()) {
-            row(table, entry.fate(),
-                    entry.isStopped() ? "indefinite"
-                            : entry.downtime().map(Downtime::brief).orElse("none"),
-                    entry.downtime().map(time -> time.worstSeconds() + " s").orElse(NONE));
-        }
-        if (out.isVerbose()) {
-            Set<String> listed = impact.changes().stream().map(entry -> entry.fate().instance()).collect(Collectors.toSet());
-            outcome.fates().stream()
-                    .filter(fate -> fate.isListed() && fate.turn() != Turn.KEPT && fate.turn() != Turn.IDLE
-                            && !listed.contains(fate.instance()))
-                    .forEach(fate -> row(table, fate, NONE, NONE));
+        Set<String> down = impact.results().stream().flatMap(each -> each.down().stream()).collect(Collectors.toSet());
+        Predicate<Fate> isOutage = fate -> fate.to().isEmpty() && (down.contains(fate.resource()) || isStoppedAlone(fate));
+        List<Fate> changes = outcome.fates().stream().filter(fate -> fate.isListed() && (out.isVerbose() || whatIf.isTabulated(fate)))
+                .filter(fate -> fate.turn() == Turn.IDLE ? down.contains(fate.resource()) : fate.turn() != Turn.KEPT)
+                .sorted(Comparator.comparing((Fate fate) -> !whatIf.isTabulated(fate)).thenComparing(isOutage.negate()::test)
+                        .thenComparing(this::isGuestVm).thenComparingLong(fate -> -outcome.downtime(fate).map(Downtime::typical).orElse(0L)))
+                .toList();
+        for (Fate fate : changes) {
+            Optional<Downtime> time = outcome.downtime(fate).filter(_ -> whatIf.isTabulated(fate));
+            String typical = isOutage.test(fate) ? "indefinite" : time.map(Downtime::brief).orElse("none");
+            row(table, fate, whatIf.isTabulated(fate) ? typical : NONE, time.map(each -> each.worstSeconds() + " s").orElse(NONE));
         }
         table.print(out);
-        List<String> unaffected = impact.unaffected();
-        if (!impact.changes().isEmpty() && !unaffected.isEmpty()) {
+        List<String> unaffected = impact.services(ServiceResult.State.UNAFFECTED).stream().filter(each -> each.unit().isService())
+                .map(ServiceResult::name).toList();
+        if (!changes.isEmpty() && !unaffected.isEmpty()) {
             out.field("Unaffected services: ", Names.first(unaffected, out.isVerbose() ? unaffected.size() : NAMED));
         }
+    }
+
+    /// An instance that ends with its node is no outage while its clone serves, and neither is a replaced primary.
+    private static boolean isStoppedAlone(Fate fate) {
+        return fate.turn() != Turn.ENDED && fate.reason().filter(FateReason.NotRejoined.class::isInstance).isEmpty();
+    }
+
+    private boolean isGuestVm(Fate fate) {
+        return whatIf.facts().resources().find(fate.resource()).orElse(null) instanceof Primitive vm && vm.guestNode().isPresent();
     }
 
     private void row(TextTable table, Fate fate, String downtime, String worst) {

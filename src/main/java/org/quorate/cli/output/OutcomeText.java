@@ -114,7 +114,7 @@ public final class OutcomeText {
             impact.lostRedundancy().forEach(out::line);
         }
         // A service that stays stopped misses every goal, so the verdict has said it already.
-        if (impact.stopped().isEmpty() || out.isVerbose()) {
+        if (impact.down().isEmpty() || out.isVerbose()) {
             impact.goals().forEach(goal -> out.field("Goal:   ", goal.text()));
         }
         quorum(outcome, past.isEmpty() || past.getLast().isQuorate() ? "kept by " : "regained by ");
@@ -122,7 +122,7 @@ public final class OutcomeText {
         if (!impact.hanging().isEmpty()) {
             out.field("Hangs:  ", Names.first(impact.hanging(), out.isVerbose() ? impact.hanging().size() : 2 * NAMED));
         }
-        new OutcomeTables(outcome, impact, out).print();
+        new OutcomeTables(whatIf, outcome, impact, out).print();
     }
 
     private void warnings(String prefix, Outcome outcome) {

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.impact.ActiveMembers;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.text.Count;
@@ -19,10 +19,9 @@ record PlacementText(WhatIf whatIf, Outcome outcome, TextOutput out) {
     private static final int NAMED = 3;
 
     void printVerdict() {
-        Set<String> running =
-                outcome.fates().stream().filter(fate -> fate.to().isPresent()).map(Fate::resource).collect(Collectors.toSet());
-        List<String> services = outcome.fates().stream().filter(whatIf::isService).map(Fate::resource).distinct().toList();
-        List<String> stopped = services.stream().filter(name -> !running.contains(name)).toList();
+        ActiveMembers active = ActiveMembers.in(outcome.after());
+        List<Services.Unit> services = Services.of(whatIf.facts()).units();
+        List<String> stopped = services.stream().flatMap(unit -> unit.members().stream()).filter(name -> !active.runs(name)).toList();
         String result = services.isEmpty() ? "no services are configured" : stopped.isEmpty() ? "all services run"
                 : Names.listed(stopped, NAMED) + Count.form(stopped.size(), " stays stopped", " stay stopped");
         out.line(stopped.isEmpty() && outcome.isQuorate() ? Style.GOOD : Style.BAD,
@@ -38,7 +37,7 @@ record PlacementText(WhatIf whatIf, Outcome outcome, TextOutput out) {
             if (fate.to().isEmpty()) {
                 byReason.computeIfAbsent(fate.reason().map(FateReason::capitalised).orElse("-"), _ -> new ArrayList<>())
                         .add(fate.instance());
-            } else if (out.isVerbose() || whatIf.isService(fate)) {
+            } else if (out.isVerbose() || whatIf.isTabulated(fate)) {
                 byNode.computeIfAbsent(fate.to().get(), _ -> new ArrayList<>())
                         .add(fate.instance() + (fate.role().after() ? " (promoted)" : ""));
             }

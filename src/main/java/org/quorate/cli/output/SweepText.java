@@ -1,7 +1,6 @@
 package org.quorate.cli.output;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.MemorySize;
@@ -49,19 +49,18 @@ final class SweepText {
         FencingReport fencing = new FencingReport(facts.fencingMatrix());
         QuorumReport quorum = new QuorumReport(facts);
         List<NodeReturn> interrupting = returns.stream().filter(each -> !each.interrupted().isEmpty()).toList();
-        Map<String, Downtime> downtimes = downtimes();
-        List<String> warnings = warnings(fencing, downtimes);
+        List<SingleFailure> failovers = singles.stream().map(failure -> SingleFailure.of(whatIf, failure.failed().getFirst()))
+                .filter(each -> each.downtime().isPresent()).toList();
+        List<String> warnings = warnings(fencing, failovers);
         List<String> assumptions = assumptions();
         boolean isCertain = warnings.isEmpty() && assumptions.isEmpty() && caveats.isEmpty();
         out.line(!singles.stream().allMatch(Failure::isHarmless) ? Style.BAD : isCertain ? Style.GOOD : Style.WARNING, verdict());
         if (result.tried() > singles.size()) {
             out.line(Style.BOLD, cuts.verdict());
         }
-        downtimes.entrySet().stream().max(Map.Entry.comparingByValue(Comparator.comparingLong(Downtime::seconds)))
-                .ifPresent(longest -> out.line("%s services during failover, for up to about %d s (%s)%s."
-                        .formatted(Count.of(downtimes.size(), "single failure interrupts", "single failures interrupt"),
-                                longest.getValue().seconds(), longest.getKey(),
-                                downtimes.values().stream().filter(Downtime::isPartial).findFirst().map(Downtime::addition).orElse(""))));
+        SingleFailure.slowest(failovers).ifPresent(slowest -> out.line("%s services during failover, for up to %s."
+                .formatted(Count.of(failovers.size(), "single failure interrupts", "single failures interrupt"), downtime(slowest))));
+        SingleFailure.possiblySlower(failovers).ifPresent(other -> out.line("Possibly slower: %s.".formatted(downtime(other))));
         if (!returns.isEmpty()) {
             out.line(Style.BOLD, "%d of %s resources.".formatted(interrupting.size(),
                     Count.of(returns.size(), "node return") + Count.form(interrupting.size(), " interrupts", " interrupt")));
@@ -107,14 +106,16 @@ final class SweepText {
         if (singles.isEmpty()) {
             return "The design has no component that can fail.";
         }
-        long stopping = singles.stream().filter(failure -> !failure.lost().isEmpty()).count();
-        long alsoQuorum = singles.stream().filter(failure -> !failure.lost().isEmpty() && !failure.quorate()).count();
-        long onlyQuorum = singles.stream().filter(failure -> failure.lost().isEmpty() && !failure.quorate()).count();
+        long stopping = singles.stream().filter(this::stopsServices).count();
+        long others = singles.stream().filter(failure -> !failure.lost().isEmpty()).count() - stopping;
+        long alsoQuorum = singles.stream().filter(failure -> stopsServices(failure) && !failure.quorate()).count();
+        long onlyQuorum = singles.stream().filter(failure -> !stopsServices(failure) && !failure.quorate()).count();
         long unfenced = singles.stream().filter(failure -> !failure.unfenceable().isEmpty()).count();
         return "%d of %s %s services stopped.".formatted(stopping, Count.of(singles.size(), "single failure"),
                 Count.form(stopping, "leaves", "leave"))
                 + sentence(alsoQuorum, "also causes", "also cause", "loss of quorum")
                 + sentence(onlyQuorum, "causes", "cause", "loss of quorum without stopping a service")
+                + sentence(others, "stops", "stop", "only guest VMs or supporting resources")
                 + sentence(unfenced, "leaves", "leave", "a failed node that cannot be fenced");
     }
 
@@ -122,15 +123,16 @@ final class SweepText {
         return count == 0 ? "" : " %s %s.".formatted(Count.of(count, singular, plural), object);
     }
 
-    /// Returns the longest downtime after each failure from which all services recover, by the name of the failed component.
-    private Map<String, Downtime> downtimes() {
-        Map<String, Downtime> downtimes = new LinkedHashMap<>();
-        singles.stream().filter(Failure::isHarmless).forEach(failure -> SingleFailure.of(whatIf, failure.failed().getFirst()).downtime()
-                .ifPresent(time -> downtimes.put(name(failure), time)));
-        return downtimes;
+    private String downtime(SingleFailure failure) {
+        Downtime time = failure.downtime().orElseThrow();
+        return "about %d s (%s)%s".formatted(time.seconds(), whatIf.words().of(failure.part()), time.addition());
     }
 
-    private List<String> warnings(FencingReport fencing, Map<String, Downtime> downtimes) {
+    private boolean stopsServices(Failure failure) {
+        return failure.lost().stream().anyMatch(Services.of(facts).names()::contains);
+    }
+
+    private List<String> warnings(FencingReport fencing, List<SingleFailure> failovers) {
         List<String> warnings = new ArrayList<>();
         if (facts.fencing().isEnabled()) {
             fencing.unfenceable().ifPresent(warnings::add);
@@ -139,8 +141,8 @@ final class SweepText {
                     + "These results do not count that risk.");
         }
         facts.topology().intentions().failOver().ifPresent(goal -> {
-            List<String> slow =
-                    downtimes.entrySet().stream().filter(each -> each.getValue().seconds() > goal).map(Map.Entry::getKey).toList();
+            List<String> slow = failovers.stream().filter(each -> each.downtime().orElseThrow().seconds() > goal)
+                    .map(each -> whatIf.words().of(each.part())).toList();
             if (!slow.isEmpty()) {
                 warnings.add("Failover misses the goal of %d s after the failure of: %s.".formatted(goal, some(slow)));
             }

@@ -165,7 +165,7 @@ public final class StepCells {
         if (runs.stream().anyMatch(run -> run.fate().turn() == Turn.LOST || run.fate().turn() == Turn.BLOCKED)) {
             return now.isObserved() && !now.isSettled() ? NONE : Cell.readOnly("Indefinite", State.PLAIN);
         }
-        return runs.stream().flatMap(run -> Stream.ofNullable(now.outcome().downtimes().get(run.fate().instance()))).map(Downtime::seconds)
+        return runs.stream().flatMap(run -> now.outcome().downtime(run.fate()).stream()).map(Downtime::seconds)
                 .max(Long::compare).map(seconds -> Cell.readOnly(seconds + " s", State.PLAIN)).orElse(NONE);
     }
 }

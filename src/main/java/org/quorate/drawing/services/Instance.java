@@ -60,7 +60,7 @@ record Instance(Optional<String> before, Optional<String> node, Phase phase, boo
             boolean starting = run.progress() == Snapshot.Progress.STARTING;
             Optional<String> node = run.node();
             instances.put(fate.instance(), new Instance(before, node, phase(run, before, node), run.isPromoted(),
-                    Optional.ofNullable(now.downtimes().get(fate.instance())).filter(_ -> settled || starting).map(Downtime::seconds)));
+                    now.downtime(fate).filter(_ -> settled || starting).map(Downtime::seconds)));
         }
         return instances;
     }

@@ -17,6 +17,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Value;
 import org.quorate.model.edit.Changes;
 import org.quorate.simulate.prevention.Candidate.Effort;
+import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.text.Names;
@@ -55,7 +56,7 @@ final class AddRoom implements Countermeasure {
     }
 
     private static List<Primitive> homeless(Trouble trouble) {
-        return trouble.last().fates().stream().filter(fate -> fate.to().isEmpty() && fate.reason().equals(Optional.of(new FateReason.Unplaced(Reason.CAPACITY)))).map(fate -> Harm.resource(fate.instance())).distinct()
+        return trouble.last().fates().stream().filter(fate -> fate.to().isEmpty() && fate.reason().equals(Optional.of(new FateReason.Unplaced(Reason.CAPACITY)))).map(fate -> Assignment.resource(fate.instance())).distinct()
                 .flatMap(name -> trouble.facts().resources().find(name).stream()).filter(Primitive.class::isInstance).map(Primitive.class::cast)
                 .filter(service -> !service.utilization().isEmpty()).toList();
     }
@@ -66,7 +67,7 @@ final class AddRoom implements Countermeasure {
         host.services().forEach(service -> Capacity.amounts(service.utilization()).forEach((name, amount) -> needed.merge(name, amount, Integer::sum)));
         trouble.last().after().placement().forEach((instance, node) -> {
             if (node.equals(host.node().name())) {
-                trouble.facts().resources().find(Harm.resource(instance)).filter(Primitive.class::isInstance).map(Primitive.class::cast).ifPresent(service ->
+                trouble.facts().resources().find(Assignment.resource(instance)).filter(Primitive.class::isInstance).map(Primitive.class::cast).ifPresent(service ->
                         Capacity.amounts(service.utilization()).forEach((name, amount) -> needed.computeIfPresent(name, (_, sum) -> sum + amount)));
             }
         });

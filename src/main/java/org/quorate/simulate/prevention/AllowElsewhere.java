@@ -19,6 +19,7 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Candidate.Effort;
+import org.quorate.simulate.schedule.Assignment;
 import org.quorate.text.Names;
 
 /// Nodes on which a resource may run too: one more location constraint, where the present ones confine it to nodes that are gone, or
@@ -40,7 +41,6 @@ final class AllowElsewhere implements Countermeasure {
     @Override
     public List<Candidate> against(Trouble trouble) {
         List<List<Opening>> openings = trouble.harm().of(Harm.Kind.DOWN).stream().flatMap(name -> trouble.facts().resources().find(name).stream())
-                .map(trouble.facts().resources()::outermost).distinct()
                 .map(resource -> closed(resource, trouble).stream().flatMap(node -> new Admission(trouble.facts(), resource).adding(List.of(node))
                         .map(edit -> new Opening(resource, node, edit)).stream()).limit(CHOICES).toList()).filter(own -> !own.isEmpty()).toList();
         List<Candidate> candidates = new ArrayList<>();
@@ -58,7 +58,7 @@ final class AllowElsewhere implements Countermeasure {
 
     /// the nodes that could run it and may not, those like the one where it ran first
     private static List<Node> closed(Resource resource, Trouble trouble) {
-        Set<Node.Kind> before = trouble.outcomes().getFirst().fates().stream().filter(fate -> trouble.facts().resources().isIn(Harm.resource(fate.instance()), resource))
+        Set<Node.Kind> before = trouble.outcomes().getFirst().fates().stream().filter(fate -> trouble.facts().resources().isIn(Assignment.resource(fate.instance()), resource))
                 .flatMap(fate -> fate.from().stream()).flatMap(name -> trouble.facts().nodes().find(name).stream()).map(Node::kind).collect(Collectors.toSet());
         boolean membersOnly = trouble.facts().resources().primitives(resource).anyMatch(Preferences::runsOnClusterNodesOnly);
         List<Node> blind = StorageUse.of(trouble.facts()).withoutAccess(resource, trouble.usable().toList());

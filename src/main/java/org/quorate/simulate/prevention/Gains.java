@@ -2,7 +2,6 @@ package org.quorate.simulate.prevention;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.simulate.prevention.Harm.Kind;
@@ -11,6 +10,7 @@ import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -83,14 +83,15 @@ final class Gains {
     }
 
     private static String seconds(long millis) {
-        return String.format(Locale.ROOT, "%d s", Math.ceilDiv(millis, 1000L));
+        return Downtime.toSeconds(millis) + " s";
     }
 
     private static String running(List<String> resources, Outcome outcome) {
         if (resources.size() > 1) {
             return Names.listed(resources, 3) + " would run";
         }
-        List<Fate> fates = outcome.fates().stream().filter(fate -> Harm.resource(fate.instance()).equals(resources.getFirst()) && fate.to().isPresent()).toList();
+        List<String> instances = outcome.after().running().problem().instancesWithin(resources.getFirst());
+        List<Fate> fates = outcome.fates().stream().filter(fate -> instances.contains(fate.instance()) && fate.to().isPresent()).toList();
         boolean kept = fates.stream().anyMatch(fate -> fate.turn() == Turn.KEPT);
         return "%s would %s on %s".formatted(resources.getFirst(), kept ? "keep running" : "run", Names.listed(fates.stream().flatMap(fate -> fate.to().stream()).distinct().toList(), 3));
     }

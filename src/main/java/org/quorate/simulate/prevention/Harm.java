@@ -1,22 +1,18 @@
 package org.quorate.simulate.prevention;
 
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
-import org.quorate.model.Primitive;
-import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
-import org.quorate.simulate.whatif.placement.Fate;
-import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.impact.ImpactStage;
+import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.state.Warning.Danger;
 
@@ -28,7 +24,7 @@ public record Harm(List<Hurt> hurts) {
     /// One thing that goes wrong.
     ///
     /// @param instant which of the instants, from 0
-    /// @param subject a node or a resource by its name, instances of a clone without their number; empty: the cluster
+    /// @param subject a node or a top-level resource by its name; empty: the cluster
     public record Hurt(int instant, Kind kind, String subject) {
     }
 
@@ -59,15 +55,13 @@ public record Harm(List<Hurt> hurts) {
         hurts = List.copyOf(hurts);
     }
 
-    /// @param facts of the design
-    static Harm of(Design design, Facts facts, List<Outcome> outcomes) {
+    static Harm of(Design design, WhatIf whatIf, List<Outcome> outcomes) {
+        Facts facts = whatIf.facts();
         boolean together = facts.fencing().isConcurrent();
         Set<Hurt> hurts = new LinkedHashSet<>();
-        Set<String> ran = outcomes.isEmpty() ? Set.of() : services(facts, outcomes.getFirst()).entrySet().stream()
-                .filter(service -> service.getValue().stream().anyMatch(fate -> fate.from().isPresent())).map(Map.Entry::getKey).collect(Collectors.toSet());
         for (int i = 0; i < outcomes.size(); i++) {
             Set<Hurt> now = new TreeSet<>(java.util.Comparator.comparing(Hurt::kind).thenComparing(Hurt::subject));
-            add(now, i, facts, outcomes.get(i), ran);
+            add(now, i, whatIf, outcomes.get(i));
             if (!together && outcomes.get(i).fenced().stream().filter(FencingOutcome::possible).count() > 1) {
                 now.add(new Hurt(i, Kind.SLOW, ""));
             }
@@ -76,7 +70,7 @@ public record Harm(List<Hurt> hurts) {
         return new Harm(List.copyOf(hurts));
     }
 
-    private static void add(Set<Hurt> hurts, int instant, Facts facts, Outcome outcome, Set<String> ran) {
+    private static void add(Set<Hurt> hurts, int instant, WhatIf whatIf, Outcome outcome) {
         if (!outcome.isQuorate()) {
             hurts.add(new Hurt(instant, Kind.QUORUM, ""));
         } else {
@@ -85,32 +79,13 @@ public record Harm(List<Hurt> hurts) {
         outcome.warnings().stream().map(Warning::danger).filter(danger -> danger == Danger.TWICE || danger == Danger.CHANCE)
                 .forEach(danger -> hurts.add(new Hurt(instant, danger == Danger.TWICE ? Kind.TWICE : Kind.CHANCE, "")));
         boolean unplanned = outcome.events().stream().allMatch(event -> event instanceof Event.Fail || event instanceof Event.Split);
-        services(facts, outcome).forEach((service, fates) -> {
-            boolean leaderless = fates.stream().anyMatch(fate -> fate.role().before()) && fates.stream().noneMatch(fate -> fate.role().after());
-            if (ran.contains(service) && (leaderless || fates.stream().allMatch(fate -> fate.to().isEmpty()))) {
-                hurts.add(new Hurt(instant, Kind.DOWN, service));
-            } else if (unplanned && fates.stream().anyMatch(Harm::isInterrupted) && fates.stream().noneMatch(fate -> fate.turn() == Turn.KEPT)) {
-                hurts.add(new Hurt(instant, Kind.INTERRUPTED, service));
+        for (ServiceResult result : ImpactStage.after(whatIf, outcome)) {
+            if (result.isDown()) {
+                hurts.add(new Hurt(instant, Kind.DOWN, result.name()));
+            } else if (unplanned && result.downtime().isPresent()) {
+                hurts.add(new Hurt(instant, Kind.INTERRUPTED, result.name()));
             }
-        });
-    }
-
-    private static boolean isInterrupted(Fate fate) {
-        return fate.turn() == Turn.MOVED || fate.turn() == Turn.RESTARTED;
-    }
-
-    /// the fates of all instances of each resource, without fence devices and connections to remote nodes, which are no services
-    private static Map<String, List<Fate>> services(Facts facts, Outcome outcome) {
-        Map<String, List<Fate>> services = outcome.fates().stream()
-                .collect(Collectors.groupingBy(fate -> resource(fate.instance()), LinkedHashMap::new, Collectors.toList()));
-        services.keySet().removeIf(name -> facts.resources().find(name)
-                .filter(found -> found instanceof Primitive primitive && (primitive.isFenceDevice() || primitive.isRemoteConnection())).isPresent());
-        return services;
-    }
-
-    /// @param instance `web:2`
-    static String resource(String instance) {
-        return Assignment.resource(instance);
+        }
     }
 
     public boolean isEmpty() {

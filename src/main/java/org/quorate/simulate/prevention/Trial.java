@@ -27,7 +27,7 @@ record Trial(String kind, Candidate candidate, WhatIf whatIf, Trouble left) {
             return Optional.empty();
         }
         WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
-        return Optional.of(new Trial(kind, candidate, whatIf, Trouble.of(changed, facts, trouble.instants(), whatIf.play(trouble.instants()))));
+        return Optional.of(new Trial(kind, candidate, whatIf, Trouble.of(changed, whatIf, trouble.instants(), whatIf.play(trouble.instants()))));
     }
 
     /// Whether harm is taken away and none is added.

@@ -14,6 +14,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Names;
 import org.quorate.model.Topology;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 
 /// Events that do harm to a design: what remedies look at.
@@ -22,10 +23,11 @@ import org.quorate.simulate.whatif.event.Event;
 /// @param outage what was dead at any of the instants
 record Trouble(Design design, Facts facts, List<List<Event>> instants, List<Outcome> outcomes, Harm harm, Outage outage) {
 
-    static Trouble of(Design design, Facts facts, List<List<Event>> instants, List<Outcome> outcomes) {
+    static Trouble of(Design design, WhatIf whatIf, List<List<Event>> instants, List<Outcome> outcomes) {
+        Facts facts = whatIf.facts();
         Set<Part> failed = new LinkedHashSet<>();
         outcomes.forEach(outcome -> failed.addAll(outcome.after().failed()));
-        return new Trouble(design, facts, instants, outcomes, Harm.of(design, facts, outcomes), facts.faultTree().outage(failed));
+        return new Trouble(design, facts, instants, outcomes, Harm.of(design, whatIf, outcomes), facts.faultTree().outage(failed));
     }
 
     /// As it is written; [#facts] have it as it is in force.

@@ -73,6 +73,6 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
 
     /// The resource that an instance is of: its name without the number.
     public static String resource(String instance) {
-        return instance.replaceFirst(":\\d+$", "");
+        return instance.indexOf(':') < 0 ? instance : instance.replaceFirst(":\\d+$", "");
     }
 }

@@ -3,38 +3,40 @@ package org.quorate.simulate.sweep;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FaultTree;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Votes;
-import org.quorate.model.Bundle;
 import org.quorate.model.Constraint;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Network;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
-import org.quorate.model.Resource;
 import org.quorate.model.Site;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.schedule.Assignment;
-import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Role;
+import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.impact.ActiveMembers;
+import org.quorate.simulate.whatif.impact.ImpactStage;
+import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.Situation;
+import org.quorate.simulate.whatif.state.Warning;
 
 /// What sets of failures come to, each effect computed once: two sets with the same dead things that matter are the same, and so are
 /// two moments of which the scheduler would know the same.
 ///
-/// Services are the top-level resources that run while all is well, without fence devices and connections. One is lost when none of
-/// its instances runs, or when some are promoted while all is well and none is then.
+/// Guest VMs and supporting resources are listed together with the services.
 final class Effects {
 
     private final Facts facts;
@@ -45,9 +47,9 @@ final class Effects {
     private final BitSet deciding = new BitSet();
     private final List<Node> targets;
     private final List<String> services;
-    private final List<List<String>> instances;
-    /// the services that have promoted instances
-    private final BitSet led;
+    private final List<Services.Unit> units;
+    private final ActiveMembers expected;
+    private final boolean needsOutcome;
     private final SpareCapacity capacity;
     /// fence devices of which no constraint speaks together with something else: whether they run changes nothing for services
     private final Set<String> devices;
@@ -61,7 +63,8 @@ final class Effects {
         this.facts = facts;
         this.whatIf = whatIf;
         start = whatIf.running();
-        Map<String, List<String>> running = start.placement().keySet().stream().collect(Collectors.groupingBy(Assignment::resource));
+        expected = ActiveMembers.in(start);
+        needsOutcome = whatIf.hasEffectsBeyondPlacement();
         FaultTree tree = facts.faultTree();
         for (int i = 0; i < tree.parts().size(); i++) {
             deciding.set(i, decides(tree.parts().get(i)));
@@ -69,12 +72,9 @@ final class Effects {
         devices = facts.topology().fenceDevices().map(Primitive::name).filter(device -> facts.topology().all(Constraint.class)
                 .noneMatch(constraint -> !(constraint instanceof LocationConstraint) && constraint.resources().contains(device))).collect(Collectors.toSet());
         targets = facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST).toList();
-        List<Resource> offered = facts.resources().topLevel().filter(resource -> !instances(resource, running).isEmpty())
-                .filter(resource -> !(resource instanceof Primitive primitive && (primitive.isFenceDevice() || primitive.isRemoteConnection()))).toList();
-        services = offered.stream().map(Resource::name).toList();
-        instances = offered.stream().map(resource -> instances(resource, running)).toList();
-        capacity = new SpareCapacity(facts, offered);
-        led = led();
+        units = Services.of(facts).units().stream().filter(unit -> unit.members().stream().anyMatch(expected::runs)).toList();
+        services = units.stream().map(Services.Unit::name).toList();
+        capacity = new SpareCapacity(facts, units.stream().map(Services.Unit::resource).toList());
         lone = new LoneNodes(facts, services, this::planned);
     }
 
@@ -85,13 +85,6 @@ final class Effects {
             case WHOLE -> facts.topology().find(part.element()).filter(element -> element instanceof Site || element instanceof Rack
                     || element instanceof Network).isEmpty();
         };
-    }
-
-    /// @param running instances by the primitive that they are of
-    private List<String> instances(Resource resource, Map<String, List<String>> running) {
-        Stream<String> named = facts.resources().primitives(resource).flatMap(primitive -> running.getOrDefault(primitive.name(), List.of()).stream());
-        return resource instanceof Bundle bundle
-                ? Stream.concat(named, start.placement().keySet().stream().filter(instance -> instance.startsWith(bundle.name() + "-"))).toList() : named.toList();
     }
 
     List<Node> targets() {
@@ -131,7 +124,9 @@ final class Effects {
             }
         }
         List<String> stuck = plan.duties().stream().filter(duty -> !duty.isPossible()).map(duty -> duty.target().name()).toList();
-        BitSet lost = lost(plan.situation());
+        boolean mayHang = plan.warnings().stream().anyMatch(each -> each instanceof Warning.StorageWaits || each instanceof Warning.LocksAwaitFencing);
+        BitSet lost = needsOutcome || mayHang ? lost(whatIf.next(start, plan.failures().outage().failed().stream().<Event>map(Event.Fail::new).toList()))
+                : lost(plan.situation());
         List<Node> nodes = plan.winner().stream().mapToObj(winner -> whatIf.fencingStage().nodes(plan.membership().partitions().get(winner))).flatMap(List::stream).toList();
         return new Effect(plan.isQuorate(), unfenceable, stuck, lost, nodes.isEmpty() ? Map.of() : capacity.of(nodes, lost));
     }
@@ -164,29 +159,25 @@ final class Effects {
     }
 
     private BitSet lost(Assignment assignment, Set<String> silent) {
-        BitSet lost = new BitSet();
-        for (int i = 0; i < instances.size(); i++) {
-            lost.set(i, !isOffered(instances.get(i), led.get(i), assignment, silent));
-        }
-        return lost;
-    }
-
-    private static boolean isOffered(List<String> instances, boolean needsPromotion, Assignment assignment, Set<String> silent) {
-        for (String instance : instances) {
-            Placed placed = silent.contains(instance) ? null : assignment.place(instance);
-            if (placed != null && placed.runsOn().isPresent() && (!needsPromotion || placed.role() == Role.PROMOTED)) {
-                return true;
+        ActiveMembers active = new ActiveMembers(start.running().problem());
+        assignment.places().forEach((instance, placed) -> {
+            if (placed.runs() && !silent.contains(instance)) {
+                active.add(instance, placed.role() == Role.PROMOTED);
             }
-        }
-        return false;
+        });
+        return numbers(unit -> !active.missing(unit, expected).isEmpty());
     }
 
-    private BitSet led() {
-        BitSet led = new BitSet();
-        for (int i = 0; i < instances.size(); i++) {
-            led.set(i, instances.get(i).stream().anyMatch(instance -> Optional.ofNullable(start.placement().get(instance)).filter(node -> start.running().isPromoted(instance, node)).isPresent()));
+    private BitSet lost(Outcome outcome) {
+        return numbers(ImpactStage.after(whatIf, outcome).stream().filter(ServiceResult::isDown).map(ServiceResult::unit).collect(Collectors.toSet())::contains);
+    }
+
+    private BitSet numbers(Predicate<Services.Unit> which) {
+        BitSet numbers = new BitSet();
+        for (int i = 0; i < units.size(); i++) {
+            numbers.set(i, which.test(units.get(i)));
         }
-        return led;
+        return numbers;
     }
 
     SweepResult.Failure described(List<Part> failed, Effect effect) {

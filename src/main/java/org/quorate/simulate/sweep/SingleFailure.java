@@ -9,6 +9,7 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// The simulated failure of one component, and its impact on services.
@@ -19,11 +20,15 @@ public record SingleFailure(Part part, Outcome outcome, ServiceImpact impact) {
             Comparator.comparingLong((SingleFailure each) -> each.downtime().map(Downtime::typical).orElse(-1L))
                     .thenComparing(each -> !each.outcome().fenced().isEmpty()).thenComparingLong(each -> each.outcome().settled());
 
-    /// Returns the failure with the longest downtime. Unless that one misses a goal, a partly unknown downtime counts as longer.
+    /// Returns the failure with the longest downtime, whether or not it also stops other services.
     public static Optional<SingleFailure> slowest(List<SingleFailure> failures) {
-        return failures.stream().max(BY_DOWNTIME).map(longest -> longest.impact().missesGoal() ? longest
-                : failures.stream().filter(each -> each.downtime().filter(Downtime::isPartial).isPresent()).max(BY_DOWNTIME)
-                        .orElse(longest));
+        return failures.stream().max(BY_DOWNTIME);
+    }
+
+    /// Returns another failure that may be slower than the slowest, because a part of its downtime is unknown.
+    public static Optional<SingleFailure> possiblySlower(List<SingleFailure> failures) {
+        return slowest(failures.stream().filter(each -> each.downtime().filter(Downtime::isPartial).isPresent()).toList())
+                .filter(partial -> !partial.part().equals(slowest(failures).orElseThrow().part()));
     }
 
     public static SingleFailure of(WhatIf whatIf, Part part) {
@@ -47,7 +52,7 @@ public record SingleFailure(Part part, Outcome outcome, ServiceImpact impact) {
 
     /// Returns the names of the services that stay stopped or blocked.
     public List<String> stopped() {
-        return impact.stopped().stream().map(entry -> entry.fate().resourceLabel()).distinct().toList();
+        return impact.down().stream().map(ServiceResult::name).toList();
     }
 
     /// Returns a sentence for each of the design's goals that applies; empty if none does.

@@ -97,4 +97,15 @@ public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcom
     public Optional<Fate> fate(String instance) {
         return fates.stream().filter(fate -> fate.instance().equals(instance)).findFirst();
     }
+
+    /// Returns the downtime of an instance that runs again. The timeline has no step for a container that Pacemaker creates, so its
+    /// downtime lasts until the cluster is stable.
+    public Optional<Downtime> downtime(Fate fate) {
+        Optional<Downtime> timed = Optional.ofNullable(downtimes.get(fate.instance()));
+        return timed.isEmpty() && (fate.turn() == Turn.MOVED || fate.turn() == Turn.RESTARTED) ? Optional.of(untilStable()) : timed;
+    }
+
+    public Downtime untilStable() {
+        return new Downtime(settled(), settledAtLatest(), isTimePartial);
+    }
 }

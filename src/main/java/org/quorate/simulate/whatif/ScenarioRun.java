@@ -12,6 +12,7 @@ import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Names;
 
 /// A scenario that was played.
@@ -81,7 +82,7 @@ public record ScenarioRun(Scenario scenario, List<Outcome> outcomes, List<Check>
     /// A partial time is a lower bound: it can miss the limit, but cannot meet it.
     private static Check within(int seconds, Outcome outcome) {
         String expected = "the cluster is stable within %d s".formatted(seconds);
-        long needed = Math.ceilDiv(outcome.settled(), 1000L);
+        long needed = Downtime.toSeconds(outcome.settled());
         if (needed > seconds) {
             return new Check(expected, Optional.of("it takes %s%d s".formatted(outcome.isTimePartial() ? "at least " : "", needed)));
         }

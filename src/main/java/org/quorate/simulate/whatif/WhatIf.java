@@ -164,8 +164,8 @@ public final class WhatIf {
         return facts;
     }
 
-    /// Whether clients depend on an instance. A bundle replica that is not lost is represented by its service, or else by its container.
-    public boolean isService(Fate fate) {
+    /// Whether a table of resources shows an instance by default. A bundle replica that is not lost is represented by its service, or else by its container.
+    public boolean isTabulated(Fate fate) {
         return fate.replica().isPresent() || problem.replicaOf(fate.instance())
                 .map(replica -> replica.service().orElse(replica.container()).equals(fate.instance()))
                 .orElseGet(() -> !(facts.resources().find(fate.resource()).orElse(null) instanceof Primitive primitive
@@ -199,6 +199,11 @@ public final class WhatIf {
     /// Predicts what becomes of each instance, without a timeline.
     public List<Fate> fates(FencingPlan plan) {
         return placementStage.after(List.of(), plan, List.of()).allFates();
+    }
+
+    /// Whether a service can be down although [#place] runs it: because of its replicas, or because a stop fails.
+    public boolean hasEffectsBeyondPlacement() {
+        return running.replication().known().findAny().isPresent() || facts.topology().all(Primitive.class).anyMatch(facts.actions()::neverStops);
     }
 
     /// What nobody says and some outcomes were predicted with all the same.

@@ -34,6 +34,7 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Play;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.placement.Engine;
@@ -123,7 +124,7 @@ class SuggestionLawTest {
 
     private static void isGone(Harm before, Suggestion suggestion, Design changed, List<List<Event>> instants) {
         List<Outcome> outcomes = play(changed, instants);
-        Harm left = Harm.of(changed, Facts.of(changed.topology()), outcomes);
+        Harm left = Harm.of(changed, Play.engine(changed), outcomes);
         assertThat(left.isWithin(before)).as("%s: %s", instants, suggestion.sentence()).isTrue();
         assertThat(suggestion.prevents()).as("%s: %s", instants, suggestion.sentence()).isNotEmpty().isEqualTo(Gains.of(before, left, outcomes));
         assertThat(suggestion.complete() && left.isGrave()).as("%s: %s", instants, suggestion.sentence()).isFalse();

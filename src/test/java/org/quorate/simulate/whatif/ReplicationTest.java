@@ -43,6 +43,7 @@ import org.quorate.simulate.schedule.StatusWriting;
 import org.quorate.simulate.whatif.event.EventWords;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.FateReason;
@@ -149,7 +150,7 @@ class ReplicationTest {
     @Test
     void aRunningAddressDoesNotHideAMissingPrimary() {
         Design design = Workloads.load("hana-scale-up");
-        assertThat(ServiceImpact.of(Play.engine(design), play(design, "standby:hana2 hana1 unstandby:hana2")).unpromoted())
+        assertThat(ServiceImpact.of(Play.engine(design), play(design, "standby:hana2 hana1 unstandby:hana2")).services(ServiceResult.State.UNPROMOTED)).flatExtracting(ServiceResult::down)
                 .containsExactly("hana");
     }
 

@@ -6,8 +6,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceImpact.Entry;
 import org.quorate.simulate.whatif.impact.ServiceImpact.Goal;
+import org.quorate.simulate.whatif.impact.ServiceResult;
 
 /// Tests the summary of an outcome by services.
 class ServiceImpactTest {
@@ -31,8 +31,8 @@ class ServiceImpactTest {
         ServiceImpact impact = after(web().resource("db").confine("db", "node1").resource("mail").confine("mail", "node2"), "host1");
 
         assertThat(impact.verdict(List.of())).isEqualTo("If host1 fails, db stays stopped and web is down for about 23 s.");
-        assertThat(impact.changes()).extracting(Entry::name).as("without fence devices").containsExactly("db", "web");
-        assertThat(impact.unaffected()).containsExactly("mail");
+        assertThat(impact.services(ServiceResult.State.INTERRUPTED)).extracting(ServiceResult::name).as("without fence devices").containsExactly("web");
+        assertThat(impact.services(ServiceResult.State.UNAFFECTED)).extracting(ServiceResult::name).containsExactly("mail");
         assertThat(impact.longest().orElseThrow().worstSeconds()).isGreaterThan(100);
     }
 
@@ -46,14 +46,14 @@ class ServiceImpactTest {
         Designs database = Designs.cluster().hosts(3).fenceEach().resource("db", "ocf:pacemaker:Stateful").clone("dbs", "db")
                 .meta("dbs", "promotable", "true").location("dbs", "node1", "100");
 
-        assertThat(after(database, "host1").result()).isEqualTo("the promoted role of db is down for about 23 s");
+        assertThat(after(database, "host1").result()).isEqualTo("dbs is down for about 23 s");
     }
 
     @Test
     void aServiceThatAnEarlierEventStoppedStillCounts() {
         ServiceImpact impact = after(web().resource("db").confine("db", "node2"), "standby:node2", "standby:node3");
 
-        assertThat(impact.stopped()).extracting(Entry::name).containsExactly("db");
+        assertThat(impact.down()).extracting(ServiceResult::name).containsExactly("db");
         assertThat(impact.isRecovered()).isFalse();
     }
 
@@ -95,5 +95,28 @@ class ServiceImpactTest {
         assertThat(after(designs, "node2/link1").lostRedundancy()).containsExactly("host2 has lost Corosync link 1.");
         assertThat(after(designs, "host4").lostRedundancy()).containsExactly("Quorum has no spare vote.");
         assertThat(after(designs, "host4", "return:host4").lostRedundancy()).isEmpty();
+    }
+
+    @Test
+    void aGroupIsOneServiceThatNeedsAllMembers() {
+        Designs shop = web().resource("a").resource("b").resource("c").group("shop", "web", "a", "b", "c");
+        assertThat(after(shop, "host1").result()).isEqualTo("shop is down for about 29 s");
+        assertThat(after(shop, "c").down()).extracting(ServiceResult::name).containsExactly("shop");
+    }
+
+    @Test
+    void aCloneServesWhileOneInstanceRuns() {
+        Designs workers = Designs.cluster().hosts(3).fenceEach().resource("worker").clone("workers", "worker");
+        assertThat(after(workers.meta("workers", "clone-max", "2"), "host1").isHarmless()).isTrue();
+        assertThat(after(workers.meta("workers", "clone-max", "1"), "host1").longest()).isPresent();
+    }
+
+    @Test
+    void pingLocksAndGuestVmsAreNoServices() {
+        Designs designs = web().resource("ping", "ocf:pacemaker:ping").resource("dlm", "ocf:pacemaker:controld").guest("vm", "guest1")
+                .location("ping", "node2", "100").location("dlm", "node2", "100").location("vm", "node2", "100");
+        assertThat(after(designs, "host2").isHarmless()).isTrue();
+        assertThat(after(designs, "vm").stopsServices()).isFalse();
+        assertThat(after(designs, "vm").down()).extracting(ServiceResult::name).containsExactly("vm");
     }
 }

@@ -12,8 +12,8 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.RecoveryCaveats;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.Prose;
-import org.quorate.simulate.whatif.impact.ServiceImpact.Entry;
 import org.quorate.simulate.whatif.impact.ServiceImpact.Goal;
+import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
@@ -31,7 +31,7 @@ record GoalCheck(Facts facts, Outcome outcome, ServiceImpact impact) {
 
     private Optional<Goal> failover(int seconds) {
         String goal = "Failover within %d s".formatted(seconds);
-        if (!impact.stopped().isEmpty() || !impact.unpromoted().isEmpty() || !impact.hanging().isEmpty()) {
+        if (!impact.down().isEmpty()) {
             return Optional.of(missed(goal, impact.endState()));
         }
         return impact.longest().map(time -> compared(goal, seconds, time));
@@ -69,10 +69,10 @@ record GoalCheck(Facts facts, Outcome outcome, ServiceImpact impact) {
     /// Only a planned move can be live.
     private Optional<Goal> liveMigration() {
         boolean isPlanned = outcome.events().stream().allMatch(event -> event instanceof Event.Standby || event instanceof Event.Shutdown);
-        List<String> restarted = impact.changes().stream()
-                .filter(entry -> isPlanned && entry.fate().turn() == Turn.MOVED
-                        && facts.resources().find(entry.fate().resource()).orElse(null) instanceof Primitive vm && vm.machine().isPresent())
-                .map(Entry::name).toList();
+        List<String> restarted = outcome.fates(Turn.MOVED).map(Fate::resource)
+                .filter(name -> isPlanned && facts.resources().find(name).orElse(null) instanceof Primitive vm && vm.machine().isPresent()
+                        && !vm.isRemoteConnection())
+                .toList();
         return restarted.isEmpty() ? Optional.empty() : Optional.of(missed("Live migration of VMs",
                 "%s %s on another node".formatted(Names.listed(restarted, Prose.MOST),
                         Count.form(restarted.size(), "restarts", "restart"))));

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -22,9 +24,9 @@ import org.quorate.model.Term;
 import org.quorate.simulate.quorum.Margin;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.quorum.VoteState;
+import org.quorate.simulate.schedule.BundleReplica;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.placement.Fate;
-import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -163,8 +165,14 @@ final class LostRedundancy {
     }
 
     private Optional<String> clones() {
-        List<String> names = outcome.fates(Turn.ENDED).map(Fate::resource).distinct().toList();
+        Set<String> running = outcome.fates().stream().filter(fate -> fate.to().isPresent()).map(this::owner).collect(Collectors.toSet());
+        List<String> names = outcome.fates().stream().filter(fate -> fate.from().isPresent() && fate.to().isEmpty())
+                .map(this::owner).filter(running::contains).distinct().toList();
         return names.isEmpty() ? Optional.empty()
                 : Optional.of("%s %s with fewer instances.".formatted(Names.listed(names, NAMED), Count.form(names.size(), "runs", "run")));
+    }
+
+    private String owner(Fate fate) {
+        return before.running().problem().replicaOf(fate.instance()).map(BundleReplica::bundle).orElseGet(fate::resource);
     }
 }

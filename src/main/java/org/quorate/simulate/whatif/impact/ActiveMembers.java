@@ -1,0 +1,54 @@
+package org.quorate.simulate.whatif.impact;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.schedule.BundleReplica;
+import org.quorate.simulate.schedule.ClusterState;
+import org.quorate.simulate.schedule.SchedulingProblem;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+
+/// Collects the members of [Services] that have a running or a promoted instance at one moment.
+public final class ActiveMembers {
+
+    private final SchedulingProblem problem;
+    private final Set<String> running = new HashSet<>();
+    private final Set<String> promoted = new HashSet<>();
+
+    public ActiveMembers(SchedulingProblem problem) {
+        this.problem = problem;
+    }
+
+    public static ActiveMembers in(ClusterCondition condition) {
+        ClusterState state = condition.running();
+        ActiveMembers active = new ActiveMembers(state.problem());
+        condition.placement().forEach(
+                (instance, node) -> active.add(instance, state.problem().isPromotable(instance) && state.isPromoted(instance, node)));
+        return active;
+    }
+
+    public void add(String instance, boolean isPromoted) {
+        String member = memberOf(instance);
+        running.add(member);
+        if (isPromoted) {
+            promoted.add(member);
+        }
+    }
+
+    String memberOf(String instance) {
+        return problem.replicaOf(instance).filter(replica -> replica.container().equals(instance)).map(BundleReplica::bundle)
+                .orElseGet(() -> Assignment.resource(instance));
+    }
+
+    public boolean runs(String member) {
+        return running.contains(member);
+    }
+
+    /// Returns the members that do not run, or are not promoted, although that is expected. The unit is up if there is none.
+    public List<String> missing(Services.Unit unit, ActiveMembers expected) {
+        return unit.members().stream()
+                .filter(member -> expected.promoted.contains(member) ? !promoted.contains(member) : expected.runs(member) && !runs(member))
+                .toList();
+    }
+}

@@ -1,0 +1,129 @@
+package org.quorate.simulate.whatif.impact;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.ReplicaCaveats;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.impact.ServiceResult.State;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.state.Warning;
+import org.quorate.simulate.whatif.timeline.Downtime;
+
+/// Derives the result for each service from the changes of its instances.
+public final class ImpactStage {
+
+    private static final Set<Turn> UNINTERRUPTED = Set.of(Turn.KEPT, Turn.MIGRATED, Turn.PROMOTED, Turn.DEMOTED);
+
+    private final Outcome outcome;
+    private final ActiveMembers expected;
+    private final ActiveMembers active;
+    private final Map<String, List<Fate>> byMember;
+    private final Set<String> hanging;
+
+    private ImpactStage(WhatIf whatIf, Outcome outcome) {
+        this.outcome = outcome;
+        expected = ActiveMembers.in(whatIf.running());
+        active = new ActiveMembers(whatIf.running().running().problem());
+        for (Fate fate : outcome.fates()) {
+            fate.from().ifPresent(_ -> expected.add(fate.instance(), fate.role().before()));
+            fate.to().ifPresent(_ -> active.add(fate.instance(), fate.role().after()));
+        }
+        byMember = outcome.fates().stream().collect(Collectors.groupingBy(fate -> active.memberOf(fate.instance())));
+        hanging = Set.copyOf(hanging(whatIf.facts(), outcome));
+    }
+
+    /// A service that an earlier event has stopped is still down.
+    public static List<ServiceResult> after(WhatIf whatIf, Outcome outcome) {
+        return Services.of(whatIf.facts()).units().stream().map(new ImpactStage(whatIf, outcome)::result).toList();
+    }
+
+    private ServiceResult result(Services.Unit unit) {
+        List<String> missing = active.missing(unit, expected);
+        if (!missing.isEmpty()) {
+            return new ServiceResult(unit, stateOfMissing(missing), missing, Optional.empty());
+        }
+        List<String> waiting = unit.members().stream().filter(hanging::contains).toList();
+        if (!waiting.isEmpty()) {
+            return new ServiceResult(unit, State.HANGING, waiting, Optional.empty());
+        }
+        Optional<Downtime> downtime = unit.members().stream().flatMap(member -> downtime(member).stream()).reduce(Downtime::max);
+        return new ServiceResult(unit, downtime.isPresent() ? State.INTERRUPTED : stateWithoutDowntime(unit), List.of(), downtime);
+    }
+
+    private State stateOfMissing(List<String> members) {
+        if (members.stream().allMatch(active::runs)) {
+            return State.UNPROMOTED;
+        }
+        return turns(members).contains(Turn.BLOCKED) && !outcome.partitions().isEmpty() ? State.BLOCKED : State.STOPPED;
+    }
+
+    private State stateWithoutDowntime(Services.Unit unit) {
+        Set<Turn> turns = turns(unit.members());
+        if (turns.isEmpty()) {
+            return State.IDLE;
+        }
+        if (turns.contains(Turn.MIGRATED)) {
+            return State.MIGRATED;
+        }
+        if (unit.members().stream().anyMatch(member -> turns(List.of(member)).equals(Set.of(Turn.STARTED)))) {
+            return State.STARTED;
+        }
+        return turns.equals(Set.of(Turn.KEPT)) ? State.UNAFFECTED : State.CONTINUED;
+    }
+
+    private Set<Turn> turns(List<String> members) {
+        return members.stream().flatMap(this::fates).map(Fate::turn).filter(turn -> turn != Turn.IDLE).collect(Collectors.toSet());
+    }
+
+    private Stream<Fate> fates(String member) {
+        return byMember.getOrDefault(member, List.of()).stream();
+    }
+
+    /// A member is down until its first instance serves again.
+    private Optional<Downtime> downtime(String member) {
+        boolean wasPromoted = fates(member).anyMatch(fate -> fate.role().before());
+        List<Fate> serving = fates(member).filter(fate -> wasPromoted ? fate.role().after() : fate.to().isPresent()).toList();
+        boolean continues = serving.stream().anyMatch(fate -> UNINTERRUPTED.contains(fate.turn()) && fate.role().before() == wasPromoted);
+        if (continues || fates(member).allMatch(fate -> fate.from().isEmpty())) {
+            return Optional.empty();
+        }
+        return serving.stream().map(fate -> outcome.downtime(fate).orElseGet(outcome::untilStable))
+                .min(Comparator.comparingLong(Downtime::typical));
+    }
+
+    /// Returns the primitives that count as running, but wait for cluster storage or a replica.
+    static List<String> hanging(Facts facts, Outcome outcome) {
+        return Stream.concat(waitingForStorage(facts, outcome).stream(), ReplicaCaveats.hanging(outcome)).distinct().toList();
+    }
+
+    /// Returns the storage that hangs, the running resources that are ordered after it, and the services in guest nodes among those.
+    private static List<String> waitingForStorage(Facts facts, Outcome outcome) {
+        List<String> waiting = outcome.warnings().stream().flatMap(warning -> switch (warning) {
+            case Warning.StorageWaits each -> each.resources().stream();
+            case Warning.LocksAwaitFencing each -> each.resources().stream();
+            default -> Stream.<String>empty();
+        }).toList();
+        if (waiting.isEmpty()) {
+            return waiting;
+        }
+        List<Resource> storage = waiting.stream().flatMap(name -> facts.resources().find(name).stream()).toList();
+        List<Fate> kept = outcome.fates().stream().filter(fate -> fate.turn() == Turn.KEPT).toList();
+        List<Primitive> users = kept.stream().flatMap(fate -> facts.resources().find(fate.resource()).stream()).distinct()
+                .filter(user -> storage.stream().anyMatch(each -> facts.startOrder().isBefore(each, user)))
+                .flatMap(facts.resources()::primitives).toList();
+        Set<String> guests = users.stream().flatMap(user -> user.guestNode().stream()).collect(Collectors.toSet());
+        return Stream.of(waiting.stream(), users.stream().map(Primitive::name),
+                kept.stream().filter(fate -> fate.to().filter(guests::contains).isPresent()).map(Fate::resource))
+                .flatMap(each -> each).distinct().toList();
+    }
+}

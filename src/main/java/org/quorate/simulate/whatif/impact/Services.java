@@ -1,0 +1,83 @@
+package org.quorate.simulate.whatif.impact;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentTrait;
+import org.quorate.analysis.Facts;
+import org.quorate.model.Bundle;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+
+/// Defines what a service is: a top-level primitive, group, clone or bundle that users see, however many members and instances it has.
+public final class Services {
+
+    /// A group has the first kind that one of its members has.
+    public enum Kind {
+        SERVICE, GUEST_VM,
+        /// ping, DLM, monitoring and the like
+        SUPPORT,
+        /// fence devices and remote connections
+        INTERNAL
+    }
+
+    /// A top-level resource. It is up while each member has an instance in the expected role.
+    ///
+    /// @param members its primitives of its own kind; a bundle without a primitive is its own member
+    public record Unit(Resource resource, Kind kind, List<String> members) {
+
+        public String name() {
+            return resource.name();
+        }
+
+        public boolean isService() {
+            return kind == Kind.SERVICE;
+        }
+    }
+
+    private final List<Unit> units;
+    private final Set<String> names;
+
+    private Services(Facts facts) {
+        units = facts.resources().topLevel().map(resource -> unit(facts, resource)).filter(unit -> unit.kind() != Kind.INTERNAL).toList();
+        names = units.stream().filter(Unit::isService).map(Unit::name).collect(Collectors.toUnmodifiableSet());
+    }
+
+    public static Services of(Facts facts) {
+        return facts.keep(Services.class, "", () -> new Services(facts));
+    }
+
+    /// Returns the services, guest VMs and supporting resources, in the order of the design.
+    public List<Unit> units() {
+        return units;
+    }
+
+    /// Returns the names of the services alone.
+    public Set<String> names() {
+        return names;
+    }
+
+    private static Unit unit(Facts facts, Resource resource) {
+        List<Primitive> primitives = facts.resources().primitives(resource).toList();
+        if (primitives.isEmpty() && resource instanceof Bundle) {
+            return new Unit(resource, Kind.SERVICE, List.of(resource.name()));
+        }
+        Kind kind = primitives.stream().map(each -> kind(facts, each)).min(Comparator.naturalOrder()).orElse(Kind.INTERNAL);
+        return new Unit(resource, kind, primitives.stream().filter(each -> kind(facts, each) == kind).map(Primitive::name).toList());
+    }
+
+    private static Kind kind(Facts facts, Primitive primitive) {
+        if (primitive.isFenceDevice() || primitive.isRemoteConnection()) {
+            return Kind.INTERNAL;
+        }
+        if (primitive.guestNode().isPresent()) {
+            return Kind.GUEST_VM;
+        }
+        AgentBehaviour agent = facts.agent(primitive);
+        boolean isLocking = agent.is(AgentTrait.CLUSTER_STORAGE) && !agent.is(AgentTrait.STORAGE);
+        boolean isMonitoring = agent.is(AgentTrait.CONNECTIVITY) || agent.is(AgentTrait.WATCHER);
+        return isLocking || isMonitoring || agent.is(AgentTrait.HYPERVISOR) ? Kind.SUPPORT : Kind.SERVICE;
+    }
+}
