@@ -50,8 +50,8 @@ class PredictionLayoutTest {
     void sweepStartsWithTheNumberOfHarmfulFailures() {
         assertThat(printed("sweep", SAMPLE)).isEqualTo("""
                 11 of 43 single failures leave services stopped. 1 also causes loss of quorum.
-                4 single failures interrupt services during failover, for up to about 101 s (rack-c) plus the
-                database's own recovery.
+                6 single failures interrupt services during failover, for up to about 171 s (rack-a).
+                Possibly slower: about 171 s (rack-b) plus the database's own recovery.
                 Assumption: Pacemaker cannot verify sbd and the watchdog on remote1 and remote2: assuming that both
                             work. Otherwise, resources can run twice.
 

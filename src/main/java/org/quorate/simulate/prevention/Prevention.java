@@ -8,7 +8,6 @@ import org.quorate.model.Design;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
-import org.quorate.simulate.whatif.placement.Engine;
 
 /// Finds changes of a design that take away the harm that some events do.
 ///
@@ -52,7 +51,7 @@ public final class Prevention {
     /// @param outcomes  what came of them, one outcome an instant, by the built-in engine
     /// @param cancelled asked between two trials; when it is so, the result is of no use
     public Advice against(List<List<Event>> instants, List<Outcome> outcomes, BooleanSupplier cancelled) {
-        Trouble trouble = Trouble.of(design, WhatIf.of(facts, design.info(), Engine.BUILT_IN), instants, outcomes);
+        Trouble trouble = Trouble.of(design, WhatIf.of(facts), instants, outcomes);
         if (trouble.harm().isEmpty()) {
             return new Advice(trouble.harm(), List.of(), List.of());
         }

@@ -46,7 +46,7 @@ public final class Services {
     }
 
     public static Services of(Facts facts) {
-        return facts.keep(Services.class, "", () -> new Services(facts));
+        return facts.keep(Services.class, () -> new Services(facts));
     }
 
     /// Returns the services, guest VMs and supporting resources, in the order of the design.
