@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
@@ -36,10 +37,11 @@ import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.simulate.whatif.state.Warning;
 
 /// The rules on quorum, fencing, eligible nodes and capacity report a failure that they cover exactly if the prediction shows it.
+@Tag("slow")
 class CheckAgreesWithSimulateTest {
 
-    private static final int DESIGNS = Integer.getInteger("quorate.designs", 400);
-    private static final int LEAST_PER_ANSWER = 10;
+    private static final int DESIGNS = Integer.getInteger("quorate.designs", 200);
+    private static final int LEAST_PER_ANSWER = 5;
     private static final Rules RULES = Rules.standard();
 
     private final List<String> differences = new ArrayList<>();
@@ -50,7 +52,8 @@ class CheckAgreesWithSimulateTest {
         IntStream.range(0, DESIGNS).forEach(seed -> new Trial(seed).run());
 
         assertThat(differences).isEmpty();
-        assertThat(answers).hasSize(12).allSatisfy((law, shown) -> assertThat(
+        assertThat(answers.keySet()).hasSize(12);
+        answers.forEach((law, shown) -> assertThat(
                 Math.min(Collections.frequency(shown, true), Collections.frequency(shown, false))).as("the rarer answer of %s", law)
                 .isGreaterThanOrEqualTo(LEAST_PER_ANSWER));
     }

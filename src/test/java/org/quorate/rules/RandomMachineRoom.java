@@ -27,7 +27,7 @@ final class RandomMachineRoom {
 
     private RandomMachineRoom(long seed) {
         random = Random.from(new SplittableRandom(seed));
-        nodes = random.nextInt(2, 6);
+        nodes = random.nextInt(2, 7);
     }
 
     static Design of(long seed) {
@@ -96,7 +96,7 @@ final class RandomMachineRoom {
     private void services() {
         designs.property("placement-strategy", any("utilization", "balanced", "minimal"))
                 .resourceDefault("resource-stickiness", any("0", "100")).property("symmetric-cluster", "" + !oneIn(6));
-        IntStream.rangeClosed(1, nodes).forEach(number -> designs.capacity("node" + number, "cpu", any("4", "6", "10"))
+        IntStream.rangeClosed(1, nodes).forEach(number -> designs.capacity("node" + number, "cpu", any("3", "4", "8"))
                 .attribute("node" + number, "zone", any("1", "2")));
         for (String name : List.of("web", "db", "mail")) {
             switch (random.nextInt(4)) {

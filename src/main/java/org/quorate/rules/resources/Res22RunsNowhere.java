@@ -126,7 +126,7 @@ final class Res22RunsNowhere implements Rule {
             return Optional.of(waiting(facts, resource, idle, idle.obstacle().needed().get(), constraints));
         }
         return switch (idle.reason()) {
-            case BANNED -> constraints.isEmpty() ? Optional.empty() : Optional.of(banned(facts, resource, constraints));
+            case BANNED -> constraints.isEmpty() ? avoided(facts, resource) : Optional.of(banned(facts, resource, constraints));
             case NO_NODE ->
                     Optional.of(about("%s cannot start: none of its eligible nodes is available.".formatted(name), resource, constraints)
                             .withCase("no-node-online")
@@ -134,6 +134,14 @@ final class Res22RunsNowhere implements Rule {
             default -> Optional.of(about("%s cannot start: %s.".formatted(name, idle.reason().text()), resource, constraints)
                     .withCase(caseOf(idle.reason())));
         };
+    }
+
+    /// A finite negative score also prevents a start. RES-06 reports this in an opt-in cluster.
+    private static Optional<Problem> avoided(Facts facts, Resource resource) {
+        List<Constraint> bans =
+                facts.nodes().all().stream().<Constraint>flatMap(node -> facts.locations().bans(resource, node).stream()).distinct().toList();
+        boolean isCause = facts.locations().isSymmetric() && !bans.isEmpty() && facts.locations().allowed(resource).isEmpty();
+        return isCause ? Optional.of(banned(facts, resource, bans)) : Optional.empty();
     }
 
     private static Problem banned(Facts facts, Resource resource, List<Constraint> constraints) {

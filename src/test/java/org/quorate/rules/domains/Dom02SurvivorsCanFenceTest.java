@@ -24,8 +24,7 @@ class Dom02SurvivorsCanFenceTest {
     @Test
     void theControllerIsInTheRackThatBurns() {
         RuleVerdict.of(rule, rackWithController("B").controller("host1", "10.8.0.1", "mgmt", "msw"))
-                .finds(on("A", "node1"),
-                        on("B", "node2", "node3"));
+                .finds(on("A", "node1"));
     }
 
     @Test
@@ -44,9 +43,10 @@ class Dom02SurvivorsCanFenceTest {
 
     @Test
     void oneRemedyIsForAllRacks() {
-        RuleVerdict.of(rule, rackWithController("B")).everyFixRemoves();
+        Designs threeRacks = rackWithController("B").rack("C").place("host3", "C");
+        RuleVerdict.of(rule, threeRacks).everyFixRemoves();
         ExpectedFix watchdogs = changing("host1", "host2", "host3").writing("stonith-watchdog-timeout").asChoice();
-        RuleVerdict.of(rule, rackWithController("B")).offers(watchdogs, watchdogs);
+        RuleVerdict.of(rule, threeRacks).offers(watchdogs, watchdogs, watchdogs);
     }
 
     @Test

@@ -1,11 +1,15 @@
 package org.quorate.rules.fencing.delays;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedFix.changing;
 import static org.quorate.rules.ExpectedProblem.on;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
+import org.quorate.simulate.whatif.Play;
+import org.quorate.simulate.whatif.state.Warning;
 
 class Fen28TwoNodesNeedDelayTest {
 
@@ -53,5 +57,31 @@ class Fen28TwoNodesNeedDelayTest {
     @Test
     void threeNodesVote() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).fenceEach()).findsNothing();
+    }
+
+    private static Designs twoLevels() {
+        return Designs.cluster().nodes(2).fenceEach().fenceAt("first", "fence_bladecenter", "node1", "node2")
+                .param("first", "pcmk_delay_base", "node1:10s").level("node1", 1, "first").level("node1", 2, "fence-node1")
+                .level("node2", 1, "first").level("node2", 2, "fence-node2");
+    }
+
+    @Test
+    void aDisabledLevelDelaysNothing() {
+        Designs designs = twoLevels().meta("first", "target-role", "Stopped");
+
+        RuleVerdict.of(rule, designs).finds(on("node1", "node2").stating("fence-node1")).everyFixRemoves();
+        assertThat(Play.on(designs).then("split:node1/node2").warnings()).hasAtLeastOneElementOfType(Warning.FencingRace.class);
+    }
+
+    @Test
+    void theDelayOfAFailedLevelDecidesTheRaceAtTheNext() {
+        RuleVerdict.of(rule, twoLevels()).findsNothing();
+        assertThat(Play.on(twoLevels()).then("first", "split:node1/node2").warnings())
+                .contains(new Warning.OneFencesFirst(List.of("node1")));
+    }
+
+    @Test
+    void delaysThatCancelOutAtLevelTwo() {
+        RuleVerdict.of("FEN-29", twoLevels().param("fence-node2", "pcmk_delay_base", "10s").design()).everyFixRemoves();
     }
 }
