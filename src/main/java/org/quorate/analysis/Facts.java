@@ -24,6 +24,7 @@ public final class Facts {
     private final AgentDescriptions agents;
     private final List<ClusterNode> strays;
     private final Optional<Observed> observed;
+    private final Lazy<Facts> withoutStatus;
     private final boolean wantsFixes;
     private final Lazy<List<Tie>> ties;
     private final Lazy<Origins> origins;
@@ -61,6 +62,7 @@ public final class Facts {
     private Facts(Topology configured, List<ClusterNode> strays, Topology written, Optional<Observed> observed, boolean wantsFixes) {
         this.wantsFixes = wantsFixes;
         this.observed = observed;
+        withoutStatus = new Lazy<>(() -> of(written, Optional.empty(), wantsFixes));
         ties = new Lazy<>(() -> Tie.in(written));
         this.configured = configured;
         software = new ClusterSoftware(configured);
@@ -123,6 +125,11 @@ public final class Facts {
     /// See [#withoutFixes].
     public boolean wantsFixes() {
         return wantsFixes;
+    }
+
+    /// The same design after a fresh start.
+    public Facts withoutStatus() {
+        return observed.isEmpty() ? this : withoutStatus.get();
     }
 
     public Optional<Observed> observed() {

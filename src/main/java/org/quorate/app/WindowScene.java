@@ -21,6 +21,7 @@ import org.quorate.app.shell.Enlarged;
 import org.quorate.app.shell.StatusBar;
 import org.quorate.app.shell.Toolbar;
 import org.quorate.app.shell.ViewSwitch;
+import org.quorate.app.status.StartStateSwitch;
 import org.quorate.app.status.StatusItems;
 import org.quorate.app.theme.Themes;
 import org.quorate.app.view.DesignView;
@@ -93,6 +94,7 @@ final class WindowScene {
         Modes modes = parts.modes().all();
         modes.listen(() -> status.lend(modes.status()));
         List<Node> left = new ArrayList<>(status.left());
+        left.addFirst(new StartStateSwitch(work.session(), work.actions().get(Command.WHAT_IF_NOW)));
         left.add(status.middle());
         return new StatusBar(left, status.right(), status.spare(), area.frame().regionsShownProperty(), work.tasks());
     }

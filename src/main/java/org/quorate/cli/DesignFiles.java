@@ -57,6 +57,11 @@ final class DesignFiles {
             return Importer.status(files);
         }
 
+        /// Avoids parsing a large status only to mention it.
+        boolean hasStatus() {
+            return files.stream().anyMatch(file -> file.text().contains("<node_state") && Importer.isCib(file));
+        }
+
         /// Adapts a checker to the kind of input.
         Checker checkedBy(Checker checker) {
             return files.stream().anyMatch(Importer::isCib) ? checker.forCluster() : checker;

@@ -63,6 +63,7 @@ final class DiffCommand implements Callable<Integer> {
         if (format == Format.pcs) {
             script(comparison, name);
         } else {
+            comparison.startState().ifPresent(start -> streams.notes().println("info: " + start.notice()));
             DiffReport report = new DiffReport(comparison, comparison.causes(() -> false));
             if (format == Format.text && name.equals("-")) {
                 report.print(streams.text());

@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.Observed;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.designfile.DesignFile;
@@ -40,6 +41,7 @@ import org.quorate.platform.FileNames;
 import org.quorate.report.ReportText;
 import org.quorate.report.Review;
 import org.quorate.rules.Checker;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.Status;
 import org.quorate.spreadsheet.CsvText;
 import picocli.CommandLine.Command;
@@ -145,7 +147,7 @@ final class ExportCommand implements Callable<Integer> {
         }
         Exporter exporter = Exporters.named(format).orElseThrow(() -> new Refusal("Format " + format + " does not exist. Use one of: "
                 + String.join(", ", formats())));
-        DesignFiles.Named named = files.readOne(inputs);
+        DesignFiles.Named named = read();
         Checker checker = checker(named);
         Design design = checker.described(targeted(named.design()));
         List<String> errors = UnknownParts.before(checker.check(design).errors(), design);
@@ -191,6 +193,14 @@ final class ExportCommand implements Callable<Integer> {
         return Stream.concat(Exporters.all().stream().map(Exporter::format), Stream.of(PNG, PDF, REPORT, CSV)).toList();
     }
 
+    private DesignFiles.Named read() throws Refusal, IOException, UnusableFileException {
+        DesignFiles.Named named = files.readOne(inputs);
+        if (List.of("svg", "drawio", PNG, PDF).contains(format) && named.hasStatus()) {
+            streams.notes().println("info: The picture shows a fresh start, not the imported status.");
+        }
+        return named;
+    }
+
     private int hostTable() throws Refusal, IOException, UnusableFileException {
         if (target != null || style != null || section != null || !select.isEmpty()) {
             throw new Refusal("The host table lists all hosts. Remove --target, --style, --section and --select.");
@@ -200,7 +210,7 @@ final class ExportCommand implements Callable<Integer> {
     }
 
     private int picture() throws Refusal, IOException, UnusableFileException {
-        DesignFiles.Named named = files.readOne(inputs);
+        DesignFiles.Named named = read();
         Checker checker = checker(named);
         Design design = checker.described(named.design());
         try {
@@ -224,13 +234,17 @@ final class ExportCommand implements Callable<Integer> {
 
     /// The document that a review ends with.
     private int report() throws Refusal, IOException, UnusableFileException {
-        DesignFiles.Named named = files.readOne(inputs);
+        DesignFiles.Named named = files.usingStatus().readOne(inputs);
         boolean isImported = named.comments().text().isEmpty();
         String text = isImported ? DesignText.print(named.design(), named.comments()) : named.comments().text();
         Checker checker = checker(named);
         DesignFiles.Earlier earlier = since.isEmpty() ? null : files.readEarlier(since, named.design());
-        Review review = Review.of(named.design(), text, Status.of(earlier == null ? named.status() : earlier.status()), checker).importedFrom(isImported
+        Optional<Observed> status = Status.ifHealthy(Status.of(earlier == null ? named.status() : earlier.status()));
+        Review review = Review.of(named.design(), text, status, checker).importedFrom(isImported
                 ? inputs.stream().map(ExportCommand::fileName).toList() : List.of());
+        if (status.isPresent()) {
+            streams.notes().println("info: " + StartState.of(review.facts()).notice());
+        }
         if (earlier != null) {
             review = review.since(earlier.design(), earlier.alone(), since.stream().map(ExportCommand::fileName).toList(), checker);
             review.uncompared().ifPresent(gap -> streams.notes().println(gap + " List all files of the cluster after --since."));

@@ -1,11 +1,11 @@
 package org.quorate.cli;
 
+import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.ClusterPart;
-import org.quorate.simulate.schedule.LiveClusterState;
-import org.quorate.simulate.whatif.WhatIf;
-import org.quorate.simulate.whatif.placement.Engine;
+import org.quorate.model.Topology;
+import org.quorate.simulate.Status;
 import picocli.CommandLine.Option;
 
 /// The `--now` option, which selects the initial state of a simulation.
@@ -14,13 +14,9 @@ final class NowOption {
     @Option(names = "--now", description = "Start from the cluster status in the CIB, instead of with all nodes online.")
     private boolean now;
 
-    /// What reads the files for such a beginning.
-    DesignFiles reading(DesignFiles files) {
-        return now ? files.usingStatus() : files;
-    }
-
     /// @throws Refusal if the files do not say how the cluster stands, or which nodes it has
-    WhatIf of(Facts facts, Engine engine, DesignFiles.Named design) throws Refusal, UnusableFileException {
+    Facts facts(Topology topology, DesignFiles.Named design) throws Refusal, UnusableFileException {
+        Facts facts = Facts.of(topology, now ? Status.of(design.status()) : Optional.empty());
         if (facts.nodes().clusterNodes().isEmpty() && facts.topology().cluster().unknown().contains(ClusterPart.NODES)) {
             throw new Refusal("A prediction needs nodes, but " + design.name() + " lists none. Add corosync.conf, or a line such as "
                     + "'pcs cluster setup NAME node1 node2' or, for crmsh, 'node node1'.");
@@ -28,11 +24,9 @@ final class NowOption {
         if (facts.origins().lacksNodeList(facts.topology())) {
             throw new Refusal("A prediction needs nodes, but " + design.name() + " has no node list. Add the CIB.");
         }
-        if (!now) {
-            return WhatIf.of(facts, engine);
+        if (now && facts.observed().isEmpty()) {
+            throw new Refusal("--now needs the cluster status, but " + design.name() + " has none. Use the output of 'cibadmin --query'.");
         }
-        return WhatIf.now(facts, engine, LiveClusterState.of(facts, design.status().orElseThrow(
-                () -> new Refusal(
-                        "--now needs the cluster status, but " + design.name() + " has none. Use the output of 'cibadmin --query'."))));
+        return facts;
     }
 }

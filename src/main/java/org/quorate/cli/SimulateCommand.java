@@ -24,6 +24,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Scenario;
 import org.quorate.platform.OperatingSystem;
 import org.quorate.rules.Checker;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.explain.Explainer;
 import org.quorate.simulate.explain.Explanation;
 import org.quorate.simulate.maintenance.RollingUpdate;
@@ -104,7 +105,7 @@ final class SimulateCommand implements Callable<Integer> {
         InputLog log = new InputLog();
         DesignFiles.Named named;
         try {
-            named = beginning.reading(partly.reading(files)).logging(log).readOne(inputs);
+            named = partly.reading(files).usingStatus().logging(log).readOne(inputs);
         } finally {
             log.printShortfall("prediction", format == Format.json ? streams.errorText() : streams.text());
             log.printMessages();
@@ -122,14 +123,15 @@ final class SimulateCommand implements Callable<Integer> {
             throw new Refusal(rolling ? "--why cannot explain a rolling upgrade. Use --do standby:NODE instead of --rolling."
                     : "--why explains the built-in scheduler. Remove --engine.");
         }
-        Facts told = Facts.of(design.topology());
+        Facts told = beginning.facts(design.topology(), named);
         CompletableFuture<List<Finding>> doubts = Caveats.seek(checker, design, told);
         Scenario wanted = played.orElseGet(this::improvised);
         Facts facts = LooseDisks.in(told, wanted.steps().stream().flatMap(List::stream).toList());
-        WhatIf whatIf = beginning.of(facts, engine(), named);
+        Optional<StartState> start = Optional.of(StartState.of(facts)).filter(_ -> named.hasStatus());
+        WhatIf whatIf = WhatIf.of(facts, engine());
         if (rolling && whatIf.refusal().isEmpty()) {
             RollingUpdate update = RollingUpdate.of(facts, whatIf);
-            RollingReport report = new RollingReport(update, Caveats.of(doubts, whatIf, List.of()));
+            RollingReport report = new RollingReport(update, Caveats.of(start, doubts, whatIf, List.of()));
             if (format == Format.json) {
                 report.json(streams.out());
             } else {
@@ -139,7 +141,7 @@ final class SimulateCommand implements Callable<Integer> {
         }
         try {
             ScenarioRun run = ScenarioRun.of(whatIf, wanted);
-            Caveats caveats = Caveats.of(doubts, whatIf, run.outcomes());
+            Caveats caveats = Caveats.of(start, doubts, whatIf, run.outcomes());
             Optional<Explanation> explanation = why == null ? Optional.empty() : Optional.of(explained(facts, run, why));
             if (format == Format.json) {
                 new OutcomeJson(whatIf.words(), caveats).write(run, explanation, streams.out());

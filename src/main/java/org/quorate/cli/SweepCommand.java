@@ -14,6 +14,7 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.headroom.GuestSize;
 import org.quorate.simulate.headroom.Headroom;
 import org.quorate.simulate.sweep.NodeReturn;
@@ -73,18 +74,19 @@ final class SweepCommand implements Callable<Integer> {
         if (order < 1 || order > 3) {
             throw new Refusal("Invalid value for --order: " + order + ". Use 1, 2 or 3.");
         }
-        DesignFiles.Named named = beginning.reading(files).readOne(inputs);
+        DesignFiles.Named named = files.usingStatus().readOne(inputs);
         Checker checker = profile.checkerForPrediction(named.design(), named.name());
         Design design = checker.described(assuming.in(named.design()));
-        Facts facts = Facts.of(design.topology());
+        Facts facts = beginning.facts(design.topology(), named);
         Optional<GuestSize> size = guestSize.in(facts);
         CompletableFuture<List<Finding>> doubts = Caveats.seek(checker, design, facts);
-        WhatIf whatIf = beginning.of(facts, Engine.BUILT_IN, named);
+        Optional<StartState> start = Optional.of(StartState.of(facts)).filter(_ -> named.hasStatus());
+        WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
         SweepResult result;
         try (ProgressLine progress = new ProgressLine(streams, "simulating failures")) {
             result = Sweep.of(facts, whatIf, all).run(order, progress::show, () -> Thread.currentThread().isInterrupted());
         }
-        SweepReport report = new SweepReport(facts, whatIf, Caveats.of(doubts, whatIf, List.of()),
+        SweepReport report = new SweepReport(facts, whatIf, Caveats.of(start, doubts, whatIf, List.of()),
                 returns && whatIf.refusal().isEmpty() ? NodeReturn.ofAll(facts, whatIf) : List.of(),
                 size.filter(_ -> whatIf.refusal().isEmpty()).map(each -> Headroom.of(facts, each)));
         if (format == Format.json) {

@@ -22,6 +22,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.Status;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -58,7 +59,7 @@ public final class Comparison {
     private Comparison(Design before, Design after, Optional<Observed> status, Checker checker) {
         this.before = before;
         this.after = after;
-        this.status = status;
+        this.status = Status.ifHealthy(status);
         this.checker = checker.forCluster();
         deployed = after.withTopology(
                 RuntimeValues.withNamedStateOf(RuntimeValues.withUnchangedState(after.topology(), before.topology()), before.topology()));
@@ -156,7 +157,12 @@ public final class Comparison {
     /// Whether a consequence names what a node that cannot be fenced blocks, going by a fresh start of the earlier design.
     public boolean guessesWhatIsBlocked() {
         return consequences().stream().anyMatch(Consequence::wasUnfenced)
-                && judged.flatMap(both -> Status.start(both.old().facts())).isEmpty();
+                && startState().filter(StartState::isImported).isEmpty();
+    }
+
+    /// That of the earlier design; empty if it has no status, or nothing was simulated.
+    public Optional<StartState> startState() {
+        return judged.filter(_ -> status.isPresent()).map(both -> StartState.of(both.old().facts()));
     }
 
     /// Every single failure, tried on both.

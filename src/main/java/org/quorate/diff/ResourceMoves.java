@@ -75,7 +75,7 @@ final class ResourceMoves {
 
     /// The cluster with the scores and attributes that its agents have really set; empty if the usual ones must be assumed.
     private Optional<Startup> reported() {
-        if (before.observed().orElse(null) instanceof Status(XmlElement cib)) {
+        if (before.observed().orElse(null) instanceof Status(XmlElement cib, _)) {
             return Optional.of(LiveClusterState.asReported(before, cib).start());
         }
         return permanentScores(after).containsAll(permanentScores(before)) ? Optional.empty()

@@ -44,7 +44,7 @@ public final class Drawing {
     private final DiffMarks traces;
 
     public Drawing(Scene scene, TextMeasure measure) {
-        this(scene, measure, Prospect.NONE);
+        this(scene, measure, Prospect.atStart(scene));
     }
 
     /// @param prospect how things stand in a what-if
@@ -124,7 +124,7 @@ public final class Drawing {
 
     /// Everything, in the order in which it is painted.
     public DisplayList list(View asked, LinkSet wanted) {
-        View view = asked.withSpare(!prospect.isUndisturbed());
+        View view = asked.withSpare(prospect.reservesRow() && !prospect.isUndisturbed());
         List<Group> groups = new ArrayList<>();
         for (Placed placed : scene.seen(view).boxes()) {
             groups.add(group(placed, view));

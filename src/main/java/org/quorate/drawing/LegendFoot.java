@@ -7,7 +7,7 @@ import org.quorate.drawing.Shape.Anchor;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
-import org.quorate.simulate.Status;
+import org.quorate.simulate.StartState;
 
 /// Puts a legend under a drawing, as a part of it: a picture that is passed on explains itself.
 public final class LegendFoot {
@@ -47,7 +47,7 @@ public final class LegendFoot {
         LegendFoot foot = new LegendFoot(list);
         String revision = design.info().revision();
         foot.heading(design.title().isBlank() ? "Design" : design.title(), (revision.isBlank() ? "" : "revision " + revision + ", ")
-                + Status.beginning(scene.facts()).map("as designed, with %s"::formatted)
+                + StartState.of(scene.facts()).description().map("as designed, with %s"::formatted)
                         .orElse(design.topology().cluster().validateWith().isPresent()
                                 ? "as designed, after a fresh start; the running cluster may differ" : "as designed"));
         foot.write(legend);

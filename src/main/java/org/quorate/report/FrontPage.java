@@ -22,7 +22,7 @@ import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Harm;
 import org.quorate.rules.RulePage;
-import org.quorate.simulate.Status;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.prevention.Prevention;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.Services;
@@ -313,7 +313,7 @@ final class FrontPage {
         }
         if (!review.services().isEmpty()) {
             section.add(Html.of("p",
-                    Status.beginning(review.facts())
+                    StartState.of(review.facts()).description()
                             .map("The predictions start with %s, as the diagram shows."::formatted)
                             .orElse("The predictions start with services placed as after a fresh cluster start, as the diagram shows."
                                     + (review.isOfCluster() ? " The running cluster may place them on other nodes." : ""))));

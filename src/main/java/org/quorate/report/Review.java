@@ -31,7 +31,7 @@ import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.Placement;
-import org.quorate.simulate.Status;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.simulate.sweep.Sweep;
@@ -135,7 +135,7 @@ public record Review(
 
     /// A status that the predictions do not begin with is still better than any guess at where the services run.
     private static Optional<WhatIf> seen(Facts facts) {
-        return Status.present(facts).filter(_ -> Status.start(facts).isEmpty())
+        return StartState.of(facts).replaced()
                 .map(present -> WhatIf.now(facts, Engine.BUILT_IN, present)).filter(now -> !elsewhere(facts, now).isEmpty());
     }
 

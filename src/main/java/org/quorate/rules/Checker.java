@@ -66,13 +66,14 @@ public final class Checker {
         return agents.isEmpty() ? design : design.withTopology(design.topology().withOwnAgents(agents));
     }
 
+    /// Rules check the design, so their findings do not depend on the start state.
     private Facts described(Design design, Facts facts) {
         if (agents.isEmpty() || facts.topology().ownAgents().equals(agents)) {
-            return facts;
+            return facts.withoutStatus();
         }
         Topology topology = described(design).topology();
         return facts.keep(Facts.class, agents,
-                () -> facts.wantsFixes() ? Facts.of(topology, facts.observed()) : Facts.withoutFixes(topology, facts.observed()));
+                () -> facts.wantsFixes() ? Facts.of(topology, Optional.empty()) : Facts.withoutFixes(topology, Optional.empty()));
     }
 
     /// Whether settings may give it to a rule.

@@ -13,14 +13,11 @@ import org.quorate.model.Cluster;
 import org.quorate.model.NvSet;
 import org.quorate.model.Value;
 import org.quorate.simulate.schedule.Assignment;
-import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.schedule.Role;
 import org.quorate.simulate.schedule.SchedulingProblem;
 
-/// Where every resource instance runs once the whole cluster has started from nothing and come to rest: an estimate by the scheduler's
-/// published behaviour. The one placement that drawing, rules, what-if and exports read. Where the facts have the [Status] of a healthy
-/// cluster, it is that cluster at rest.
+/// Where every resource instance runs in the [StartState]. The one placement that drawing, rules, what-if and exports read.
 ///
 /// @param nodes resource instance, named as `crm_simulate` names it (`web`, `ping:0`), to node name; empty: it would not run.
 ///              Of a clone's instances only those are listed that find a node, or the first if none does; the connections
@@ -40,33 +37,21 @@ public record Placement(Map<String, Optional<String>> nodes, List<Idle> idle, Se
     }
 
     public static Placement estimate(Facts facts) {
-        Placement fresh = fresh(facts);
-        return Status.start(facts).map(seen -> facts.keep(Placement.class, "as seen", () -> {
-            Placement there = of(seen.problem(), seen.start().assignment());
-            Map<String, Optional<String>> nodes = new LinkedHashMap<>(fresh.nodes);
-            nodes.replaceAll((instance, _) -> there.node(instance));
-            return new Placement(nodes, fresh.idle, there.promoted);
-        })).orElse(fresh);
-    }
-
-    /// The same, whatever a [Status] says.
-    static Placement fresh(Facts facts) {
-        return facts.keep(Placement.class, () -> {
-            FreshStart start = FreshStart.of(facts);
-            return of(start.problem(), start.startup().assignment());
-        });
-    }
-
-    /// Returns the placement of the imported status after its pending actions, even if the cluster is not healthy.
-    public static Optional<Placement> imported(Facts facts) {
-        return Status.present(facts).map(live -> Status.start(facts).isPresent() ? estimate(facts)
-                : facts.keep(Placement.class, "imported", () -> of(live.problem(), live.start().assignment())));
+        return facts.keep(Placement.class, StartState.of(facts)::placement);
     }
 
     /// Where everything will run once something can fence. Until then Pacemaker starts nothing, and fencing is drawn last as a rule.
     public static Placement onceFenced(Facts facts) {
-        Placement now = estimate(facts);
-        return now.waitsForFencing() ? estimate(withFencing(facts)) : now;
+        return estimate(startable(facts));
+    }
+
+    /// Whether views show a fresh start as if there were a fence device. An imported status is shown as it is.
+    public static boolean assumesFencing(Facts facts) {
+        return !StartState.of(facts).isImported() && estimate(facts).waitsForFencing();
+    }
+
+    public static Facts startable(Facts facts) {
+        return assumesFencing(facts) ? withFencing(facts) : facts;
     }
 
     /// Returns the facts of the same cluster with a watchdog, which lets Pacemaker start resources without a fence device.

@@ -23,6 +23,7 @@ import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.Status;
 
 /// The commands leave what agents write to the cluster.
@@ -116,7 +117,7 @@ class RuntimeValuesTest {
     private static boolean promotesNfs2(String name, String cib) throws IOException, UnusableFileException {
         Design design = DesignFile.read(Path.of(path(name))).design();
         Facts facts = Facts.of(design.topology(), Status.of(Importer.status(List.of(new NamedText("cib.xml", cib)))));
-        return Status.present(facts).orElseThrow().start().state().isPromoted("drbd:0", "nfs2");
+        return StartState.of(facts).startup().state().isPromoted("drbd:0", "nfs2");
     }
 
     @Test

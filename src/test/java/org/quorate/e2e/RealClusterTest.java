@@ -37,7 +37,6 @@ import org.quorate.model.Value;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.sizing.Connections;
-import org.quorate.simulate.sizing.FailoverLoad;
 import org.quorate.simulate.sweep.SingleFailure;
 import org.quorate.simulate.whatif.WhatIf;
 
@@ -123,7 +122,7 @@ class RealClusterTest {
             Facts before = imported(design, cluster);
             assertConnections(Connections.of(before), cluster);
             assertFencedAndRecovered(cluster);
-            WhatIf whatIf = FailoverLoad.simulation(before);
+            WhatIf whatIf = WhatIf.of(before);
             assertConnections(Connections.in(before, SingleFailure.of(whatIf, Part.of(Designs.id("node2"))).outcome().after()), cluster);
         }
     }

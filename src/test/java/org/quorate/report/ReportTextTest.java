@@ -426,7 +426,7 @@ class ReportTextTest {
         Design found = imported(cib);
         Design changed = imported(cib.replace("<constraints/>",
                 "<constraints><rsc_location id='no' rsc='web' node='n2' score='-INFINITY'/></constraints>"));
-        Optional<Observed> status = Status.of(Importer.status(List.of(new NamedText("cib.xml", cib))));
+        Optional<Observed> status = Status.ifHealthy(Status.of(Importer.status(List.of(new NamedText("cib.xml", cib)))));
         assertThat(text(ReportText.html(Review.of(changed, "", status, new Checker(Rules.standard())).since(found, found,
                 List.of("cib.xml"), new Checker(Rules.standard())))))
                 .contains("placed as in the CIB status, Pacemaker will move db; stop web.");

@@ -21,7 +21,7 @@ class StatusStartTest {
     private static Facts seen(UnaryOperator<String> change) throws IOException, UnusableFileException {
         List<NamedText> files =
                 List.of(new NamedText("cib.xml", change.apply(Files.readString(Path.of("src/test/resources/cases/status-calm.xml")))));
-        return Facts.of(Importer.read(files, false).design().topology(), Status.of(Importer.status(files)));
+        return Facts.of(Importer.read(files, false).design().topology(), Status.ifHealthy(Status.of(Importer.status(files))));
     }
 
     @Test
@@ -44,22 +44,22 @@ class StatusStartTest {
     @Test
     void troubleOfTheMomentIsNoBeginning() throws IOException, UnusableFileException {
         String up = "uname=\"n1\" in_ccm=\"true\" crmd=\"online\" join=\"member\" expected=\"member\"";
-        assertThat(Status.start(seen(cib -> cib.replace(up, "uname='n1' in_ccm='false' crmd='offline' join='down' expected='down'")))).isEmpty();
-        assertThat(Status.start(seen(cib -> cib.replace("<lrm id=\"3\">", """
+        assertThat(StartState.of(seen(cib -> cib.replace(up, "uname='n1' in_ccm='false' crmd='offline' join='down' expected='down'"))).imported()).isEmpty();
+        assertThat(StartState.of(seen(cib -> cib.replace("<lrm id=\"3\">", """
                 <transient_attributes id="3"><instance_attributes id="s3">
                 <nvpair id="f" name="fail-count-web#monitor_10000" value="1"/></instance_attributes></transient_attributes><lrm id="3">
-                """)))).isEmpty();
+                """))).imported()).isEmpty();
     }
 
     @Test
     void whatTheStatusDoesNotPlaceIsNamed() throws IOException, UnusableFileException {
         String seen = "services placed as in the CIB status";
-        assertThat(Status.beginning(seen(UnaryOperator.identity()))).contains(seen);
-        assertThat(Status.beginning(seen(cib -> cib.replace("</resources>",
-                "<primitive id='mail' class='ocf' provider='pacemaker' type='Dummy'/></resources>"))))
+        assertThat(StartState.of(seen(UnaryOperator.identity())).description()).contains(seen);
+        assertThat(StartState.of(seen(cib -> cib.replace("</resources>",
+                "<primitive id='mail' class='ocf' provider='pacemaker' type='Dummy'/></resources>"))).description())
                 .contains(seen + " (estimated for mail)");
-        assertThat(Status.beginning(seen(cib -> cib.replace("<constraints/>",
-                "<constraints><rsc_location id='no' rsc='web' node='n3' score='-INFINITY'/></constraints>"))))
+        assertThat(StartState.of(seen(cib -> cib.replace("<constraints/>",
+                "<constraints><rsc_location id='no' rsc='web' node='n3' score='-INFINITY'/></constraints>"))).description())
                 .contains(seen + " (estimated for web)");
     }
 
@@ -69,6 +69,6 @@ class StatusStartTest {
                 "<clone id='webs'><meta_attributes id='m'><nvpair id='n' name='clone-max' value='1'/></meta_attributes><primitive id='web'")
                 .replace("</primitive>", "</primitive></clone>"));
 
-        assertThat(Status.beginning(facts)).contains("services placed as in the CIB status");
+        assertThat(StartState.of(facts).description()).contains("services placed as in the CIB status");
     }
 }

@@ -36,8 +36,8 @@ record Compared(FileLines earlier, FileLines later, Comparison comparison, DiffD
         List<ElementId> changed = comparison.all().stream().flatMap(change -> change.element().stream()).toList();
         ExportResult script = comparison.isSame() ? NOTHING : comparison.script(Optional.empty());
         return new Compared(FileLines.of(earlier), FileLines.of(later), comparison,
-                DiffDrawings.of(Scene.of(checker.described(before), earlier.status()),
-                        Scene.of(checker.described(after), earlier.status()), changed, new BundledFonts()),
+                DiffDrawings.of(Scene.of(checker.described(before), comparison.status()),
+                        Scene.of(checker.described(after), comparison.status()), changed, new BundledFonts()),
                 script,
                 ChangeLines.linked(comparison.isSame() ? NOTHING : shown(comparison, script), comparison), Optional.empty());
     }

@@ -40,6 +40,7 @@ public final class DesignSession {
     private boolean telling;
     private boolean savedKnown;
     private Optional<XmlElement> status = Optional.empty();
+    private boolean startsFresh;
     /// the design after the latest opening or import
     private Design read;
 
@@ -56,7 +57,7 @@ public final class DesignSession {
 
     /// The present design with its facts; the same object until something else than the picture changes.
     public Meaning meaning() {
-        Optional<Observed> seen = Status.of(status);
+        Optional<Observed> seen = chosenStatus();
         boolean isSeenSo = meaning.facts().observed().equals(seen);
         if (!meaning.holdsFor(design()) || !isSeenSo) {
             Map<String, String> agents = ownAgents.apply(design());
@@ -75,7 +76,7 @@ public final class DesignSession {
     public void refreshAgents() {
         Map<String, String> agents = ownAgents.apply(design());
         if (!meaning().ownAgents().equals(agents)) {
-            meaning = new Meaning(design(), Facts.of(design().topology().withOwnAgents(agents), Status.of(status)));
+            meaning = new Meaning(design(), Facts.of(design().topology().withOwnAgents(agents), chosenStatus()));
             revision++;
             tell(design());
         }
@@ -154,6 +155,7 @@ public final class DesignSession {
     public void replace(Design opened, Optional<Design> saved, Optional<XmlElement> now) {
         change(() -> {
             status = now;
+            startsFresh = false;
             read = opened;
             history = new History(opened, saved.orElse(Design.EMPTY));
             savedKnown = saved.isPresent();
@@ -170,6 +172,20 @@ public final class DesignSession {
     /// Says how the cluster stands. It is kept until there is another design, and in no file.
     public void stands(XmlElement now) {
         status = Optional.of(now);
+        useStatus(true);
+    }
+
+    /// Whether all views show the imported status, and not a fresh start.
+    public boolean usesStatus() {
+        return chosenStatus().isPresent();
+    }
+
+    private Optional<Observed> chosenStatus() {
+        return Status.of(status.filter(_ -> !startsFresh));
+    }
+
+    public void useStatus(boolean uses) {
+        startsFresh = !uses;
         revision++;
         tell(design());
     }

@@ -10,6 +10,7 @@ import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
 import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.explain.Explainer;
 import org.quorate.simulate.explain.Explanation;
 import org.quorate.simulate.whatif.Outcome;
@@ -55,11 +56,7 @@ public record WhyQuestion(String resource, Meaning meaning, Optional<Outcome> ou
         if (outcome.isPresent()) {
             return new Reply(Explainer.after(facts, outcome.get()).explain(resource), false, false);
         }
-        Optional<Explainer> imported = Explainer.imported(facts);
-        if (imported.isPresent()) {
-            return new Reply(imported.get().explain(resource), false, true);
-        }
-        boolean waits = Placement.estimate(facts).waitsForFencing();
-        return new Reply(Explainer.of(waits ? Placement.withFencing(facts) : facts).explain(resource), waits, false);
+        return new Reply(Explainer.of(Placement.startable(facts)).explain(resource), Placement.assumesFencing(facts),
+                StartState.of(facts).isImported());
     }
 }

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Observed;
@@ -14,6 +15,7 @@ import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.dialog.FileProblems;
+import org.quorate.app.document.DesignSession;
 import org.quorate.app.files.ReportChoice.Format;
 import org.quorate.app.files.ReportChoice.Since;
 import org.quorate.app.shell.Notices;
@@ -36,6 +38,7 @@ public final class ReportCommand {
             "The report also lists the original findings, the effect of your changes, and how to apply them.";
     private static final String OF_DESIGN = "The report also lists what has improved or worsened since that version.";
 
+    private final DesignSession session;
     private final DesignStore store;
     private final Function<Design, Checker> checkers;
     private final Tasks tasks;
@@ -43,7 +46,8 @@ public final class ReportCommand {
     private final Notices notices;
 
     /// @param checkers returns the checker for a design, with the rules and severities of its profile
-    public ReportCommand(DesignStore store, Function<Design, Checker> checkers, Tasks tasks, Dialogs dialogs, Notices notices) {
+    public ReportCommand(DesignSession session, DesignStore store, Function<Design, Checker> checkers, Tasks tasks, Dialogs dialogs, Notices notices) {
+        this.session = session;
         this.store = store;
         this.checkers = checkers;
         this.tasks = tasks;
@@ -108,9 +112,9 @@ public final class ReportCommand {
         // an ending that somebody has typed counts
         Path kind = file.toString().toLowerCase(Locale.ROOT).matches("(?s).*\\.(pdf|html?)") ? file : Path.of(file + format.ending());
         boolean isUnsaved = store.isUnsaved(reviewed.design());
-        Optional<Observed> seen = Status.of(store.found().flatMap(Found::status));
+        UnaryOperator<Optional<Observed>> start = startState();
         tasks.run("Creating the report", _ -> {
-            Review review = review(reviewed, earlier.get(), seen);
+            Review review = review(reviewed, earlier.get(), start);
             DesignFile.writeBytes(file, ReportText.bytes(review, kind));
             return Stream.of(Optional.of(file.getFileName() + " was saved."), review.uncompared(),
                     Optional.of("Save the design too: the report's signatures refer to this version.")
@@ -119,10 +123,16 @@ public final class ReportCommand {
         }, notices::say, failure -> failed(file.getFileName() + " could not be saved.", failure));
     }
 
-    private Review review(Opened reviewed, Optional<Opened> earlier, Optional<Observed> seen) {
+    /// The window's choice also applies to the status of the earlier files, if they have one.
+    private UnaryOperator<Optional<Observed>> startState() {
+        Optional<Observed> shown = session.facts().observed();
+        return session.status().isEmpty() ? Status::ifHealthy : earlier -> shown.map(earlier::orElse);
+    }
+
+    private Review review(Opened reviewed, Optional<Opened> earlier, UnaryOperator<Optional<Observed>> start) {
         Design design = reviewed.design();
         Checker checker = checkers.apply(design);
-        Review review = Review.of(design, reviewed.text(), earlier.flatMap(Opened::status).or(() -> seen), checker);
+        Review review = Review.of(design, reviewed.text(), start.apply(earlier.flatMap(Opened::status)), checker);
         return earlier.map(before -> before.found()
                 .map(found -> reviewed.path().isEmpty() && design.equals(before.design())
                         ? review.importedFrom(found.names())

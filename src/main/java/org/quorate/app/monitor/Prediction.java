@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Meaning;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.CrmMon;
-import org.quorate.simulate.schedule.SchedulingProblem;
 
 /// What is to be printed, and for when.
 ///
@@ -15,12 +15,14 @@ import org.quorate.simulate.schedule.SchedulingProblem;
 /// @param answer  the lines; takes a while
 public record Prediction(Object about, String moment, Supplier<List<CrmMon.Line>> answer) {
 
-    /// The present design, with all of it up.
+    /// The present design in its start state.
     public static Prediction of(DesignSession session) {
         Meaning meaning = session.meaning();
-        return new Prediction(meaning, "when this design is running with no failures", () -> {
-            SchedulingProblem problem = SchedulingProblem.of(meaning.facts());
-            return CrmMon.of(problem, CrmMon.present(ClusterState.settled(problem)));
+        StartState start = StartState.of(meaning.facts());
+        String moment = start.isImported() ? "for the imported status, after pending actions" : "when this design is running with no failures";
+        return new Prediction(meaning, moment, () -> {
+            ClusterState state = start.startup().state();
+            return CrmMon.of(state.problem(), CrmMon.present(state));
         });
     }
 }

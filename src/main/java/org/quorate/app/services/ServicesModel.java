@@ -20,7 +20,6 @@ import org.quorate.layout.services.ServiceLayout;
 import org.quorate.layout.services.ServiceOptions;
 import org.quorate.layout.services.Vertex;
 import org.quorate.model.ElementId;
-import org.quorate.simulate.Placement;
 import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// The state of the Services view: the user's choices, and the diagram.
@@ -39,8 +38,7 @@ public final class ServicesModel extends DiagramModel<ServicesDiagram> {
         }
 
         ServicesDiagram diagram(RowCache cache) {
-            return new ServicesDiagram(meaning.facts(),
-                    Placement.imported(meaning.facts()), findings, options, cache);
+            return new ServicesDiagram(meaning.facts(), findings, options, cache);
         }
 
         Input with(ServiceOptions other) {

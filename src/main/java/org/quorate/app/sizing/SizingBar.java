@@ -122,7 +122,7 @@ public final class SizingBar extends HBox {
                 return new FailoverLoad(List.of());
             }
             Facts facts = at.map(Snapshot::facts).orElse(meaning.facts());
-            WhatIf whatIf = FailoverLoad.simulation(facts);
+            WhatIf whatIf = WhatIf.of(facts);
             return FailoverLoad.of(facts, whatIf, at.map(each -> each.outcome().after()).orElse(whatIf.running()), stop::get);
         }, result -> {
             failover = Optional.of(result);

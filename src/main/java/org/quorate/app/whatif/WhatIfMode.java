@@ -12,6 +12,7 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import org.quorate.analysis.Observed;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
@@ -86,6 +87,7 @@ public final class WhatIfMode implements Mode {
     private final BooleanProperty seeks = new SimpleBooleanProperty();
     private final Derived<Meaning, List<Finding>> sought;
     private Map<String, String> ownAgents = Map.of();
+    private Optional<Observed> start = Optional.empty();
     private Consumer<Panel> open = _ -> { };
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private Optional<Rehearsal> lab = Optional.empty();
@@ -136,12 +138,8 @@ public final class WhatIfMode implements Mode {
 
     public void bind() {
         actions.bind(Command.WHAT_IF_MODE, Handler.toggle(() -> on, () -> set(!on)));
-        actions.bind(Command.WHAT_IF_NOW, new Handler(() -> {
-            set(true);
-            playthrough.play(playthrough.instants(), !playthrough.isFromNow());
-            sweep.refresh();
-            actions.refresh();
-        }, () -> session.status().isPresent(), Optional::empty, Optional.of(playthrough::isFromNow)));
+        actions.bind(Command.WHAT_IF_NOW, new Handler(() -> session.useStatus(!session.usesStatus()),
+                () -> session.status().isPresent(), Optional::empty, Optional.of(playthrough::isFromNow)));
         actions.bind(Command.FAIL_SELECTION, Handler.when(() -> !selection.isEmpty(), () -> {
             set(true);
             selection.primary().ifPresent(id -> lab.map(Probe.class::cast).orElse(probe).click(id, false));
@@ -336,8 +334,12 @@ public final class WhatIfMode implements Mode {
         Map<String, String> agents = session.meaning().ownAgents();
         boolean meaning = before.topology() != after.topology() || !agents.equals(ownAgents);
         ownAgents = agents;
-        if (on && meaning) {
-            if (before.topology().elements().equals(after.topology().elements())) {
+        boolean startChanged = !start.equals(session.facts().observed());
+        start = session.facts().observed();
+        if (on && (meaning || startChanged)) {
+            if (!meaning) {
+                playthrough.play(playthrough.instants());
+            } else if (before.topology().elements().equals(after.topology().elements())) {
                 playthrough.playAgain();
             } else {
                 playthrough.play(List.of());

@@ -14,6 +14,7 @@ import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Doubts;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 
@@ -22,15 +23,16 @@ import org.quorate.simulate.whatif.WhatIf;
 /// @param refusal why the cluster does not start, and so nothing else is to be told; empty: it does
 /// @param doubts  findings that it may not follow
 /// @param gaps    what it had to assume
-public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> gaps) {
+/// @param start   empty if the input has no status
+public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> gaps, Optional<StartState> start) {
 
     /// `--verbose` lists all.
     private static final int MOST_DOUBTS = 3;
 
     /// @param doubts from [#seek]
-    public static Caveats of(CompletableFuture<List<Finding>> doubts, WhatIf whatIf, List<Outcome> outcomes) {
+    public static Caveats of(Optional<StartState> start, CompletableFuture<List<Finding>> doubts, WhatIf whatIf, List<Outcome> outcomes) {
         Optional<String> refusal = whatIf.refusal();
-        return new Caveats(refusal, refusal.isPresent() ? List.of() : doubts.join(), whatIf.gaps(outcomes));
+        return new Caveats(refusal, refusal.isPresent() ? List.of() : doubts.join(), whatIf.gaps(outcomes), start);
     }
 
     /// Looks for the doubts while the prediction is made, by the rules that `check` would go by.
@@ -53,6 +55,8 @@ public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> 
 
     /// Prints what can change the answer. It belongs directly below the verdict.
     void printWarnings(TextOutput out) {
+        start.ifPresent(state -> out.field("Start:  ", state.isImported() ? "imported status, after pending actions"
+                : "fresh start. Use --now to start from the imported status."));
         if (!doubts.isEmpty()) {
             int shown = out.isVerbose() ? doubts.size() : Math.min(MOST_DOUBTS, doubts.size());
             out.line(Style.WARNING, Doubts.heading(doubts.size()) + ".");
@@ -90,6 +94,9 @@ public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> 
     /// Writes the fields of a prediction for programs.
     void json(JsonGenerator json) throws IOException {
         OutcomeJson.text(json, "refusal", refusal);
+        if (start.isPresent()) {
+            json.writeStringField("startState", start.get().isImported() ? "imported" : "fresh");
+        }
         if (!doubts.isEmpty()) {
             json.writeArrayFieldStart("doubts");
             for (Finding doubt : doubts) {

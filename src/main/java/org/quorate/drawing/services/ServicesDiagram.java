@@ -29,6 +29,7 @@ import org.quorate.model.Group;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.explain.RootCause;
 import org.quorate.simulate.explain.RootCauses;
 import org.quorate.simulate.whatif.playback.Snapshot;
@@ -89,15 +90,9 @@ public final class ServicesDiagram implements LaidOut {
     }
 
     public ServicesDiagram(Facts facts, List<Finding> found, ServiceOptions options, RowCache cache) {
-        this(facts, Optional.empty(), found, options, cache);
-    }
-
-    /// @param imported replaces the predicted placement
-    public ServicesDiagram(Facts facts, Optional<Placement> imported, List<Finding> found, ServiceOptions options,
-            RowCache cache) {
         this.facts = facts;
-        placement = imported.orElseGet(() -> Placement.onceFenced(facts));
-        isImported = imported.isPresent();
+        placement = Placement.onceFenced(facts);
+        isImported = StartState.of(facts).isImported();
         outline = ServiceOutline.of(facts, placement, found, options);
         Sizes sizes = new Sizes(facts, outline, RootCauses.of(facts, placement));
         layout = ServiceLayout.of(outline, sizes, cache);

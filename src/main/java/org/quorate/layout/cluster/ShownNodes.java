@@ -14,7 +14,7 @@ import org.quorate.analysis.Outage;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
-import org.quorate.simulate.Status;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.sizing.Connection;
 import org.quorate.simulate.sizing.Connections;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
@@ -51,7 +51,7 @@ public final class ShownNodes {
         findings.stream().filter(finding -> finding.severity() != Severity.INFO)
                 .forEach(finding -> finding.subjects().forEach(id -> found.computeIfAbsent(id, _ -> new ArrayList<>()).add(finding)));
         Map<String, NodeActivity> imported = new HashMap<>();
-        Status.present(facts).ifPresent(live -> {
+        StartState.of(facts).imported().ifPresent(live -> {
             live.standby().forEach(name -> imported.put(name, NodeActivity.STANDBY));
             live.maintenance().forEach(name -> imported.put(name, NodeActivity.MAINTENANCE));
             live.off().forEach(name -> imported.put(name, NodeActivity.DOWN));

@@ -18,13 +18,11 @@ import org.quorate.model.Group;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.Placement;
-import org.quorate.simulate.Status;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.explain.Explanation.Answer;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;
-import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.schedule.InstanceScores;
-import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.NodeScore;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Reason;
@@ -63,16 +61,10 @@ public final class Explainer {
 
     /// Explains the normal placement, with the scores of the running cluster.
     public static Explainer of(Facts facts) {
-        var observed = Status.start(facts).map(LiveClusterState::start);
-        ClusterState state = observed.orElseGet(() -> FreshStart.of(facts).startup()).state();
+        StartState start = StartState.of(facts);
+        ClusterState state = start.startup().state();
         Placement placement = Placement.estimate(facts);
-        return new Explainer(facts, state, state, placement.nodes(), RootCauses.of(facts, placement), observed.isEmpty());
-    }
-
-    /// Explains [Placement#imported].
-    public static Optional<Explainer> imported(Facts facts) {
-        return Status.present(facts).map(live -> live.start().state()).flatMap(state -> Placement.imported(facts)
-                .map(placement -> new Explainer(facts, state, state, placement.nodes(), RootCauses.of(facts, placement), false)));
+        return new Explainer(facts, state, state, placement.nodes(), RootCauses.of(facts, placement), !start.isImported());
     }
 
     /// Explains the placement after some events, with the scores that decided it.

@@ -38,7 +38,7 @@ public final class HeadroomSearch {
 
     /// @param cancelled ends the search with a [CancellationException]
     public HeadroomSearch(Facts design, GuestSize size, BooleanSupplier cancelled) {
-        facts = Placement.estimate(design).waitsForFencing() ? Placement.withFencing(design) : design;
+        facts = Placement.startable(design);
         this.size = size;
         this.cancelled = cancelled;
         hosting = new Hosting(facts, Placement.estimate(facts), size);

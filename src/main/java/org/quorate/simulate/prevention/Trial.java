@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
+import org.quorate.simulate.Status;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.placement.Engine;
 
@@ -22,7 +23,7 @@ record Trial(String kind, Candidate candidate, WhatIf whatIf, Trouble left) {
     /// @return empty: the changed design is not one that could be recommended
     static Optional<Trial> of(Trouble trouble, String kind, Candidate candidate) {
         Design changed = candidate.edit().apply(trouble.design());
-        Facts facts = Facts.of(changed.topology(), trouble.facts().observed());
+        Facts facts = Facts.of(changed.topology(), Status.ifHealthy(trouble.facts().observed()));
         if (!Legality.holds(trouble.facts(), facts)) {
             return Optional.empty();
         }

@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -19,9 +18,8 @@ import org.quorate.cib.XmlElement;
 /// @param off     cluster nodes that are down; one that is lost counts as fenced
 /// @param granted the tickets that the cluster has
 /// @param placedAnew the resources that come to run on a node where the status does not have them
-/// @param recorded the node of each instance that has a history, before the pending actions; empty if the instance is stopped
 public record LiveClusterState(Startup start, Set<String> off, Set<String> standby, Set<String> maintenance, Set<String> granted,
-        Set<String> placedAnew, Map<String, Optional<String>> recorded) {
+        Set<String> placedAnew) {
 
     /// what a CIB says of itself, and not of its configuration
     private static final List<String> OF_THE_MOMENT = List.of("have-quorum", "dc-uuid", "execution-date");
@@ -51,20 +49,7 @@ public record LiveClusterState(Startup start, Set<String> off, Set<String> stand
                 set(problem, node -> !node.isRemote() && !known.node(node.index()).online()),
                 set(problem, node -> known.node(node.index()).standby()), set(problem, node -> known.node(node.index()).maintenance()),
                 problem.tickets.stream().map(TicketUse::ticket).filter(known::isGranted).collect(Collectors.toSet()),
-                placedAnew(known, start.assignment()), recorded(read));
-    }
-
-    /// During a migration, the target counts.
-    private static Map<String, Optional<String>> recorded(ClusterState status) {
-        Map<String, Optional<String>> nodes = new HashMap<>();
-        for (Item item : status.problem().items) {
-            Activity activity = status.activity(item);
-            if (!activity.knownOn().isEmpty() || !activity.nodes().isEmpty()) {
-                nodes.put(item.id, activity.migration().map(UnfinishedMigration::target).or(() -> activity.nodes().stream().findFirst())
-                        .map(node -> status.problem().nodes.get(node).name()));
-            }
-        }
-        return Map.copyOf(nodes);
+                placedAnew(known, start.assignment()));
     }
 
     private static Set<String> placedAnew(ClusterState seen, Assignment atRest) {

@@ -11,8 +11,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
 import org.quorate.simulate.Placement;
-import org.quorate.simulate.Status;
-import org.quorate.simulate.schedule.FreshStart;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.schedule.Startup;
@@ -41,18 +40,14 @@ public final class Connections {
         byNode.values().forEach(connection -> connection.holder().map(byMember::get).ifPresent(held -> held.add(connection)));
     }
 
-    /// Returns the connections that the imported status records, or else those of a fresh start. One without a history is predicted.
-    /// A design without fence devices is placed as if it had them. Runs the scheduler on the first call.
+    /// Returns the connections in the start state. A design without fence devices is placed as if it had them.
     public static Connections of(Facts facts) {
-        return facts.keep(Connections.class,
-                () -> Status.present(facts).map(live -> of(facts, live.start(), live.recorded(), Source.IMPORTED))
-                        .orElseGet(() -> of(facts, FreshStart.of(startable(facts)).startup(), Map.of(), Source.PREDICTED)));
-    }
-
-    private static Connections of(Facts facts, Startup start, Map<String, Optional<String>> recorded, Source source) {
-        return new Connections(facts, start.state().problem(), source,
-                instance -> recorded.getOrDefault(instance,
-                        Optional.ofNullable(start.assignment().place(instance)).flatMap(Placed::runsOn)));
+        return facts.keep(Connections.class, () -> {
+            StartState state = StartState.of(Placement.startable(facts));
+            Startup start = state.startup();
+            return new Connections(facts, start.state().problem(), state.isImported() ? Source.IMPORTED : Source.PREDICTED,
+                    instance -> Optional.ofNullable(start.assignment().place(instance)).flatMap(Placed::runsOn));
+        });
     }
 
     /// Returns the connections at a what-if step. A connection that is starting belongs to its new holder.
@@ -67,10 +62,6 @@ public final class Connections {
     public static Connections in(Facts facts, ClusterCondition condition) {
         return new Connections(facts, condition.running().problem(), Source.WHAT_IF,
                 instance -> Optional.ofNullable(condition.placement().get(instance)));
-    }
-
-    static Facts startable(Facts facts) {
-        return Placement.estimate(facts).waitsForFencing() ? Placement.withFencing(facts) : facts;
     }
 
     private static List<Connection> configured(Facts facts, SchedulingProblem problem) {

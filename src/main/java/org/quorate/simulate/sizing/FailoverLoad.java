@@ -10,10 +10,8 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
-import org.quorate.simulate.Status;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
-import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// The connections per member after the failure of each single member.
@@ -28,12 +26,6 @@ public record FailoverLoad(List<Failure> failures) {
         public int most() {
             return held.values().stream().mapToInt(Integer::intValue).max().orElse(0);
         }
-    }
-
-    /// Returns the simulation that begins with the imported status after its pending actions, or else with a fresh start.
-    public static WhatIf simulation(Facts facts) {
-        return Status.present(facts).map(live -> WhatIf.now(facts, Engine.BUILT_IN, live))
-                .orElseGet(() -> WhatIf.of(facts, Engine.BUILT_IN));
     }
 
     public static FailoverLoad of(Facts facts, WhatIf whatIf) {

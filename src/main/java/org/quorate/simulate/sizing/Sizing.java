@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
 import org.quorate.model.ClusterPart;
+import org.quorate.simulate.Placement;
 import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.schedule.StartProbes;
 import org.quorate.simulate.schedule.Startup;
@@ -43,7 +44,7 @@ public record Sizing(int members, int memberLimit, Optional<Votes> votes, Option
     }
 
     private static Startup start(Facts facts) {
-        return FreshStart.of(Connections.startable(facts)).startup();
+        return FreshStart.of(Placement.startable(facts.withoutStatus())).startup();
     }
 
     /// Returns the same figures with another placement.

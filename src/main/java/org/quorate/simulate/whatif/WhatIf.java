@@ -20,7 +20,7 @@ import org.quorate.analysis.WatchdogWait;
 import org.quorate.model.Host;
 import org.quorate.model.Names;
 import org.quorate.model.Primitive;
-import org.quorate.simulate.Status;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.schedule.Assignment;
@@ -93,7 +93,7 @@ public final class WhatIf {
 
     /// @param engine who places the resources after events; what runs before is always placed by the built-in one
     public static WhatIf of(Facts facts, Engine engine) {
-        return Status.start(facts).map(seen -> new WhatIf(facts, seen.problem(), engine, whatIf -> whatIf.start(seen.start())))
+        return StartState.of(facts).imported().map(live -> now(facts, engine, live))
                 .orElseGet(() -> {
                     FreshStart fresh = FreshStart.of(facts);
                     return new WhatIf(facts, fresh.problem(), engine, whatIf -> whatIf.start(fresh.startup()));

@@ -9,6 +9,7 @@ import javafx.geometry.Bounds;
 import javafx.scene.Cursor;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ import org.quorate.cli.Answer;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Host;
+import org.quorate.simulate.Placement;
 
 /// The window in what-if: what a click does there, and what stays of it.
 @ExtendWith(WindowExtension.class)
@@ -70,7 +72,6 @@ class WhatIfModeTest {
     void itCanBeginWithHowTheClusterStands(TestWindow window) throws Exception {
         window.open(Path.of("src/test/resources/cases/status-now.xml"));
         Frames.until(() -> window.design().topology().all(ClusterNode.class).count() == 3);
-        window.run(Command.WHAT_IF_NOW);
         window.fail("n2");
         window.run(Command.WHAT_IF_END);
         assertThat(window.labels("#consequences .label")).as("n3 is down already").contains("Quorum is lost");
@@ -154,5 +155,19 @@ class WhatIfModeTest {
         window.fire("#tell-concurrent-fencing");
         window.tap(KeyCode.RIGHT);
         assertThat(window.labels("#timeline-detail")).singleElement().asString().startsWith("Step 1 of");
+    }
+
+    @Test
+    void oneSwitchSetsTheStateOfAllViews(TestWindow window) throws Exception {
+        window.open(Path.of("src/test/resources/cases/status-running.xml"));
+        Frames.until(() -> window.design().topology().all(ClusterNode.class).count() == 3);
+        window.settle();
+        Labeled state = window.lookup("#status-start").query();
+        assertThat(state.getText()).isEqualTo("State: Imported status");
+        assertThat(Placement.estimate(window.session().facts()).node("web")).contains("node3");
+        window.run(Command.WHAT_IF_NOW);
+        window.settle();
+        assertThat(state.getText()).isEqualTo("State: Fresh start");
+        assertThat(Placement.estimate(window.session().facts()).node("web")).contains("node1");
     }
 }

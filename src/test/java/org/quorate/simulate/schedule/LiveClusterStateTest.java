@@ -49,8 +49,8 @@ class LiveClusterStateTest {
         SimulateAnswer fails = SimulateAnswer.to("status-now.xml", "--now", "--fail", "n2");
         Answer fresh = Answer.to("simulate", "status-now.xml", "--fail", "n2");
 
-        assertThat(now.err()).doesNotContain("<status>");
-        assertThat(fresh.err()).contains("<status> section is not part");
+        assertThat(now.out()).doesNotContain("<status>");
+        assertThat(fresh.out()).contains("fresh start");
         assertThat(now.out()).containsPattern("\nn1 +db\nn2 +web\n");
         assertThat(fails.partitions()).containsExactly("[n1] 1/2");
         assertThat(fresh.out()).contains("Quorum: kept by n1 and n3");

@@ -35,7 +35,7 @@ class SizingTest {
     }
 
     @Test
-    void importedConnectionsIgnorePendingActions() throws Exception {
+    void importedConnectionsIncludePendingActions() throws Exception {
         String history = """
                 <lrm_resource id="%1$s" class="ocf" provider="pacemaker" type="remote">
                   <lrm_rsc_op id="%1$s_last_0" operation_key="%1$s_%2$s_0" operation="%2$s" call-id="1" rc-code="0" op-status="0"
@@ -52,9 +52,8 @@ class SizingTest {
         Connections connections = Connections.of(
                 Facts.of(designs.design().topology(), Status.of(Importer.status(List.of(new NamedText("cib.xml", cib))))));
 
-        assertThat(connections.heldBy("node2")).extracting(Connection::node).containsExactly("moving");
-        assertThat(connections.heldBy("node1")).extracting(Connection::node).containsExactly("added");
-        assertThat(connections.notConnected()).extracting(Connection::node).containsExactly("stopped");
+        assertThat(connections.heldBy("node1")).extracting(Connection::node).contains("moving", "added");
+        assertThat(connections.notConnected()).isEmpty();
     }
 
     @Test

@@ -81,7 +81,7 @@ public final class Picture {
 
     /// Whether resources are drawn where they will run only once there is a fence device.
     public boolean waitsForFencing() {
-        return !facts.fencing().hasMeans() && Placement.estimate(facts).waitsForFencing();
+        return !facts.fencing().hasMeans() && Placement.assumesFencing(facts);
     }
 
     public Design design() {

@@ -20,7 +20,6 @@ import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.sizing.Connection;
 import org.quorate.simulate.sizing.Connections;
-import org.quorate.simulate.sizing.FailoverLoad;
 import org.quorate.simulate.sweep.SingleFailure;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
@@ -55,7 +54,7 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
                         : List.of(),
                 row instanceof FencingMatrix.WithHost guest && guest.verdict().isPossible() ? "Fenced by stopping %s.".formatted(guest.vm())
                         : row.verdict().text(),
-                effects(facts, FailoverLoad.simulation(facts), node));
+                effects(facts, WhatIf.of(facts), node));
     }
 
     private static List<Peer> peers(Facts facts, Connections connections, Node node) {

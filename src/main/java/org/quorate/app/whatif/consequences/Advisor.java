@@ -65,7 +65,7 @@ public final class Advisor {
         asked = instants;
         advice = Optional.empty();
         List<Outcome> outcomes = playthrough.outcomes();
-        if (!outcomes.isEmpty() && !silent && !playthrough.isFromNow()) {
+        if (!outcomes.isEmpty() && !silent && !playthrough.startsDegraded()) {
             Design design = session.design().withTopology(session.design().topology().withOwnAgents(session.meaning().ownAgents()));
             Facts facts = session.facts();
             task = tasks.run("Searching for design improvements", progress -> Prevention.of(design, facts).against(instants, outcomes, progress::isCancelled),

@@ -1,11 +1,8 @@
 package org.quorate.app.whatif.play;
 
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
-import org.quorate.cib.XmlElement;
 import org.quorate.model.Names;
-import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.EventWords;
 import org.quorate.simulate.whatif.placement.Engine;
@@ -15,19 +12,16 @@ import org.quorate.simulate.whatif.placement.Engine;
 public final class DesignEngine {
 
     private final Facts facts;
-    private final Optional<XmlElement> status;
     private final EventWords words;
     private @Nullable WhatIf built;
 
-    /// @param status how the cluster stands with which it begins; empty: all of it is up
-    DesignEngine(Facts facts, Optional<XmlElement> status) {
+    DesignEngine(Facts facts) {
         this.facts = facts;
-        this.status = status;
         words = new EventWords(facts, Names.of(facts.topology().elements()));
     }
 
-    boolean isFor(Facts present, Optional<XmlElement> standing) {
-        return facts == present && status.equals(standing);
+    boolean isFor(Facts present) {
+        return facts == present;
     }
 
     /// At hand at once.
@@ -47,6 +41,6 @@ public final class DesignEngine {
 
     /// The same with somebody else who places the resources. Not for the JavaFX thread.
     public WhatIf by(Engine engine) {
-        return status.map(cib -> WhatIf.now(facts, engine, LiveClusterState.of(facts, cib))).orElseGet(() -> WhatIf.of(facts, engine));
+        return WhatIf.of(facts, engine);
     }
 }

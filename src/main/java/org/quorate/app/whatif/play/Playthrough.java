@@ -12,7 +12,7 @@ import org.quorate.analysis.Gap;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
-import org.quorate.cib.XmlElement;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
@@ -29,7 +29,6 @@ public final class Playthrough {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private @Nullable DesignEngine resting;
     private @Nullable DesignEngine standing;
-    private boolean fromNow;
     private List<List<Event>> instants = List.of();
     private List<Outcome> outcomes = List.of();
     private List<Moment> moments = List.of();
@@ -92,32 +91,27 @@ public final class Playthrough {
         if (!isFromNow()) {
             return atRest();
         }
-        standing = current(standing, session.status());
+        standing = current(standing, session.facts());
         return standing;
     }
 
     /// Of the present design, with all of the cluster up.
     public DesignEngine atRest() {
-        resting = current(resting, Optional.empty());
+        resting = current(resting, session.facts().withoutStatus());
         return resting;
     }
 
-    private DesignEngine current(@Nullable DesignEngine known, Optional<XmlElement> status) {
-        Facts facts = session.facts();
-        return known != null && known.isFor(facts, status) ? known : new DesignEngine(facts, status);
+    private DesignEngine current(@Nullable DesignEngine known, Facts facts) {
+        return known != null && known.isFor(facts) ? known : new DesignEngine(facts);
     }
 
     /// Whether it begins with how the cluster stood when it was read.
     public boolean isFromNow() {
-        return fromNow && session.status().isPresent();
+        return session.usesStatus();
     }
 
-    /// Plays other events, and says with what they begin.
-    ///
-    /// @param stood how the cluster stood when it was read; else all of it is up
-    public void play(List<List<Event>> wanted, boolean stood) {
-        fromNow = stood;
-        play(wanted);
+    public boolean startsDegraded() {
+        return StartState.of(facts()).isDegraded();
     }
 
     public List<List<Event>> instants() {
@@ -189,7 +183,7 @@ public final class Playthrough {
     /// Plays other events, from the whole cluster running on. The first moment of the latest ones is looked at: what follows shows step by step.
     public void play(List<List<Event>> wanted) {
         // how the cluster stands is an instant of its own, at which nothing happens
-        Stream<List<Event>> beginning = isFromNow() ? Stream.of(List.of()) : Stream.empty();
+        Stream<List<Event>> beginning = startsDegraded() ? Stream.of(List.of()) : Stream.empty();
         instants = Stream.concat(beginning, wanted.stream().filter(events -> !events.isEmpty()).map(List::copyOf)).toList();
         run(() -> look(beginning()));
     }
@@ -249,7 +243,6 @@ public final class Playthrough {
     /// Nothing is tried any more, and nothing known.
     public void forget() {
         plays.forget();
-        fromNow = false;
         rolling = Optional.empty();
         instants = List.of();
         outcomes = List.of();

@@ -106,7 +106,10 @@ public final class ScenariosPanel implements Panel, ScenarioCard.Acts {
     /// Tries what a scenario says.
     public void play(Scenario wanted) {
         try {
-            playthrough.play(playthrough.atRest().words().instants(wanted.steps()), false);
+            if (session.usesStatus()) {
+                session.useStatus(false);
+            }
+            playthrough.play(playthrough.engine().words().instants(wanted.steps()));
         } catch (UnclearEventException unclear) {
             dialogs.tell("Cannot simulate this scenario.", unclear.getMessage());
         }

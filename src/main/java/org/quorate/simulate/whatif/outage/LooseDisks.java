@@ -25,6 +25,6 @@ public final class LooseDisks {
                     Optional.empty(), List.of(new SharedStorage.Lun("sbd", Optional.of(disk), Optional.empty(), List.of())), List.of(),
                     List.of()));
         }
-        return named.isEmpty() ? facts : Facts.of(facts.topology().withElements(elements));
+        return named.isEmpty() ? facts : Facts.of(facts.topology().withElements(elements), facts.observed());
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.Node;
 import org.quorate.model.Element;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.CrmMon;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
@@ -38,7 +39,7 @@ public final class MomentStatus {
             return CrmMon.present(after);
         }
         ClusterState before =
-                snapshot.past().isEmpty() ? ClusterState.settled(after.problem()) : snapshot.past().getLast().after().running();
+                snapshot.past().isEmpty() ? start(snapshot, after) : snapshot.past().getLast().after().running();
         CrmMon.Present now = CrmMon
                 .present(snapshot.isNoticed() ? before.losing(targets(false)).without(targets(true)).quorate(after.hasQuorum()) : before);
         Map<String, CrmMon.Standing> nodes = new LinkedHashMap<>(now.nodes());
@@ -81,5 +82,10 @@ public final class MomentStatus {
                 .filter(node -> snapshot.facts().topology().find(node.element()).map(Element::name).filter(fate.instance()::equals)
                         .isPresent())
                 .map(Node::name).findFirst();
+    }
+
+    private static ClusterState start(Snapshot snapshot, ClusterState after) {
+        return StartState.of(snapshot.facts()).imported().map(live -> live.start().state())
+                .orElseGet(() -> ClusterState.settled(after.problem()));
     }
 }

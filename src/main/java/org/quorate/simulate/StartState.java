@@ -1,0 +1,104 @@
+package org.quorate.simulate;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.analysis.Facts;
+import org.quorate.cib.XmlElement;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.schedule.FreshStart;
+import org.quorate.simulate.schedule.LiveClusterState;
+import org.quorate.simulate.schedule.Startup;
+import org.quorate.text.Names;
+
+/// The state that views show and predictions begin with: a fresh start, or the imported [Status] after its pending actions.
+public final class StartState {
+
+    private final Facts facts;
+    private final Optional<Status> status;
+
+    private record Health(boolean isGood) {}
+
+    private StartState(Facts facts) {
+        this.facts = facts;
+        status = facts.observed().filter(Status.class::isInstance).map(Status.class::cast);
+    }
+
+    public static StartState of(Facts facts) {
+        return new StartState(facts);
+    }
+
+    public boolean isImported() {
+        return status.filter(each -> !each.onlyIfHealthy() || isHealthy(each)).isPresent();
+    }
+
+    /// Whether a node is down, something has failed, or other resources run than after a fresh start.
+    public boolean isDegraded() {
+        return isImported() && status.filter(this::isHealthy).isEmpty();
+    }
+
+    /// Empty for a fresh start.
+    public Optional<LiveClusterState> imported() {
+        return status.filter(_ -> isImported()).map(this::live);
+    }
+
+    /// The status that a fresh start has replaced.
+    public Optional<LiveClusterState> replaced() {
+        return status.filter(_ -> !isImported()).map(this::live);
+    }
+
+    public Startup startup() {
+        return imported().map(LiveClusterState::start).orElseGet(() -> FreshStart.of(facts).startup());
+    }
+
+    Placement placement() {
+        return imported().map(StartState::placement).orElseGet(() -> {
+            FreshStart fresh = FreshStart.of(facts);
+            return Placement.of(fresh.problem(), fresh.startup().assignment());
+        });
+    }
+
+    private static Placement placement(LiveClusterState live) {
+        return Placement.of(live.problem(), live.start().assignment());
+    }
+
+    /// Describes the imported state for a sentence; empty for a fresh start.
+    public Optional<String> description() {
+        return imported().map(live -> {
+            List<String> estimated = facts.topology().all(Primitive.class)
+                    .filter(each -> !each.isFenceDevice() && !each.isRemoteConnection()).map(Primitive::name)
+                    .filter(live.placedAnew()::contains).toList();
+            return "services placed as in the CIB status"
+                    + (estimated.isEmpty() ? "" : " (estimated for %s)".formatted(Names.listed(estimated, 3)))
+                    + (live.off().isEmpty() ? "" : " and %s down".formatted(Names.listed(List.copyOf(live.off()), 3)));
+        });
+    }
+
+    /// Names the state for a command that uses only a healthy status.
+    public String notice() {
+        return isImported() ? "Failure predictions begin with the imported status."
+                : "Failure predictions begin with a fresh start, because not all nodes and resources are healthy in the imported status.";
+    }
+
+    private LiveClusterState live(Status known) {
+        return facts.keep(LiveClusterState.class, () -> LiveClusterState.of(facts, known.cib()));
+    }
+
+    private boolean isHealthy(Status known) {
+        return facts.keep(Health.class, () -> new Health(!hasTrouble(known.cib()) && live(known).off().isEmpty()
+                && running(placement(live(known))).equals(running(Placement.estimate(facts.withoutStatus()))))).isGood();
+    }
+
+    private static Set<String> running(Placement placement) {
+        return placement.nodes().keySet().stream().filter(instance -> placement.node(instance).isPresent()).collect(Collectors.toSet());
+    }
+
+    /// Finds fail counts, and standby or maintenance until the next start.
+    private static boolean hasTrouble(XmlElement element) {
+        String name = element.attribute("name").orElse("");
+        boolean isSet = !Set.of("0", "off", "false").contains(element.attribute("value").orElse("0"));
+        return (isSet && (name.startsWith("fail-count-") || name.equals("standby") || name.equals("maintenance")))
+                || element.children().stream().filter(child -> !child.name().equals("configuration")).anyMatch(StartState::hasTrouble);
+    }
+}
