@@ -67,7 +67,7 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
         Map<String, String> nodes = new LinkedHashMap<>();
         places.forEach((instance, placed) -> placed.runsOn().ifPresent(node -> nodes.put(instance, node)));
         Map<String, Placed> settled = new LinkedHashMap<>(CloneNumbers.kept(later.places, nodes));
-        settled.replaceAll((instance, placed) -> placed.from(places.getOrDefault(instance, placed).before()));
+        settled.replaceAll((instance, placed) -> placed.after(places.getOrDefault(instance, placed)));
         return new Assignment(engine, settled, fenced, loopsEstimated || later.loopsEstimated);
     }
 

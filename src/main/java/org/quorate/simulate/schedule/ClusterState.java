@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Numbers;
 
@@ -127,6 +128,32 @@ public final class ClusterState {
         return consistent(after.nodes, locked);
     }
 
+    /// Cluster nodes ask to shut down. They still run their resources.
+    public ClusterState shuttingDown(Collection<String> names) {
+        return with(names, NodeState.SHUTTING_DOWN);
+    }
+
+    /// The cluster has just lost nodes, and has not fenced them yet. Remote nodes continue without the holder of their connection.
+    public ClusterState missing(Collection<String> names) {
+        Map<Boolean, List<String>> remote = names.stream()
+                .collect(Collectors.partitioningBy(name -> problem.node(name).filter(SchedulerNode::isRemote).isPresent()));
+        ClusterState lost = problem.options.fencing() ? losing(remote.get(false)) : handingOver(remote.get(false));
+        return lost.failing(remote.get(true));
+    }
+
+    /// Without fencing, the scheduler ignores a lost node's history. It reconnects that node's remote nodes, and probes then find their
+    /// resources. The result is that of a shutdown during which only the connections still run.
+    private ClusterState handingOver(Collection<String> names) {
+        List<Activity> remaining = new ArrayList<>(activities);
+        for (Item item : problem.items) {
+            boolean isLost = activity(item).nodes().stream().anyMatch(node -> names.contains(problem.nodes.get(node).name()));
+            if (isLost && !(item.connection && item.container == null)) {
+                remaining.set(item.index, Activity.NONE);
+            }
+        }
+        return consistent(nodes, remaining).shuttingDown(names);
+    }
+
     private ClusterState with(Collection<String> names, NodeState state) {
         Map<String, UnaryOperator<NodeState>> changes = new HashMap<>();
         names.forEach(name -> changes.put(name, before -> state.with(before.attributes())));
@@ -149,7 +176,7 @@ public final class ClusterState {
         List<NodeState> scored = new ArrayList<>(nodes);
         resources.forEach(id -> problem.item(id).ifPresent(item -> activity(item).nodes().stream()
                 .filter(node -> givesWay(id, problem.nodes.get(node).name())).forEach(node -> scored.set(node, scored.get(node).with(
-                        with(scored.get(node).attributes(), "master-" + (item.unique ? item.id : item.base), item.scores.failed().orElseThrow()))))));
+                        with(scored.get(node).attributes(), item.scoreAttribute(), item.scores.failed().orElseThrow()))))));
         return consistent(scored, changed);
     }
 

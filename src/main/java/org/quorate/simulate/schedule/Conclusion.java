@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// What a run comes to, instance by instance.
 final class Conclusion {
@@ -16,10 +15,9 @@ final class Conclusion {
     private final Feasibility feasibility;
     private final FencingReach fencing;
     private final Stops stops;
-    private final @Nullable Item[] restarts;
+    private final Restarts restarts;
 
-    /// @param restarts by item, what starts anew before it
-    Conclusion(Work work, Feasibility feasibility, FencingReach fencing, Stops stops, @Nullable Item[] restarts) {
+    Conclusion(Work work, Feasibility feasibility, FencingReach fencing, Stops stops, Restarts restarts) {
         this.work = work;
         this.feasibility = feasibility;
         this.fencing = fencing;
@@ -65,7 +63,7 @@ final class Conclusion {
                     Obstacle.of(missing.get().id(), missing.get().primary()));
         }
         return new Placed(node, role, before, runs ? Optional.empty() : Optional.of(reason), held || unfenced >= 0, rsc.tie, rsc.uncertain,
-                runs ? interruption(rsc) : obstacle(rsc, reason));
+                runs ? interruption(rsc) : obstacle(rsc, reason), runs && restarts.starts(rsc));
     }
 
     /// what it, or the clone that it is in, has to run with and that does not run
@@ -79,7 +77,7 @@ final class Conclusion {
     }
 
     private Obstacle interruption(Rsc rsc) {
-        Item cause = restarts[rsc.item.index];
+        Item cause = restarts.cause(rsc);
         return cause == null ? Obstacle.NONE : Obstacle.of(cause);
     }
 

@@ -61,26 +61,37 @@ public final class CrmSimulate {
 
     /// Where everything runs after the transition that follows from a CIB with its status.
     public Assignment assign(XmlElement cib) throws Failure {
-        Path file = null;
+        return transition(cib).assignment();
+    }
+
+    /// A transition's result and its graph.
+    public record Transition(Assignment assignment, TransitionGraph graph) {
+    }
+
+    public Transition transition(XmlElement cib) throws Failure {
+        Path input = null;
+        Path graph = null;
         try {
-            file = Files.createTempFile("quorate-", ".xml");
-            Files.writeString(file, XmlText.of(cib));
-            return ask(file);
-        } catch (IOException failed) {
-            throw new Failure("Cannot write the temporary CIB for crm_simulate: " + failed.getMessage());
+            input = Files.writeString(Files.createTempFile("quorate-", ".xml"), XmlText.of(cib));
+            graph = Files.createTempFile("quorate-", ".graph");
+            Assignment assignment = ask(input, "--save-graph=" + graph);
+            return new Transition(assignment, new TransitionGraph(XmlText.parseWithStatus("transition graph", Files.readString(graph))));
+        } catch (IOException | UnusableFileException failed) {
+            throw new Failure("Cannot exchange temporary files with crm_simulate: " + failed.getMessage());
         } finally {
-            delete(file);
+            delete(input);
+            delete(graph);
         }
     }
 
-    /// The same for a CIB that stands in a file.
-    public Assignment ask(Path cib) throws Failure {
-        SimulationOutput plan = asked(cib, "-R");
+    /// Returns the placement for a CIB file.
+    public Assignment ask(Path cib, String... options) throws Failure {
+        SimulationOutput plan = asked(cib, "-R", options);
         return (plan.leavesStartsOpen() ? asked(cib, "-RS") : plan).assignment(name());
     }
 
-    private SimulationOutput asked(Path cib, String what) throws Failure {
-        String output = run(List.of("-x", cib.toString(), what, "--output-as=xml"));
+    private SimulationOutput asked(Path cib, String what, String... options) throws Failure {
+        String output = run(Stream.concat(Stream.of("-x", cib.toString(), what, "--output-as=xml"), Stream.of(options)).toList());
         int start = output.indexOf("<pacemaker-result");
         int end = output.lastIndexOf("</pacemaker-result>");
         if (start < 0 || end < 0) {

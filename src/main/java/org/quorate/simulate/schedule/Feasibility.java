@@ -1,6 +1,5 @@
 package org.quorate.simulate.schedule;
 
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Which of the assigned can be started or go on: what comes after the assignment never changes it, but may leave a start
@@ -46,7 +45,7 @@ final class Feasibility {
             colocations();
             moves(stops);
         } while (changed);
-        return new Conclusion(work, this, fencing, stops, new Restarts(work, this).find()).assignment();
+        return new Conclusion(work, this, fencing, stops, new Restarts(work, this)).assignment();
     }
 
     /// what cannot be stopped where it is does not start elsewhere

@@ -1,6 +1,5 @@
 package org.quorate.simulate.schedule;
 
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Which instance of a clone or bundle something goes together with.
@@ -32,16 +31,11 @@ final class InstancePairs {
     }
 
     private @Nullable Rsc instanceOn(Rsc primary, int node, Role role) {
-        for (Rsc instance : instances(primary)) {
+        for (Rsc instance : Orders.instances(work, primary)) {
             if (!instance.isBlocked() && instance.location() == node && (role == Role.UNKNOWN || instance.state(false) == role)) {
                 return instance;
             }
         }
         return null;
-    }
-
-    private List<Rsc> instances(Rsc primary) {
-        return primary.item.variant == Variant.BUNDLE ? primary.item.replicas.stream().map(replica -> work.rsc(replica.container())).toList()
-                : primary.children;
     }
 }

@@ -127,6 +127,11 @@ final class Item {
         return base.equals(resource) || parent != null && parent.isWithin(resource);
     }
 
+    /// Returns the name of the node attribute with the promotion score.
+    String scoreAttribute() {
+        return "master-" + (unique ? id : base);
+    }
+
     boolean isBundled() {
         return top().parent != null;
     }

@@ -29,6 +29,8 @@ public record NodeState(boolean online, boolean unclean, boolean pending, boolea
     /// A node that is away although it should be there: it has to be fenced.
     public static final NodeState LOST = new NodeState(false, true, false, false, false, false, false, true, false, false, Map.of());
 
+    static final NodeState SHUTTING_DOWN = new NodeState(true, false, false, false, false, true, false, true, false, false, Map.of());
+
     /// Whether it is away and known to be off.
     public boolean isOff() {
         return !online && !unclean;

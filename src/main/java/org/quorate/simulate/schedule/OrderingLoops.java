@@ -70,7 +70,7 @@ final class OrderingLoops {
     /// Pacemaker ignores an ordering that makes the VM of a guest node wait for a start inside that guest.
     ///
     /// Source: lib/pacemaker/pcmk_sched_ordering.c (`ordering_is_invalid`)
-    private static boolean isIgnored(Work work, Ordering ordering) {
+    static boolean isIgnored(Work work, Ordering ordering) {
         return ordering.firsts().stream().mapToInt(first -> work.rsc(first).assigned)
                 .anyMatch(node -> node >= 0 && work.standing.isGuest(node) && work.problem.connections[node].container == ordering.then());
     }

@@ -49,7 +49,7 @@ final class Orders {
         Rsc then = work.rsc(ordering.then());
         Rsc first = work.rsc(ordering.firsts().getFirst());
         if (ordering.firsts().size() == 1 && ordering.minimum() == 0 && isInterleaved(first, then)) {
-            instances(then).forEach(instance -> pair(instance, first, ordering));
+            instances(work, then).forEach(instance -> pair(instance, first, ordering));
             return;
         }
         boolean met = ordering.firsts().stream().anyMatch(item -> isMet(work.rsc(item), ordering));
@@ -76,7 +76,7 @@ final class Orders {
         };
     }
 
-    private static boolean isInterleaved(Rsc first, Rsc then) {
+    static boolean isInterleaved(Rsc first, Rsc then) {
         return isMany(first) && isMany(then) && CibBoolean.isTrue(then.item.meta.getOrDefault("interleave", "false"));
     }
 
@@ -84,7 +84,7 @@ final class Orders {
         return rsc.item.variant == Variant.CLONE || rsc.item.variant == Variant.BUNDLE;
     }
 
-    private List<Rsc> instances(Rsc rsc) {
+    static List<Rsc> instances(Work work, Rsc rsc) {
         return rsc.item.variant == Variant.BUNDLE ? rsc.item.replicas.stream().map(replica -> work.rsc(replica.container())).toList() : rsc.children;
     }
 
@@ -97,7 +97,7 @@ final class Orders {
     }
 
     private @Nullable Rsc on(Rsc first, int node) {
-        return instances(first).stream().filter(instance -> instance.location() == node).findFirst().orElse(null);
+        return instances(work, first).stream().filter(instance -> instance.location() == node).findFirst().orElse(null);
     }
 
     private void block(Rsc then, Ordering ordering) {

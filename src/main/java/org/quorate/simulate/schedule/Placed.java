@@ -13,8 +13,9 @@ import java.util.Optional;
 /// @param tie     other nodes were as good, and only their names decided
 /// @param uncertain the scheduler itself depends here on the order inside its hash tables
 /// @param obstacle what in the configuration keeps it from running, or has it started again where it runs
+/// @param starts  whether the plan starts or restarts it; a live migration is no start
 public record Placed(Optional<String> node, Role role, List<String> before, Optional<Reason> reason, boolean stuck, boolean tie,
-                     boolean uncertain, Obstacle obstacle) {
+                     boolean uncertain, Obstacle obstacle, boolean starts) {
 
     public Placed {
         before = List.copyOf(before);
@@ -22,6 +23,11 @@ public record Placed(Optional<String> node, Role role, List<String> before, Opti
 
     public Placed(Optional<String> node, Role role, List<String> before, Optional<Reason> reason, boolean stuck, boolean tie, boolean uncertain) {
         this(node, role, before, reason, stuck, tie, uncertain, Obstacle.NONE);
+    }
+
+    public Placed(Optional<String> node, Role role, List<String> before, Optional<Reason> reason, boolean stuck, boolean tie,
+                  boolean uncertain, Obstacle obstacle) {
+        this(node, role, before, reason, stuck, tie, uncertain, obstacle, false);
     }
 
     /// Whether it runs once the plan has been carried out.
@@ -39,8 +45,13 @@ public record Placed(Optional<String> node, Role role, List<String> before, Opti
         return runs() ? obstacle.needed() : Optional.empty();
     }
 
-    Placed from(List<String> earlier) {
-        return new Placed(node, role, earlier, reason, stuck, tie, uncertain, obstacle);
+    /// Combines this plan with the previous one. An instance keeps the first cause of its stop.
+    Placed after(Placed earlier) {
+        if (!runs() && !earlier.runs()) {
+            return earlier;
+        }
+        Obstacle cause = runs() && earlier.restartsAfter().isPresent() ? earlier.obstacle : obstacle;
+        return new Placed(node, role, earlier.before, reason, stuck, tie, uncertain || earlier.uncertain, cause, starts || earlier.starts);
     }
 
     Placed promoted() {

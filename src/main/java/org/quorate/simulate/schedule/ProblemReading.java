@@ -120,6 +120,7 @@ final class ProblemReading {
     private Set<String> asked() {
         Set<String> told = new HashSet<>();
         items.forEach(item -> told.addAll(item.sets.keySet()));
+        items.stream().filter(item -> item.isPrimitive() && item.top().promotable).forEach(item -> told.add(item.scoreAttribute()));
         if (told.isEmpty()) {
             return told;
         }

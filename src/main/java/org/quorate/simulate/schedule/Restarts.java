@@ -1,12 +1,13 @@
 package org.quorate.simulate.schedule;
 
+import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.quorate.model.CibBoolean;
 
-/// What stays where it runs and is stopped and started there, because something that it is ordered after starts anew. A clone that is not
-/// interleaved waits for all instances of another: when a node returns, the instances on all others start again.
+/// Finds the instances that a transition starts. An instance restarts if something that it is ordered after starts, and cannot migrate
+/// live if that stops. A clone that is not interleaved waits for all instances of another, so it restarts when a node returns.
 ///
-/// Source: lib/pacemaker/pcmk_sched_actions.c (`update_action_for_ordering_flags`), held against crm_simulate
+/// Source: lib/pacemaker/pcmk_sched_actions.c (`update_action_for_ordering_flags`), pcmk_sched_remote.c (`apply_container_ordering`)
 final class Restarts {
 
     private final Work work;
@@ -18,70 +19,86 @@ final class Restarts {
         this.work = work;
         this.feasibility = feasibility;
         causes = new Item[work.rscs.length];
-    }
-
-    /// By item: what starts anew before it; null: it is left alone.
-    @Nullable
-    Item[] find() {
         do {
             changed = false;
             for (Rsc rsc : work.rscs) {
-                if (rsc.isGroup() && rsc.item.ordered) {
-                    for (int i = 1; i < rsc.children.size(); i++) {
-                        follow(rsc.children.get(i - 1), rsc.children.get(i), Ordering.Action.START);
-                    }
-                }
+                applyImplied(rsc);
             }
             work.problem.orderings.stream()
                     .filter(ordering -> ordering.symmetrical() && ordering.firsts().size() == 1 && ordering.minimum() == 0
                             && ordering.thenAction() == Ordering.Action.START).forEach(this::apply);
         } while (changed);
-        return causes;
+    }
+
+    /// Returns the resource because of which a primitive is interrupted.
+    @Nullable
+    Item cause(Rsc rsc) {
+        return causes[rsc.item.index];
+    }
+
+    boolean starts(Rsc rsc) {
+        return rsc.managed && rsc.assigned >= 0 && (cause(rsc) != null || rsc.stop || (!isHere(rsc) && !feasibility.migrates(rsc)));
+    }
+
+    private void applyImplied(Rsc rsc) {
+        if (rsc.isGroup() && rsc.item.ordered) {
+            for (int i = 1; i < rsc.children.size(); i++) {
+                follow(rsc.children.get(i - 1), rsc.children.get(i), Ordering.Action.START);
+            }
+        }
+        Item container = rsc.assigned >= 0 && work.standing.isGuest(rsc.assigned) ? work.problem.connections[rsc.assigned].container
+                : rsc.item.container;
+        if (container != null && (isHere(rsc) || rsc.item.connection)) {
+            follow(work.rsc(container), rsc, Ordering.Action.START);
+        }
     }
 
     private void apply(Ordering ordering) {
         Rsc first = work.rsc(ordering.firsts().getFirst());
         Rsc then = work.rsc(ordering.then());
-        boolean both = first.item.variant == Variant.CLONE && then.item.variant == Variant.CLONE;
-        if (both && CibBoolean.isTrue(then.item.meta.getOrDefault("interleave", "false"))) {
-            then.children.forEach(instance -> first.children.stream().filter(each -> each.location() == instance.location())
+        if (Orders.isInterleaved(first, then)) {
+            parts(then).forEach(instance -> parts(first).stream().filter(each -> each.location() == instance.location()).limit(1)
                     .forEach(each -> follow(each, instance, ordering.firstAction())));
-        } else if (both || first.item.variant != Variant.CLONE) {
+        } else if (!OrderingLoops.isIgnored(work, ordering)) {
             follow(first, then, ordering.firstAction());
-        } else {
-            boolean anew = first.children.stream().filter(instance -> instance.location() == then.location())
-                    .anyMatch(instance -> isAnew(instance, ordering.firstAction()));
-            if (anew) {
-                restart(then, first.item);
-            }
         }
     }
 
     private void follow(Rsc first, Rsc then, Ordering.Action action) {
-        if (isAnew(first, action)) {
-            restart(then, first.item);
+        boolean isLocal = first.item.variant == Variant.CLONE && (then.item.isPrimitive() || then.isGroup()) && then.location() >= 0;
+        if (any(first, each -> (!isLocal || each.assigned == then.location()) && does(each, action))) {
+            interrupt(then, first.item, Restarts::isHere);
+        }
+        if (action == Ordering.Action.START && any(first, this::stops)) {
+            interrupt(then, first.item, each -> !isHere(each) && feasibility.migrates(each));
         }
     }
 
-    private void restart(Rsc then, Item cause) {
-        then.children.forEach(child -> restart(child, cause));
-        if (then.children.isEmpty() && then.managed && causes[then.item.index] == null && feasibility.runs(then) && isHere(then)) {
+    private void interrupt(Rsc then, Item cause, Predicate<Rsc> isAffected) {
+        parts(then).forEach(part -> interrupt(part, cause, isAffected));
+        if (then.children.isEmpty() && then.managed && cause(then) == null && then.assigned >= 0 && isAffected.test(then)) {
             causes[then.item.index] = cause;
             changed = true;
         }
     }
 
-    private boolean isAnew(Rsc rsc, Ordering.Action action) {
-        if (!rsc.children.isEmpty()) {
-            return rsc.children.stream().anyMatch(child -> isAnew(child, action));
-        }
-        if (!rsc.managed || !feasibility.runs(rsc) || rsc.item.variant == Variant.BUNDLE) {
-            return false;
-        }
+    private boolean any(Rsc rsc, Predicate<Rsc> test) {
+        return rsc.children.isEmpty() ? test.test(rsc) : parts(rsc).stream().anyMatch(part -> any(part, test));
+    }
+
+    private List<Rsc> parts(Rsc rsc) {
+        return Orders.instances(work, rsc);
+    }
+
+    private boolean does(Rsc rsc, Ordering.Action action) {
         if (action == Ordering.Action.PROMOTE) {
-            return feasibility.isPromoted(rsc) && (rsc.role != Role.PROMOTED || rsc.stop || !isHere(rsc));
+            return rsc.managed && rsc.next == Role.PROMOTED && (rsc.role != Role.PROMOTED || starts(rsc));
         }
-        return causes[rsc.item.index] != null || rsc.stop || !isHere(rsc) && !feasibility.migrates(rsc);
+        return starts(rsc);
+    }
+
+    private boolean stops(Rsc rsc) {
+        return rsc.isActive() && rsc.managed && (starts(rsc) || !feasibility.runs(rsc));
     }
 
     private static boolean isHere(Rsc rsc) {

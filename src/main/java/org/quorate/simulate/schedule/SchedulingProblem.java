@@ -293,6 +293,10 @@ public final class SchedulingProblem {
         return item(instance).filter(item -> item.connection && item.parent == null && item.meta.containsKey("internal-rsc")).isPresent();
     }
 
+    public boolean isConnection(String instance) {
+        return item(instance).filter(item -> item.connection).isPresent();
+    }
+
     /// The instance in which a guest node or a bundle's node runs; empty for other nodes.
     public Optional<String> container(String node) {
         return item(node).filter(item -> item.connection).map(item -> item.container).map(container -> container.id);
@@ -351,5 +355,11 @@ public final class SchedulingProblem {
         return clone.isPresent() && (!instance.endsWith(":0") || clone.get().children.stream()
                 .map(other -> other.isPrimitive() ? other : other.children.getFirst()).map(other -> assignment.place(other.id))
                 .anyMatch(placed -> placed != null && placed.runs()));
+    }
+
+    /// Whether a plan's execution changes the scheduler's input, so that the next plan can differ.
+    public boolean needsAnotherPlan(ClusterState before, Assignment plan) {
+        return plan.places().entrySet().stream().anyMatch(each -> each.getValue().starts() && isPromotable(each.getKey()))
+                || isToldOtherwise(before, plan) || misjudgesGuests(plan);
     }
 }

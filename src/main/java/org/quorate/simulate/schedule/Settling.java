@@ -86,7 +86,7 @@ final class Settling {
                 String name = problem.nodes.get(node).name();
                 ReplicaMeta.attributes(item, name).forEach((attribute, usual) -> set(told, item, node, node, attribute, usual));
                 if (item.top().promotable && !item.withoutRoles) {
-                    set(told, item, node, scored(item, node, assignment), "master-" + (item.unique ? item.id : item.base),
+                    set(told, item, node, scored(item, node, assignment), item.scoreAttribute(),
                             role == Role.PROMOTED ? item.scores.promoted() : ReplicaMeta.score(item, name));
                 }
             }

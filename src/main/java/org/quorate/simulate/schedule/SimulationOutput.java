@@ -144,8 +144,10 @@ final class SimulationOutput {
         }
         Obstacle interruption = what.equals("restart") ? new Obstacle(List.of(), action.attribute("reason").map(REQUIRED::matcher).filter(Matcher::matches)
                 .map(required -> required.group(1))) : Obstacle.NONE;
+        boolean moves = node.filter(before.nodes()::contains).isEmpty();
+        boolean starts = moves ? !what.equals("migrate") : Set.of("start", "restart", "recover").contains(what);
         Role planned = what.equals("start") && role == Role.STOPPED ? Role.STARTED : role;
         return new Placed(node, blocked ? Role.STOPPED : planned, before.nodes(), blocked ? Optional.of(Reason.ORDER) : Optional.empty(), false, false, false,
-                interruption);
+                interruption, starts);
     }
 }

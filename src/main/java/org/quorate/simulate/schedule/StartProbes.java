@@ -79,7 +79,7 @@ public record StartProbes(Map<String, Integer> byNode) {
     }
 
     /// One instance represents an anonymous clone.
-    private static List<Item> candidates(SchedulingProblem problem) {
+    static List<Item> candidates(SchedulingProblem problem) {
         Map<String, Item> items = new LinkedHashMap<>();
         problem.items.stream().filter(item -> item.isPrimitive() && !item.orphan && (item.container == null || item.connection))
                 .forEach(item -> items.putIfAbsent(key(item), item));
@@ -90,7 +90,7 @@ public record StartProbes(Map<String, Integer> byNode) {
         return item.isInAnonymousClone() && !item.isBundled() ? item.base : item.id;
     }
 
-    private static boolean isProbed(Item item, SchedulerNode node) {
+    static boolean isProbed(Item item, SchedulerNode node) {
         if ((node.isRemote() && (item.fenceDevice || item.connection))
                 || (node.kind() == Node.Kind.GUEST && item.guestConnection() != null)) {
             return false;

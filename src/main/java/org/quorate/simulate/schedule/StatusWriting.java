@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.quorate.cib.XmlElement;
 
 /// Writes a state as the `<status>` that a cluster in it would have, so that `crm_simulate` can start from it.
@@ -18,18 +21,30 @@ public final class StatusWriting {
     private static final String TRANSITION = "1:1:%d:00000000-0000-4000-8000-000000000000";
     /// older than any that a scheduler refuses
     private static final String FEATURE_SET = "3.15.0";
+    private static final int NOT_RUNNING = 7;
 
     private final ClusterState state;
     private final SchedulingProblem problem;
+    private final List<Item> probed;
 
-    private StatusWriting(ClusterState state) {
+    private StatusWriting(ClusterState state, List<Item> probed) {
         this.state = state;
+        this.probed = probed;
         problem = state.problem();
     }
 
     /// The CIB of the state's problem, with its status.
     public static XmlElement cib(ClusterState state) {
-        StatusWriting writing = new StatusWriting(state);
+        return cib(state, List.of());
+    }
+
+    /// The same with the results of all probes. They decide whether a resource with `requires=quorum` waits for fencing.
+    public static XmlElement withProbes(ClusterState state) {
+        return cib(state, StartProbes.candidates(state.problem().in(state)));
+    }
+
+    private static XmlElement cib(ClusterState state, List<Item> probed) {
+        StatusWriting writing = new StatusWriting(state, probed);
         XmlElement root = state.problem().cib();
         Map<String, String> attributes = new LinkedHashMap<>(root.attributes());
         attributes.putIfAbsent("validate-with", "pacemaker-3.7");
@@ -84,6 +99,9 @@ public final class StatusWriting {
         if (now.shutdown()) {
             values.put("shutdown", "1");
         }
+        if (problem.options.unfencing() && problem.items.stream().anyMatch(item -> state.activity(item).nodes().contains(node.index()))) {
+            values.putIfAbsent("#node-unfenced", "1");
+        }
         if (!values.isEmpty()) {
             children.add(transientOnes(node, values));
         }
@@ -113,6 +131,13 @@ public final class StatusWriting {
                 resources.add(resource(item, activity));
             }
             activity.lock().filter(lock -> lock.node() == node.index()).ifPresent(lock -> resources.add(locked(item, lock)));
+        }
+        Set<String> recorded = resources.stream().flatMap(each -> each.attribute("id").stream()).collect(Collectors.toSet());
+        if (node.isRemote() ? isConnected(node) : !state.node(node.index()).isOff()) {
+            probed.stream().filter(item -> StartProbes.isProbed(item, node)).map(StatusWriting::agent)
+                    .filter(agent -> recorded.add(agent.get("id")))
+                    .forEach(agent -> resources.add(new XmlElement("lrm_resource", agent,
+                            List.of(operation(agent.get("id"), "monitor", 0, 1, NOT_RUNNING, NOT_RUNNING)))));
         }
         return resources;
     }
@@ -162,5 +187,38 @@ public final class StatusWriting {
             map.put(attributes[i], attributes[i + 1]);
         }
         return new XmlElement(name, map, List.of());
+    }
+
+    /// Adds constraints that ban instances from all nodes, which a status cannot express.
+    public static XmlElement banning(XmlElement cib, SchedulingProblem problem, Set<String> instances) {
+        return banning(cib, nowhere(problem, instances));
+    }
+
+    /// The resources of which no instance can run anywhere.
+    private static Set<String> nowhere(SchedulingProblem problem, Set<String> instances) {
+        return instances.stream().map(Assignment::resource).filter(resource -> instances.containsAll(problem.instances(resource)))
+                .collect(Collectors.toSet());
+    }
+
+    private static XmlElement banning(XmlElement cib, Set<String> resources) {
+        if (resources.isEmpty()) {
+            return cib;
+        }
+        List<XmlElement> bans = new ArrayList<>();
+        for (String resource : new TreeSet<>(resources)) {
+            String id = "nowhere-" + bans.size();
+            XmlElement everywhere = new XmlElement("expression", Map.of("id", id + "-expression", "attribute", "#uname", "operation", "defined"), List.of());
+            XmlElement rule = new XmlElement("rule", Map.of("id", id + "-rule", "score", "-INFINITY"), List.of(everywhere));
+            bans.add(new XmlElement("rsc_location", Map.of("id", id, "rsc", resource), List.of(rule)));
+        }
+        return with(cib, "configuration", configuration -> with(configuration, "constraints", constraints -> {
+            List<XmlElement> all = new ArrayList<>(constraints.children());
+            all.addAll(bans);
+            return new XmlElement("constraints", constraints.attributes(), all);
+        }));
+    }
+
+    private static XmlElement with(XmlElement parent, String child, java.util.function.UnaryOperator<XmlElement> change) {
+        return new XmlElement(parent.name(), parent.attributes(), parent.children().stream().map(each -> each.name().equals(child) ? change.apply(each) : each).toList());
     }
 }

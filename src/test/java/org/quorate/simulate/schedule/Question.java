@@ -47,7 +47,7 @@ record Question(String name, ClusterState state) {
 
     /// The questions of a random cluster for a Pacemaker version, and also a failed start and a node that returns.
     static List<Question> withRecoveries(long seed, String pacemaker) {
-        Design design = randomDesign(seed);
+        Design design = new RandomCluster(seed).design();
         if (pacemaker.startsWith("3")) {
             // crm_simulate would spend most of its time on upgrading the schema
             design = design.withTopology(design.topology()
@@ -100,6 +100,29 @@ record Question(String name, ClusterState state) {
         return new Question(name + (quorum ? "" : " without quorum"), after.quorate(quorum));
     }
 
+    /// Returns the name of a random case without its seed.
+    String label() {
+        return name.replaceFirst("^seed \\d+ ", "");
+    }
+
+    Comparison compare(CrmSimulate tool) throws CrmSimulate.Failure {
+        return Comparison.of(Scheduler.assign(state.problem(), state), tool.assign(StatusWriting.cib(state)));
+    }
+
+    /// Compares the placement, and labels a difference with its cause if that is known.
+    void addTo(KnownDifferences known, int seed, CrmSimulate tool, Path folder) throws IOException, InterruptedException {
+        try {
+            Comparison comparison = compare(tool);
+            if (comparison.different().isEmpty()) {
+                known.add(seed, label() + " (hash table order)", comparison.uncertain().entrySet());
+            } else {
+                known.add(seed, label() + (hasConfirmedLoop(folder) ? " (ordering loop)" : ""), comparison.different().entrySet());
+            }
+        } catch (CrmSimulate.Failure failure) {
+            known.add(seed, label() + " (crm_simulate fails)", List.of(failure));
+        }
+    }
+
     /// Whether both schedulers find an ordering loop. crm_simulate lists the starts in it, but then fails to execute them.
     boolean hasConfirmedLoop(Path folder) throws IOException, InterruptedException {
         if (Scheduler.assign(state.problem(), state).places().values().stream()
@@ -118,16 +141,7 @@ record Question(String name, ClusterState state) {
     }
 
     static List<Question> random(long seed) {
-        return of("seed " + seed, randomDesign(seed), seed);
-    }
-
-    private static Design randomDesign(long seed) {
-        try {
-            String text = XmlText.of(new RandomCluster(seed).cib());
-            return Importer.read(List.of(new NamedText("cib.xml", text)), false).design();
-        } catch (UnusableFileException broken) {
-            throw new IllegalStateException("seed " + seed, broken);
-        }
+        return of("seed " + seed, new RandomCluster(seed).design(), seed);
     }
 
     /// Templates, which are the samples, and the examples that Pacemaker 2.1 accepts.

@@ -5,7 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.quorate.cib.XmlElement;
+import org.quorate.cib.XmlText;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.importing.Importer;
+import org.quorate.importing.NamedText;
+import org.quorate.model.Design;
 
 /// Makes the configuration of a cluster that somebody might have: nodes with racks, a fence device for each, guests, remote nodes,
 /// services in groups, clones and bundles, and constraints between them.
@@ -22,10 +29,21 @@ public final class RandomCluster {
     private final List<XmlElement> constraints = new ArrayList<>();
     private final boolean utilization;
     private final boolean fencing;
+    private final boolean extended;
     private int ids;
 
     public RandomCluster(long seed) {
-        random = new Random(seed);
+        this(new Random(seed), false);
+    }
+
+    /// Adds up to 40 remote nodes with a clone, monitors, startup fencing, unfencing, `requires`, and rules that read promotion scores.
+    public static RandomCluster extended(long seed) {
+        return new RandomCluster(new Random(new SplittableRandom(seed).nextLong()), true);
+    }
+
+    private RandomCluster(Random random, boolean extended) {
+        this.random = random;
+        this.extended = extended;
         utilization = chance(6);
         fencing = !chance(4);
     }
@@ -57,6 +75,14 @@ public final class RandomCluster {
         return new XmlElement(kind, map("id", id), pairs);
     }
 
+    public Design design() {
+        try {
+            return Importer.read(List.of(new NamedText("cib.xml", XmlText.of(cib()))), false).design();
+        } catch (UnusableFileException broken) {
+            throw new IllegalStateException(broken);
+        }
+    }
+
     public XmlElement cib() {
         List<XmlElement> nodeElements = nodes();
         if (fencing) {
@@ -65,7 +91,9 @@ public final class RandomCluster {
         for (int i = random.nextInt(3); i > 0; i--) {
             guest("vm" + i, "g" + i);
         }
-        if (chance(4)) {
+        if (extended) {
+            remotesAndUnfencing();
+        } else if (chance(4)) {
             remote("rem1");
         }
         for (int i = 3 + random.nextInt(6); i > 0; i--) {
@@ -74,11 +102,63 @@ public final class RandomCluster {
         for (int i = random.nextInt(7); i > 0; i--) {
             constraint(i);
         }
+        if (extended && !promotables.isEmpty() && chance(2)) {
+            promotionScoreRule();
+        }
         return element("cib", map("validate-with", "pacemaker-3.7", "admin_epoch", "0", "epoch", "1", "num_updates", "0"),
                 element("configuration", Map.of(), element("crm_config", Map.of(), properties()), new XmlElement("nodes", Map.of(), nodeElements),
                         new XmlElement("resources", Map.of(), resources), new XmlElement("constraints", Map.of(), constraints),
-                        element("rsc_defaults", Map.of(), set("meta_attributes", chance(3) ? map() : map("resource-stickiness", any(List.of("1", "100", "INFINITY")))))),
+                        element("rsc_defaults", Map.of(), set("meta_attributes", defaults()))),
                 element("status", Map.of()));
+    }
+
+    private Map<String, String> defaults() {
+        Map<String, String> values = chance(3) ? map() : map("resource-stickiness", any(List.of("1", "100", "INFINITY")));
+        if (extended && chance(10)) {
+            values.put("requires", any(List.of("quorum", "nothing", "fencing")));
+        }
+        return values;
+    }
+
+    private void remotesAndUnfencing() {
+        int count = any(List.of(0, 0, 1, 2 + random.nextInt(10), 12 + random.nextInt(29)));
+        List<String> remotes = IntStream.rangeClosed(1, count).mapToObj(number -> "rem" + number).toList();
+        remotes.forEach(this::remote);
+        if (count > 1) {
+            resources.add(element("clone", map("id", "worker"), plain("worker-i")));
+            subjects.add("worker");
+            locationRule("worker", "-INFINITY", "#kind", "ne", "remote");
+        }
+        if (fencing && count > 0) {
+            resources.add(element("primitive", map("id", "fence-remotes", "class", "stonith", "type", "fence_apc_snmp"),
+                    set("instance_attributes", map("pcmk_host_list", String.join(" ", remotes), "ip", "10.0.0.2"))));
+        }
+        if (fencing && chance(5)) {
+            resources.add(element("primitive", map("id", "fence-disk", "class", "stonith", "type", "fence_scsi"),
+                    set("instance_attributes", map("pcmk_host_list", String.join(" ", everywhere), "devices", "/dev/sdb")),
+                    set("meta_attributes", map("provides", "unfencing"))));
+        }
+    }
+
+    private void promotionScoreRule() {
+        resources.add(plain("vip"));
+        locationRule("vip", any(SCORES), "master-" + any(promotables) + "-i", any(List.of("eq", "ne", "gte")), any(List.of("5", "10")));
+    }
+
+    private void locationRule(String resource, String score, String attribute, String operation, String value) {
+        String id = resource + "-location";
+        constraints.add(element("rsc_location", map("id", id, "rsc", resource), element("rule", map("id", id + "-r", "score", score),
+                element("expression", map("id", id + "-e", "attribute", attribute, "operation", operation, "value", value)))));
+    }
+
+    /// The cluster notices a failure only through a monitor.
+    private XmlElement monitored(XmlElement primitive) {
+        if (!extended) {
+            return primitive;
+        }
+        List<XmlElement> children = new ArrayList<>(primitive.children());
+        children.add(element("operations", Map.of(), element("op", map("id", "op" + ids++, "name", "monitor", "interval", "10s"))));
+        return new XmlElement(primitive.name(), primitive.attributes(), children);
     }
 
     private XmlElement properties() {
@@ -91,6 +171,9 @@ public final class RandomCluster {
         }
         if (chance(15)) {
             values.put("symmetric-cluster", "false");
+        }
+        if (extended && chance(5)) {
+            values.put("startup-fencing", "false");
         }
         return set("cluster_property_set", values);
     }
@@ -131,8 +214,8 @@ public final class RandomCluster {
     }
 
     private void remote(String name) {
-        resources.add(element("primitive", map("id", name, "class", "ocf", "provider", "pacemaker", "type", "remote"),
-                set("instance_attributes", map("server", name))));
+        resources.add(monitored(element("primitive", map("id", name, "class", "ocf", "provider", "pacemaker", "type", "remote"),
+                set("instance_attributes", map("server", name)))));
         everywhere.add(name);
     }
 
@@ -144,7 +227,7 @@ public final class RandomCluster {
         if (utilization && chance(2)) {
             children.add(set("utilization", map("cpu", String.valueOf(1 + random.nextInt(3)), "memory", String.valueOf(1 + random.nextInt(4)))));
         }
-        return new XmlElement("primitive", map("id", id, "class", "ocf", "provider", "heartbeat", "type", type), children);
+        return monitored(new XmlElement("primitive", map("id", id, "class", "ocf", "provider", "heartbeat", "type", type), children));
     }
 
     private XmlElement plain(String id) {
@@ -168,8 +251,8 @@ public final class RandomCluster {
         if (chance(20)) {
             meta.put("is-managed", "false");
         }
-        if (chance(20)) {
-            meta.put("requires", any(List.of("quorum", "nothing")));
+        if (chance(extended ? 8 : 20)) {
+            meta.put("requires", any(extended ? List.of("quorum", "nothing", "fencing", "unfencing") : List.of("quorum", "nothing")));
         }
         return meta;
     }

@@ -35,14 +35,15 @@ final class ScoreAgreement {
         file = folder.resolve("cib.xml");
     }
 
-    void compare(Question question) throws IOException, InterruptedException {
+    /// Returns the differences of one case.
+    List<String> compare(Question question) throws IOException, InterruptedException {
         Files.writeString(file, XmlText.of(StatusWriting.cib(question.state())));
         Process process = new ProcessBuilder("crm_simulate", "--xml-file", file.toString(), "--show-scores")
                 .redirectError(ProcessBuilder.Redirect.DISCARD).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
             unanswered++;
-            return;
+            return List.of("crm_simulate fails");
         }
         Map<String, String> theirs = new HashMap<>();
         // for an instance that is assigned twice, the later lines count
@@ -63,6 +64,7 @@ final class ScoreAgreement {
         identicalCases += different.isEmpty() ? 1 : 0;
         scores += keys.size();
         (run.assignment().places().values().stream().anyMatch(Placed::uncertain) ? uncertain : differences).addAll(different);
+        return different;
     }
 
     static Map<String, String> recorded(RecordedRun run) {

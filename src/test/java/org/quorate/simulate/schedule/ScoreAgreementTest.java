@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,17 +51,18 @@ class ScoreAgreementTest {
         for (Question question : Question.designs()) {
             agreement.compare(question);
         }
+        assertThat(agreement.differences).isEmpty();
         compare(IntStream.rangeClosed(1, 1000));
         System.out.println(agreement);
-        agreement.differences.forEach(System.out::println);
-
-        assertThat(agreement.unanswered).isLessThan(5);
-        assertThat(agreement.differences).hasSizeLessThan(agreement.scores / 1000);
     }
 
     private void compare(IntStream seeds) throws IOException, InterruptedException {
-        for (Question question : seeds.mapToObj(Question::random).flatMap(List::stream).toList()) {
-            agreement.compare(question);
+        KnownDifferences known = new KnownDifferences("scores");
+        for (int seed : seeds.toArray()) {
+            for (Question question : Question.random(seed)) {
+                known.add(seed, question.label(), agreement.compare(question));
+            }
         }
+        known.verify();
     }
 }

@@ -1,0 +1,68 @@
+package org.quorate.simulate.schedule;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.quorate.cib.XmlElement;
+import org.quorate.simulate.schedule.Action.Task;
+
+/// Reads the graph that `crm_simulate --save-graph` writes.
+public final class TransitionGraph {
+
+    private static final Map<String, Task> TASKS =
+            Map.of("demote", Task.DEMOTE, "stop", Task.STOP, "migrate_from", Task.MIGRATE, "start", Task.START, "promote", Task.PROMOTE);
+
+    private final List<Synapse> synapses;
+
+    /// @param action empty for pseudo-actions, monitors, notifications and unfencing
+    private record Synapse(String id, Optional<Action> action, List<String> inputs) {
+    }
+
+    TransitionGraph(XmlElement graph) {
+        synapses = CibTree.children(graph, "synapse").map(TransitionGraph::synapse).toList();
+    }
+
+    private static Synapse synapse(XmlElement synapse) {
+        XmlElement event = CibTree.children(synapse, "action_set").findFirst().orElseThrow().children().getFirst();
+        List<String> inputs =
+                CibTree.children(synapse, "inputs").flatMap(XmlElement::all).flatMap(input -> input.attribute("id").stream()).toList();
+        return new Synapse(event.attribute("id").orElseThrow(), action(event), inputs);
+    }
+
+    private static Optional<Action> action(XmlElement event) {
+        String node = event.attribute("on_node").orElse("");
+        if (event.name().equals("crm_event")) {
+            return attribute(event, "attributes", "CRM_meta_stonith_action").filter(kind -> !kind.equals("on"))
+                    .map(_ -> Action.fence(node));
+        }
+        return attribute(event, "primitive", "id").map(Assignment::resource)
+                .flatMap(resource -> event.attribute("operation").map(TASKS::get).map(task -> new Action(task, resource, node)));
+    }
+
+    private static Optional<String> attribute(XmlElement event, String child, String name) {
+        return CibTree.children(event, child).findFirst().flatMap(element -> element.attribute(name));
+    }
+
+    /// Returns the actions that the DC can complete, in a possible order. Actions in an ordering loop never begin.
+    ///
+    /// @param isFenceable whether the fencing of a node succeeds
+    public List<Action> executed(Predicate<String> isFenceable) {
+        List<Synapse> pending = new ArrayList<>(synapses);
+        pending.removeIf(each -> each.action().filter(action -> action.task() == Task.FENCE && !isFenceable.test(action.node())).isPresent());
+        Set<String> done = new HashSet<>();
+        List<Action> actions = new ArrayList<>();
+        do {
+            for (Synapse synapse : pending) {
+                if (done.containsAll(synapse.inputs())) {
+                    done.add(synapse.id());
+                    synapse.action().ifPresent(actions::add);
+                }
+            }
+        } while (pending.removeIf(synapse -> done.contains(synapse.id())));
+        return actions;
+    }
+}

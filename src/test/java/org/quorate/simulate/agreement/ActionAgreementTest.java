@@ -1,0 +1,38 @@
+package org.quorate.simulate.agreement;
+
+import java.io.IOException;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.quorate.RealTool;
+import org.quorate.simulate.schedule.CrmSimulate;
+import org.quorate.simulate.schedule.KnownDifferences;
+import org.quorate.simulate.whatif.UnclearEventException;
+
+/// Compares the actions of predictions with crm_simulate's transition graphs. No situation is excluded.
+class ActionAgreementTest {
+
+    @Test
+    void randomClusters() throws IOException, UnclearEventException {
+        assertAgreement(IntStream.rangeClosed(1, 15));
+    }
+
+    /// Debug with other seeds, so that these remain an independent sample.
+    @Test
+    @Tag("full")
+    void aThousandRandomClusters() throws IOException, UnclearEventException {
+        assertAgreement(IntStream.rangeClosed(10_001, 11_000));
+    }
+
+    private static void assertAgreement(IntStream seeds) throws IOException, UnclearEventException {
+        RealTool.require("crm_simulate");
+        CrmSimulate tool = CrmSimulate.find(60).orElseThrow();
+        KnownDifferences known = new KnownDifferences("actions");
+        for (int seed : seeds.toArray()) {
+            for (RandomSituation situation : RandomSituation.of(seed)) {
+                known.add(seed, situation.steps().toString(), situation.differences(tool));
+            }
+        }
+        known.verify();
+    }
+}

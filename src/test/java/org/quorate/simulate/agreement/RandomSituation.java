@@ -1,0 +1,77 @@
+package org.quorate.simulate.agreement;
+
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.model.Info;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.schedule.CrmSimulate;
+import org.quorate.simulate.schedule.RandomCluster;
+import org.quorate.simulate.whatif.Engine;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.UnclearEventException;
+import org.quorate.simulate.whatif.WhatIf;
+
+/// A random cluster and a sequence of events, of which the last step is compared.
+record RandomSituation(String name, Facts facts, List<List<String>> steps) {
+
+    private static final Info TARGET = new Info("", "", "", "", Optional.of("2.1.5"), Optional.empty());
+
+    /// Returns four situations, named `SEED/0` to `SEED/3`. The first is always the loss of a cluster node.
+    static List<RandomSituation> of(int seed) {
+        Facts facts = Facts.of(RandomCluster.extended(seed).design().topology());
+        SplittableRandom random = new SplittableRandom(-seed);
+        return IntStream.range(0, 4).mapToObj(
+                number -> new RandomSituation(seed + "/" + number, facts, steps(facts, number == 0 ? 0 : 1 + random.nextInt(10), random)))
+                .toList();
+    }
+
+    private static List<List<String>> steps(Facts facts, int kind, SplittableRandom random) {
+        List<String> members = new ArrayList<>(facts.nodes().clusterNodes().stream().map(Node::name).toList());
+        Collections.shuffle(members, random);
+        String member = "node:" + members.getFirst();
+        List<String> others = members.subList(1, members.size());
+        List<String> remotes = facts.nodes().of(Node.Kind.REMOTE).map(Node::name).toList();
+        String service = any(facts.topology().all(Primitive.class).filter(each -> !each.isFenceDevice() && !each.isRemoteConnection())
+                .map(Primitive::name).toList(), random);
+        return switch (kind) {
+            case 0 -> List.of(List.of(member));
+            case 1 -> List.of(List.of(member, "node:" + others.getFirst()));
+            case 2 -> List.of(List.of("standby:" + member));
+            case 3 -> List.of(List.of("shutdown:" + member));
+            case 4 -> List.of(List.of("crash:" + service));
+            case 5 -> List.of(List.of(member), List.of("return:" + member));
+            case 6 -> List.of(List.of(remotes.isEmpty() ? service : any(remotes, random)));
+            case 7 -> List.of(each("shutdown:node:", members), each("return:node:", others));
+            case 8 -> List.of(List.of("maintenance:" + others.getFirst()), List.of(member));
+            case 9 -> List.of(List.of("standby:" + any(facts.nodes().all().stream().map(Node::name).toList(), random)));
+            default -> List.of(List.of("split:" + members.getFirst() + "/" + String.join("+", others)));
+        };
+    }
+
+    private static List<String> each(String prefix, List<String> names) {
+        return names.stream().map(prefix::concat).toList();
+    }
+
+    private static String any(List<String> names, SplittableRandom random) {
+        return names.get(random.nextInt(names.size()));
+    }
+
+    /// A failure of crm_simulate counts as a difference.
+    List<String> differences(CrmSimulate tool) throws UnclearEventException {
+        WhatIf whatIf = WhatIf.of(facts, TARGET, Engine.BUILT_IN);
+        List<Outcome> outcomes = whatIf.play(whatIf.words().instants(steps));
+        try {
+            return ActionComparison.of(engine -> WhatIf.of(facts, TARGET, engine), outcomes, tool).differences().stream()
+                    .map(ActionComparison.Difference::text).toList();
+        } catch (UncheckedIOException failure) {
+            return List.of(failure.toString());
+        }
+    }
+}
